@@ -12,14 +12,14 @@ use std::{
 use allod_core::{
     daemon::{
         Node,
-        event_buffer::Ring,
+        event_buffer::EventBuffer,
         limits::{BACKUPS_MAX, WATCHERS_MAX},
     },
     failure::Failure,
     index::Index,
 };
 use allod_protocol::step::{
-    command::{Answer, Command, Told},
+    command::{Answer, Command, DeliveryStatus},
     task::Task,
 };
 use axum::{
@@ -100,7 +100,7 @@ impl Api {
     }
 
     /// Runs a task in the engine. Returns its output, and who has received what it wrote.
-    pub async fn run<T: Task>(&self, task: T) -> Result<(T::Output, Vec<Told>), Failure> {
+    pub async fn run<T: Task>(&self, task: T) -> Result<(T::Output, Vec<DeliveryStatus>), Failure> {
         answered!(Answer::Task { output, told } = self.ask(Command::Task(Box::new(task))).await?);
         Ok((*output.downcast().map_err(|_| unexpected("task"))?, told))
     }
@@ -141,8 +141,8 @@ impl Api {
         std::mem::take(&mut *self.0.stale.lock().await)
     }
 
-    pub(crate) fn ring(&self) -> Arc<Ring> {
-        self.0.node.ring()
+    pub(crate) fn event_buffer(&self) -> Arc<EventBuffer> {
+        self.0.node.event_buffer()
     }
 
     pub(crate) fn stopping(&self) -> Receiver<bool> {

@@ -25,7 +25,7 @@ use self::error::Failure;
 pub use self::{
     arguments::Page,
     asking::Consent,
-    error::{Done, Ending},
+    error::{CliError, Done},
     listing::{Pages, Row},
     screen::{Screen, Table},
 };
@@ -75,22 +75,22 @@ impl Session {
     }
 
     /// The two lines for a request without an answer.
-    pub fn explain(&self, error: ClientError) -> Ending {
+    pub fn explain(&self, error: ClientError) -> CliError {
         let home = Facts::none().text("home", self.home.display().to_string());
         match error {
             ClientError::Answered(error) => Failure::from_json(&error).into(),
-            ClientError::NotRunning if self.has_home() => Ending::failed(Code::NotRunning, "cli-not-running", home),
-            ClientError::NotRunning => Ending::failed(Code::NotRunning, "cli-no-node-here", home),
+            ClientError::NotRunning if self.has_home() => CliError::failed(Code::NotRunning, "cli-not-running", home),
+            ClientError::NotRunning => CliError::failed(Code::NotRunning, "cli-no-node-here", home),
             ClientError::Refused(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
-                Ending::failed(Code::Declined, "cli-not-yours", home)
+                CliError::failed(Code::Declined, "cli-not-yours", home)
             }
             ClientError::Refused(error) => {
-                Ending::failed(Code::NotRunning, "cli-socket-failed", home.text("why", error.to_string()))
+                CliError::failed(Code::NotRunning, "cli-socket-failed", home.text("why", error.to_string()))
             }
             ClientError::Silent(waited) => {
-                Ending::failed(Code::Failed, "cli-node-silent", home.number("seconds", waited.as_secs()))
+                CliError::failed(Code::Failed, "cli-node-silent", home.number("seconds", waited.as_secs()))
             }
-            ClientError::Broken(why) => Ending::failed(Code::Failed, "cli-node-broke-off", home.text("why", why)),
+            ClientError::Broken(why) => CliError::failed(Code::Failed, "cli-node-broke-off", home.text("why", why)),
         }
     }
 }

@@ -39,7 +39,7 @@ use crate::{
 macro_rules! commands {
     ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
         #[derive(clap::Subcommand, Debug)]
-        pub enum Verb {
+        pub enum CliCommand {
             $($verb($options),)+
         }
 
@@ -47,7 +47,7 @@ macro_rules! commands {
             None$(.or_else(|| verb.eq_ignore_ascii_case(stringify!($verb)).then(|| $notes)))+
         }
 
-        impl Verb {
+        impl CliCommand {
             pub async fn run(self, session: &$crate::cli::Session) -> $crate::cli::error::Done {
                 match self {
                     $(Self::$verb(options) => $run(session, options).await,)+
@@ -60,38 +60,38 @@ use commands;
 
 /// Joins the nouns' verbs and routes. `allod --help` lists the verbs in this order.
 /// `NOUN + page` adds the screens of `NOUN/page.rs` to the page.
-macro_rules! nouns {
-    ($($noun:ident $(+ $page:ident)?,)+) => {
+macro_rules! features {
+    ($($feature:ident $(+ $page:ident)?,)+) => {
         #[derive(clap::Subcommand, Debug)]
         #[allow(non_camel_case_types, reason = "each variant is named after its module")]
-        pub enum Verb {
-            $(#[command(flatten)] $noun($noun::Verb),)+
+        pub enum CliCommand {
+            $(#[command(flatten)] $feature($feature::CliCommand),)+
         }
 
-        impl Verb {
+        impl CliCommand {
             pub async fn run(self, session: &Session) -> Done {
                 match self {
-                    $(Self::$noun(verb) => verb.run(session).await,)+
+                    $(Self::$feature(verb) => verb.run(session).await,)+
                 }
             }
         }
 
         pub fn notes(verb: &str) -> Notes {
             let verb = verb.replace('-', "");
-            None$(.or_else(|| $noun::notes(&verb)))+.unwrap_or_default()
+            None$(.or_else(|| $feature::notes(&verb)))+.unwrap_or_default()
         }
 
         pub fn screens() -> Router<Page> {
-            Router::new()$($(.merge($noun::$page::routes()))?)+
+            Router::new()$($(.merge($feature::$page::routes()))?)+
         }
 
         pub fn routes() -> OpenApiRouter<Api> {
-            OpenApiRouter::new()$(.merge($noun::routes::routes()))+
+            OpenApiRouter::new()$(.merge($feature::routes::routes()))+
         }
     };
 }
 
-nouns! {
+features! {
     node,
     records,
     insights + page,

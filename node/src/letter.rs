@@ -21,7 +21,7 @@ use utoipa::ToSchema;
 
 use crate::{
     cli::{
-        error::{Done, Ending},
+        error::{CliError, Done},
         new_file::{Former, NewFile},
         screen::Screen,
     },
@@ -154,7 +154,7 @@ pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
 /// Writes a file that only its owner can read, and returns its path.
 pub fn write_new(path: &Path, bytes: &[u8]) -> Done<String> {
     let mut file = NewFile::begin(path, Former::Kept)?;
-    file.write_all(bytes).map_err(|error| Ending::file(path, &error))?;
+    file.write_all(bytes).map_err(|error| CliError::file(path, &error))?;
     file.finish()?;
     Ok(path.display().to_string())
 }

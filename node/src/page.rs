@@ -70,16 +70,16 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
-use self::auth::Door;
+use self::auth::Auth;
 pub use self::first_visit::FirstVisit;
 pub(crate) use self::{
-    auth::Guest,
+    auth::PageContext,
     form::{Choice, Field, search_form},
-    frame::{Room, Shown, Trouble, back, company, company_path, go, is_refusal, late, lent_row, nothing_there, tally},
+    frame::{Shown, Tab, Trouble, back, company, company_path, go, is_refusal, late, lent_row, nothing_there, tally},
     happened::{mention, mention_own, mention_theirs},
     json::{items, list, number, text, texts, time},
     lent::{Holding, Lent, covers},
-    locale::{Speech, bdi, marked},
+    locale::{Locale, bdi, marked},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
     places::{company_places, data_places, record_path, take_back_path},
@@ -148,7 +148,7 @@ pub struct Page(Arc<Inner>);
 struct Inner {
     home: PathBuf,
     client: Client,
-    door: Door,
+    auth: Auth,
     place: Mutex<Place>,
     /// The tasks that listen; none until the page is opened for the first time.
     listening: AsyncMutex<JoinSet<()>>,
@@ -169,7 +169,7 @@ impl Page {
         Self(Arc::new(Inner {
             home: home.to_owned(),
             client: Client::inside(),
-            door: Door::default(),
+            auth: Auth::default(),
             place: Mutex::new(place),
             listening: AsyncMutex::new(JoinSet::new()),
             answering: RwLock::default(),
@@ -187,7 +187,7 @@ impl Page {
 
     /// Connects the page with its node, once that has started.
     pub fn attach(&self, callers: tokio::sync::mpsc::Sender<tokio::io::DuplexStream>, gate: Arc<daemon::gate::Gate>) {
-        self.0.door.gate.get_or_init(|| gate);
+        self.0.auth.gate.get_or_init(|| gate);
         self.0.client.attach(callers);
     }
 
@@ -208,7 +208,7 @@ impl Page {
         self.listen()
             .await
             .map_err(|error| NodeRefusal::Internal { what: format!("the page can't listen: {error}") })?;
-        Ok(format!("http://{}/in/{}", self.place().host(), self.0.door.ticket()))
+        Ok(format!("http://{}/in/{}", self.place().host(), self.0.auth.ticket()))
     }
 
     /// Saves `page.toml`. The home must exist.
@@ -222,8 +222,8 @@ impl Page {
     /// Drops everything of the person that the page keeps in memory. The node calls it when it is locked.
     pub async fn forget(&self) {
         locked(&self.0.kept).clear();
-        self.0.door.forget_said();
-        self.0.door.forget_proofs();
+        self.0.auth.forget_said();
+        self.0.auth.forget_proofs();
         *self.0.overview.lock().await = None;
     }
 
@@ -245,8 +245,8 @@ impl Page {
         &self.0.client
     }
 
-    pub(crate) fn door(&self) -> &Door {
-        &self.0.door
+    pub(crate) fn auth(&self) -> &Auth {
+        &self.0.auth
     }
 
     pub(crate) fn first(&self) -> &FirstVisit {

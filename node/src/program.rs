@@ -17,7 +17,7 @@ use crate::{
     cli::{
         Session, asking,
         asking::passphrase_question,
-        error::{Done, Ending},
+        error::{CliError, Done},
         give_up,
         screen::{Form, Screen},
     },
@@ -46,7 +46,7 @@ struct Arguments {
     #[command(flatten)]
     global: Global,
     #[command(subcommand)]
-    verb: Verb,
+    verb: CliCommand,
 }
 
 /// What every verb takes.
@@ -68,9 +68,9 @@ enum Language {
 }
 
 #[derive(Subcommand, Debug)]
-enum Verb {
+enum CliCommand {
     #[command(flatten)]
-    Of(Box<features::Verb>),
+    Of(Box<features::CliCommand>),
     Completions(help::Completions),
     Man(help::Man),
 }
@@ -95,7 +95,7 @@ pub fn main() -> ExitCode {
     // The fault is printed once, in the form that was asked for, by what catches it.
     std::panic::set_hook(Box::new(|_| ()));
     let outcome = std::panic::catch_unwind(|| start(typed, form, lang)).unwrap_or_else(|fault| {
-        Err(Ending::failed(Code::Failed, "cli-fault", Facts::none().text("why", words(&fault))))
+        Err(CliError::failed(Code::Failed, "cli-fault", Facts::none().text("why", words(&fault))))
     });
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
@@ -112,17 +112,17 @@ fn words(fault: &Box<dyn std::any::Any + Send>) -> String {
 }
 
 /// Two lines, or one JSON object, on stderr.
-fn print_ending(ending: &Ending, form: Form, lang: Lang) {
+fn print_ending(ending: &CliError, form: Form, lang: Lang) {
     let mut err = std::io::stderr().lock();
     // Nothing is left to tell anyone if stderr is closed.
     let _ = match (ending, form) {
-        (Ending::PipeClosed | Ending::Reported(_), _) => Ok(()),
-        (Ending::Interrupted | Ending::Terminated(_), Form::Json) => Ok(()),
-        (Ending::Interrupted | Ending::Terminated(_), Form::Text) => {
+        (CliError::PipeClosed | CliError::Reported(_), _) => Ok(()),
+        (CliError::Interrupted | CliError::Terminated(_), Form::Json) => Ok(()),
+        (CliError::Interrupted | CliError::Terminated(_), Form::Text) => {
             writeln!(err, "\n{}", Messages::of(lang).word("interrupted"))
         }
-        (Ending::Failed(failure), Form::Json) => writeln!(err, "{}", failure.json()),
-        (Ending::Failed(failure), Form::Text) => {
+        (CliError::Failed(failure), Form::Json) => writeln!(err, "{}", failure.json()),
+        (CliError::Failed(failure), Form::Text) => {
             let (what, attempt) = failure.two_lines(lang);
             writeln!(err, "{what}\n{}{attempt}", Messages::of(lang).word("label-try"))
         }
@@ -147,41 +147,41 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         on_interrupt: RefCell::new(None),
     };
     let verb = match arguments.verb {
-        Verb::Of(verb) => *verb,
-        Verb::Completions(args) => return help::completions(&session, args),
-        Verb::Man(args) => return help::man(&session, args),
+        CliCommand::Of(verb) => *verb,
+        CliCommand::Completions(args) => return help::completions(&session, args),
+        CliCommand::Man(args) => return help::man(&session, args),
     };
     if matches!(
         verb,
-        features::Verb::node(node::Verb::Init(_) | node::Verb::Unlock(_))
-            | features::Verb::backup(backup::Verb::Restore(_) | backup::Verb::Passphrase(_))
+        features::CliCommand::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
+            | features::CliCommand::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
     ) {
         // The passphrase or the recovery phrase passes through this process.
-        allod_platform::process::keep_out_others().map_err(Ending::internal)?;
+        allod_platform::process::keep_out_others().map_err(CliError::internal)?;
     }
     match verb {
         // The daemon watches for signals itself.
-        features::Verb::node(node::Verb::Run(args)) => {
+        features::CliCommand::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             // The runtime waits for its threads, and one of them may be waiting for a reader.
             sandbox::stop_all();
             match farewell? {
-                Farewell::Interrupted => Err(Ending::Interrupted),
+                Farewell::Interrupted => Err(CliError::Interrupted),
                 Farewell::Asked | Farewell::Terminated => Ok(()),
             }
         }
-        features::Verb::node(node::Verb::Demo(args)) => {
+        features::CliCommand::node(node::CliCommand::Demo(args)) => {
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
             let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
             shown.map_err(|failed| {
                 let facts = Facts::none().text("step", failed.step).text("why", failed.why);
-                Ending::failed(Code::Failed, "demo-failed", facts)
+                CliError::failed(Code::Failed, "demo-failed", facts)
             })
         }
         verb => {
             let runtime =
-                tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Ending::internal)?;
+                tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(CliError::internal)?;
             let tells_of_asks = matches.subcommand_name().is_some_and(|name| features::notes(name).reminds);
             let outcome = runtime.block_on(async {
                 let work = async {
@@ -209,12 +209,12 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
 }
 
 /// Returns when a signal ends the command.
-async fn told_to_end() -> Ending {
+async fn told_to_end() -> CliError {
     let Ok(mut signals) = Signals::listen() else { return std::future::pending().await };
     match signals.next().await {
-        StopSignal::Interrupt => Ending::Interrupted,
-        StopSignal::Terminate => Ending::Terminated(143),
-        StopSignal::HangUp => Ending::Terminated(129),
+        StopSignal::Interrupt => CliError::Interrupted,
+        StopSignal::Terminate => CliError::Terminated(143),
+        StopSignal::HangUp => CliError::Terminated(129),
     }
 }
 
@@ -222,7 +222,7 @@ async fn told_to_end() -> Ending {
 fn threads() -> Done<tokio::runtime::Runtime> {
     const THREADS_MIN: usize = 2;
     let threads = std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
-    tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(Ending::internal)
+    tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(CliError::internal)
 }
 
 /// `--home`, else `ALLOD_HOME`, else the platform's data directory.
@@ -234,7 +234,7 @@ fn home(global: &Global) -> Done<PathBuf> {
     use etcetera::BaseStrategy;
     etcetera::choose_base_strategy()
         .map(|strategy| strategy.data_dir().join("allod"))
-        .map_err(|_| Ending::usage("cli-no-home-directory", Facts::none()))
+        .map_err(|_| CliError::usage("cli-no-home-directory", Facts::none()))
 }
 
 /// What the daemon needs to know.

@@ -24,7 +24,7 @@ use allod_core::{
         disk_space::{DiskWatch, Space},
         driver::{Driver, ThreadExit},
         engine,
-        event_buffer::Ring,
+        event_buffer::EventBuffer,
         gate::{Gate, fingerprint},
         home_watch::Premises,
         init,
@@ -175,14 +175,14 @@ impl Daemon {
         reserve.refill();
         let clock = Clock::start();
         let listening = Listening::announcing(announce);
-        let ring = Arc::new(Ring::new(format!("{:x}", clock.now().wall.as_millis())));
+        let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
         let under = dir.clone();
         let driver = Driver {
             gate: Arc::clone(&gate),
             store,
             bridge: Bridge::new(network.clone(), listening.clone()),
             network: events,
-            ring: Arc::clone(&ring),
+            event_buffer: Arc::clone(&event_buffer),
             clock,
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
@@ -205,7 +205,7 @@ impl Daemon {
             network: network.clone(),
             engine,
             gate,
-            ring,
+            event_buffer,
             vault_file,
             make_opener,
             stages: Stages::default(),
@@ -310,7 +310,8 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     // A closed stdout is no reason to stop.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
     let in_window = io::stdout().is_terminal() && !json;
-    let telling = in_window.then(|| tokio::spawn(notice::tell(daemon.node().ring(), Messages::of(lang), locked)));
+    let telling =
+        in_window.then(|| tokio::spawn(notice::tell(daemon.node().event_buffer(), Messages::of(lang), locked)));
     // `open` and the service start a node locked; one that a program runs for its JSON stays silent.
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_bus();
     let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
@@ -327,7 +328,7 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
 async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
     loop {
         // The position is taken before the query, so that no event is missed in between.
-        let after = node.ring().newest();
+        let after = node.event_buffer().newest();
         if let Ok(Answer::Status(status)) = node.engine().ask(Command::Status).await
             && !status.older_than.is_empty()
         {
@@ -337,7 +338,7 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
             );
             return warn(&status.older_than);
         }
-        node.ring().next_of("forked", after).await;
+        node.event_buffer().next_of("forked", after).await;
     }
 }
 

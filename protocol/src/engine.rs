@@ -59,7 +59,7 @@ use crate::{
         session::Sessions,
     },
     model::{
-        id::{Errand, Link, RelationshipId},
+        id::{Link, OutboundId, RelationshipId},
         time::{Now, Timestamp},
     },
     peer::{
@@ -75,7 +75,7 @@ use crate::{
         job::{Job, ResealStage},
         store::{Batch, StoreFault, View},
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::hint::MAILBOXES,
 };
@@ -117,7 +117,7 @@ struct Live {
     hints: Hints,
     probes: Probes,
     /// By the errand of the dial, and then by that of the hello.
-    searches: BTreeMap<Errand, Search>,
+    searches: BTreeMap<OutboundId, Search>,
     listening: Vec<String>,
     /// When peers are told where we listen, if that changed.
     settles_at: Option<Duration>,
@@ -125,8 +125,8 @@ struct Live {
     /// The links that we opened, and the peers that we greeted over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
     /// Errands that end a pairing, and their links.
-    declines: BTreeMap<Errand, Link>,
-    next_errand: u64,
+    declines: BTreeMap<OutboundId, Link>,
+    next_outbound_id: u64,
     /// The network has said where we listen.
     is_network_up: bool,
     /// There may be jobs in the store.
@@ -188,7 +188,7 @@ impl Engine {
             links: BTreeSet::new(),
             dialled: BTreeMap::new(),
             declines: BTreeMap::new(),
-            next_errand: 1,
+            next_outbound_id: 1,
             is_network_up: false,
             jobs: true,
             last_job: None,
@@ -205,7 +205,7 @@ impl Engine {
         };
         let mut engine = Self { vault, live };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
-        engine.live.take_up(&mut tx).map_err(Stop::into_fault)?;
+        engine.live.take_up(&mut tx).map_err(StepError::into_fault)?;
         let (writes, effects) = tx.finish();
         Ok((engine, Step { writes, effects }))
     }
@@ -238,9 +238,9 @@ impl Engine {
                 self.live.cache.forget(&writes);
                 Ok(Step { writes, effects })
             }
-            Err(Stop::Fault(fault)) => Err(fault),
-            Err(Stop::Refused(refusal)) => Ok(Step { writes: Batch::new(), effects: blame.refused(refusal) }),
-            Err(Stop::Misbehaved(_)) => {
+            Err(StepError::Fault(fault)) => Err(fault),
+            Err(StepError::Refused(refusal)) => Ok(Step { writes: Batch::new(), effects: blame.refused(refusal) }),
+            Err(StepError::Misbehaved(_)) => {
                 if let Some(peer) = blame.link().and_then(|link| self.live.sessions.at_link(link)) {
                     self.live.dialler.failed(peer, "peer-misbehaved", now, rng);
                 }
@@ -260,7 +260,9 @@ impl Engine {
         let mut tx = Tx::new(view, &self.vault, rng, now);
         match message {
             Message::Bytes(bytes) => Ok(Some(bytes)),
-            Message::Sync { session, errand } => self.live.sessions.message(&mut tx, session, None, Some(errand)),
+            Message::Sync { session, outbound_id } => {
+                self.live.sessions.message(&mut tx, session, None, Some(outbound_id))
+            }
             Message::SyncAnswer { session, counter } => {
                 self.live.sessions.message(&mut tx, session, Some(counter), None)
             }
@@ -329,7 +331,7 @@ impl Engine {
 
 impl Live {
     /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
-    fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         crate::operations::migrate_ids::older_home(tx)?;
         crate::sharing::gift::acceptance::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
@@ -352,7 +354,7 @@ impl Live {
         Ok(())
     }
 
-    fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> Result<(), StepError> {
         match event {
             Event::Command { ticket, command } => self.command(tx, ticket, command),
             Event::Tick => self.tick(tx),
@@ -364,33 +366,37 @@ impl Live {
                 self.dialler.hurry_all(tx.now.running, &mut *tx.rng);
                 Ok(())
             }
-            Event::LinkUp { link, errand: Some(errand) } if self.probes.has(errand) => {
-                self.probe_connected(tx, link, errand)
+            Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.probes.has(outbound_id) => {
+                self.probe_connected(tx, link, outbound_id)
             }
-            Event::DialFailed { errand } | Event::Failed { errand } if self.probes.has(errand) => {
-                self.probe_ended(tx, errand, None)
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id } if self.probes.has(outbound_id) => {
+                self.probe_ended(tx, outbound_id, None)
             }
-            Event::Answered { errand, bytes } if self.probes.has(errand) => self.probe_ended(tx, errand, Some(&bytes)),
-            Event::LinkUp { link, errand: Some(errand) } if self.searches.contains_key(&errand) => {
-                self.search_connected(tx, link, errand)
+            Event::Answered { outbound_id, bytes } if self.probes.has(outbound_id) => {
+                self.probe_ended(tx, outbound_id, Some(&bytes))
             }
-            Event::DialFailed { errand } | Event::Failed { errand } if self.searches.contains_key(&errand) => {
-                self.search_ended(tx, errand, None)
+            Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.searches.contains_key(&outbound_id) => {
+                self.search_connected(tx, link, outbound_id)
             }
-            Event::Answered { errand, bytes } if self.searches.contains_key(&errand) => {
-                self.search_ended(tx, errand, Some(&bytes))
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
+                if self.searches.contains_key(&outbound_id) =>
+            {
+                self.search_ended(tx, outbound_id, None)
             }
-            Event::LinkUp { link, errand } => self.link_up(tx, link, errand),
+            Event::Answered { outbound_id, bytes } if self.searches.contains_key(&outbound_id) => {
+                self.search_ended(tx, outbound_id, Some(&bytes))
+            }
+            Event::LinkUp { link, outbound_id } => self.link_up(tx, link, outbound_id),
             Event::LinkDown { link } => self.link_down(tx, link),
-            Event::DialFailed { errand } => self.dial_failed(tx, errand),
+            Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
             Event::Request { link, exchange, channel: Channel::Pair, bytes } => {
                 self.pair_request(tx, link, exchange, &bytes)
             }
             Event::Request { link, exchange, channel: Channel::Session, bytes } => {
                 self.session_request(tx, link, exchange, &bytes)
             }
-            Event::Answered { errand, bytes } => self.answered(tx, errand, &bytes),
-            Event::Failed { errand } => self.failed(tx, errand),
+            Event::Answered { outbound_id, bytes } => self.answered(tx, outbound_id, &bytes),
+            Event::Failed { outbound_id } => self.failed(tx, outbound_id),
             Event::Hint { bytes, .. } => self.hinted(tx, &bytes),
             Event::Room { is_short } => self.room(tx, is_short),
             Event::Full { is_full } => {
@@ -402,12 +408,12 @@ impl Live {
         }
     }
 
-    fn errand(&mut self) -> Errand {
-        self.next_errand += 1;
-        Errand(self.next_errand)
+    fn outbound_id(&mut self) -> OutboundId {
+        self.next_outbound_id += 1;
+        OutboundId(self.next_outbound_id)
     }
 
-    fn write_uses(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn write_uses(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for id in self.uses.write(tx)? {
             if self.sessions.takes_report(id)
                 && let Some(relationship) = Relationship::find(tx, id)?
@@ -419,7 +425,7 @@ impl Live {
         Ok(())
     }
 
-    fn dial(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn dial(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if let Some(last) = self.dialler.turn(tx.now.running) {
             let rows = tx.scan::<PeerRef>(&Key::table(Table::Waiting), last.map(Key::waiting).as_ref(), TURNS_MAX)?;
             let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
@@ -442,9 +448,9 @@ impl Live {
             };
             let (turn, met_stranger) = (self.dialler.turn_of(id), self.dialler.met_stranger(id));
             let addresses = relationship.whereabouts.to_dial(&relationship.their_profile.addresses, turn, met_stranger);
-            let errand = self.errand();
-            self.dialler.dialling(errand, id);
-            tx.effect(Effect::Dial { errand, addresses });
+            let outbound_id = self.outbound_id();
+            self.dialler.dialling(outbound_id, id);
+            tx.effect(Effect::Dial { outbound_id, addresses });
         }
         Ok(())
     }
@@ -457,18 +463,18 @@ impl Live {
         }
     }
 
-    fn dial_failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
-        if let Some(id) = self.dialler.dialled(errand) {
+    fn dial_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
+        if let Some(id) = self.dialler.dialled(outbound_id) {
             self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
             self.unreached(tx, id)?;
             self.release_reads_of(tx, id)?;
-        } else if let Some(id) = self.pairings.take_errand(errand) {
+        } else if let Some(id) = self.pairings.take_errand(outbound_id) {
             self.pairings.unanswered(tx, id);
         }
         Ok(())
     }
 
-    fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> Result<(), Stop> {
+    fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> Result<(), StepError> {
         // A machine that slept may be hours past its tags.
         self.hints_stale = self.hints.refresh(tx)?;
         let Some(id) = self.hints.heard(tx, bytes)? else { return Ok(()) };
@@ -483,7 +489,7 @@ impl Live {
     }
 
     /// Ends a step: sends new entries to connected peers, and dials and hints at the others.
-    fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.read_notes(tx)?;
         for id in tx.take_erased() {
             self.sessions.drop_peer(id);
@@ -523,9 +529,9 @@ impl Live {
                 // The head that leaves now lengthens its lease, also if a crash keeps us from hearing that it arrived.
                 crate::peer::log::heard(tx, &relationship)?;
             }
-            let errand = self.errand();
-            let message = Message::Sync { session, errand };
-            tx.effect(Effect::Send { errand, link, channel: Channel::Session, message });
+            let outbound_id = self.outbound_id();
+            let message = Message::Sync { session, outbound_id };
+            tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
         }
         Ok(())
     }

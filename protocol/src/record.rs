@@ -31,7 +31,7 @@ use crate::{
         command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -123,7 +123,7 @@ pub(crate) fn touch(tx: &mut Tx<'_>, record: &RecordPath) -> Result<(), StoreFau
     Ok(())
 }
 
-fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, Stop> {
+fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, StepError> {
     Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?)
 }
 
@@ -185,7 +185,7 @@ fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<FieldView, St
 }
 
 /// One field of ours.
-pub fn field(tx: &Tx<'_>, path: &FieldPath) -> Result<FieldView, Stop> {
+pub fn field(tx: &Tx<'_>, path: &FieldPath) -> Result<FieldView, StepError> {
     let row = existing(tx, &path.record)?;
     field_of(tx, &row, path)?.ok_or_else(|| no_field(&row, path).into())
 }
@@ -209,7 +209,7 @@ fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
 }
 
 /// All fields of one record of ours.
-pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, Stop> {
+pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, StepError> {
     let row = existing(tx, record)?;
     let about = about::named(tx, record)?;
     let mut views = Vec::with_capacity(row.fields.len());
@@ -221,14 +221,14 @@ pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, Stop> 
 }
 
 /// A page of our records, of one kind or of all. The cursor is a record's path.
-pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<RecordView>, Stop> {
+pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<RecordView>, StepError> {
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
     let items = rows.iter().map(|row| record_view(tx, row)).collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
 }
 
 /// What `list` shows of one record.
-pub fn one(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordView, Stop> {
+pub fn one(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordView, StepError> {
     let row = existing(tx, record)?;
     Ok(record_view(tx, &row)?)
 }
@@ -245,7 +245,7 @@ fn record_view(tx: &Tx<'_>, row: &RecordRow) -> Result<RecordView, StoreFault> {
 }
 
 /// One row more than the page holds, so that the caller sees whether there is a next one.
-fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>, Stop> {
+fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>, StepError> {
     let after = match &page.after {
         Some(cursor) => {
             let record: RecordPath = cursor.parse().map_err(|error| Refusal::bad_path(cursor, &error))?;
@@ -280,7 +280,7 @@ pub(crate) fn chunk(
     kind: &Kind,
     after: Option<&RecordPath>,
     limit: usize,
-) -> Result<Vec<RecordRow>, Stop> {
+) -> Result<Vec<RecordRow>, StepError> {
     let page = Page { limit, after: after.map(ToString::to_string) };
     let mut rows = rows(tx, Some(kind), &page)?;
     rows.truncate(limit);
@@ -296,7 +296,7 @@ pub fn columns(
     fields: &[&FieldName],
     most: usize,
     is_left_out: impl Fn(&FieldPath) -> Result<bool, StoreFault>,
-) -> Result<Vec<Vec<FieldView>>, Stop> {
+) -> Result<Vec<Vec<FieldView>>, StepError> {
     const ROWS_AT_ONCE: usize = 1_000;
     let mut columns: Vec<Vec<FieldView>> = vec![Vec::new(); fields.len()];
     let mut after = None;
@@ -323,7 +323,7 @@ pub fn columns(
 }
 
 /// All versions of a field, newest first. The cursor is a version number.
-pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<FieldView>, Stop> {
+pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<FieldView>, StepError> {
     let (record_tag, field_tag) = (tx.record_tag(&path.record), tx.field_tag(&path.field));
     let row = existing(tx, &path.record)?;
     let present = row.fields.iter().find(|field| field.name == path.field);
@@ -350,7 +350,7 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<Fie
 }
 
 /// Every field of a record, including its id, with its version.
-pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, Stop> {
+pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, StepError> {
     let row = existing(tx, record)?;
     let mut all: Vec<Removed> = row
         .fields
@@ -369,7 +369,7 @@ pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFau
 }
 
 /// A page of whole records with their values. Unless all are asked for, it ends early after [`EXPORT_PAGE_MAX_BYTES`].
-pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, Stop> {
+pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, StepError> {
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
     let (mut items, mut bytes) = (Vec::<ExportedRecord>::new(), 0);
     for row in rows.iter() {
@@ -415,7 +415,7 @@ pub(crate) fn covered(
     kind: &Kind,
     after: Option<&RecordPath>,
     limit: usize,
-) -> Result<Vec<RecordRow>, Stop> {
+) -> Result<Vec<RecordRow>, StepError> {
     if !is_companys(tx)? {
         return chunk(tx, kind, after, limit);
     }

@@ -40,7 +40,7 @@ use std::{collections::BTreeMap, convert::Infallible, path::PathBuf};
 use allod_crypto::{SecretKey, sha256};
 use allod_protocol::step::{
     store::{Batch, Row, StoreFault, View},
-    tx::{Misbehaviour, Stop},
+    tx::{Misbehaviour, StepError},
 };
 use data_encoding::HEXLOWER;
 use rand_core::{TryCryptoRng, TryRng, utils};
@@ -190,9 +190,9 @@ pub fn word(misbehaviour: Misbehaviour) -> &'static str {
     }
 }
 
-pub fn stopped(stop: Stop) -> &'static str {
+pub fn stopped(stop: StepError) -> &'static str {
     match stop {
-        Stop::Misbehaved(misbehaviour) => word(misbehaviour),
+        StepError::Misbehaved(misbehaviour) => word(misbehaviour),
         other => panic!("{other:?}"),
     }
 }

@@ -17,7 +17,7 @@ use allod_crypto::pairing::{DialAddress, Host};
 use allod_protocol::model::address::{dial_address, multiaddr};
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
-use crate::{DialFailure, Errand, limits, reach};
+use crate::{DialFailure, OutboundId, limits, reach};
 
 /// An attempt that the engine asked for.
 struct Attempt {
@@ -96,7 +96,7 @@ impl Attempt {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Established {
     /// It is the attempt's first connection.
-    Won(Errand),
+    Won(OutboundId),
     /// A slower address of an attempt that is already answered.
     TooLate,
     /// It belongs to no attempt.
@@ -106,15 +106,15 @@ pub(super) enum Established {
 /// All attempts.
 #[derive(Default)]
 pub(super) struct Dialling {
-    attempts: HashMap<Errand, Attempt>,
-    by_connection: HashMap<ConnectionId, Errand>,
+    attempts: HashMap<OutboundId, Attempt>,
+    by_connection: HashMap<ConnectionId, OutboundId>,
 }
 
 impl Dialling {
     /// Begins an attempt; [`Self::due`] then names its first address, and [`Self::open_names`] what to look up.
     pub(super) fn begin(
         &mut self,
-        errand: Errand,
+        outbound_id: OutboundId,
         addresses: &[String],
         we_are_local: bool,
         now: Instant,
@@ -126,10 +126,10 @@ impl Dialling {
         if attempt.is_over() {
             return Err(DialFailure::BadAddress);
         }
-        if self.attempts.len() >= limits::PENDING_OUT || self.attempts.contains_key(&errand) {
+        if self.attempts.len() >= limits::PENDING_OUT || self.attempts.contains_key(&outbound_id) {
             return Err(DialFailure::Busy);
         }
-        self.attempts.insert(errand, attempt);
+        self.attempts.insert(outbound_id, attempt);
         Ok(())
     }
 
@@ -165,7 +165,7 @@ impl Dialling {
     }
 
     /// Passes over the names whose time is up, and ends the attempts that have nothing left to dial.
-    pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(Errand, DialFailure)> {
+    pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(OutboundId, DialFailure)> {
         for attempt in self.attempts.values_mut().filter(|attempt| attempt.names_until <= now) {
             attempt.names.retain(|_, found| found.is_some());
         }
@@ -173,20 +173,23 @@ impl Dialling {
             let was_forbidden = attempt.tried.is_empty() && attempt.names.values().flatten().flatten().next().is_some();
             if was_forbidden { DialFailure::BadAddress } else { DialFailure::Unreachable }
         };
-        self.attempts.extract_if(|_, attempt| attempt.is_over()).map(|(errand, over)| (errand, why(&over))).collect()
+        self.attempts
+            .extract_if(|_, attempt| attempt.is_over())
+            .map(|(outbound_id, over)| (outbound_id, why(&over)))
+            .collect()
     }
 
     /// The next address whose time has come.
-    pub(super) fn due(&mut self, now: Instant) -> Option<(Errand, Multiaddr)> {
+    pub(super) fn due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
         let is_ready = |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
         let ready = self.attempts.iter_mut().filter(|(_, attempt)| is_ready(attempt));
         // Attempts without a dial in flight come first.
-        let (errand, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
+        let (outbound_id, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
         attempt.next_at = now + limits::DIAL_STAGGER;
         let address = attempt.waiting.pop_front()?;
         attempt.tried.push(address.clone());
-        Some((*errand, address))
+        Some((*outbound_id, address))
     }
 
     /// When [`Self::due`] or [`Self::take_hopeless`] is worth asking again, unless a dial or a lookup ends before.
@@ -207,47 +210,47 @@ impl Dialling {
     }
 
     /// A dial of the attempt was handed to libp2p.
-    pub(super) fn started(&mut self, errand: Errand, connection: ConnectionId) {
-        if let Some(attempt) = self.attempts.get_mut(&errand) {
+    pub(super) fn started(&mut self, outbound_id: OutboundId, connection: ConnectionId) {
+        if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
             attempt.under_way.insert(connection);
-            self.by_connection.insert(connection, errand);
+            self.by_connection.insert(connection, outbound_id);
         }
     }
 
     /// A dial failed, or was refused at once. Returns the attempt's failure when it was its last address.
     pub(super) fn failed(
         &mut self,
-        errand: Errand,
+        outbound_id: OutboundId,
         connection: ConnectionId,
         failure: DialFailure,
         now: Instant,
     ) -> Option<DialFailure> {
         self.by_connection.remove(&connection);
-        let attempt = self.attempts.get_mut(&errand)?;
+        let attempt = self.attempts.get_mut(&outbound_id)?;
         attempt.under_way.remove(&connection);
         attempt.next_at = now;
         let (over, won) = (attempt.is_over(), attempt.won);
         if over {
-            self.attempts.remove(&errand);
+            self.attempts.remove(&outbound_id);
         }
         (over && !won).then_some(failure)
     }
 
     /// The attempt that a failed connection belonged to.
-    pub(super) fn errand(&self, connection: ConnectionId) -> Option<Errand> {
+    pub(super) fn outbound_id(&self, connection: ConnectionId) -> Option<OutboundId> {
         self.by_connection.get(&connection).copied()
     }
 
     /// A connection was established.
     pub(super) fn established(&mut self, connection: ConnectionId) -> Established {
-        let Some(errand) = self.by_connection.remove(&connection) else { return Established::Foreign };
-        let Some(attempt) = self.attempts.get_mut(&errand) else { return Established::TooLate };
+        let Some(outbound_id) = self.by_connection.remove(&connection) else { return Established::Foreign };
+        let Some(attempt) = self.attempts.get_mut(&outbound_id) else { return Established::TooLate };
         attempt.under_way.remove(&connection);
         let first = !std::mem::replace(&mut attempt.won, true);
         if attempt.under_way.is_empty() {
-            self.attempts.remove(&errand);
+            self.attempts.remove(&outbound_id);
         }
-        if first { Established::Won(errand) } else { Established::TooLate }
+        if first { Established::Won(outbound_id) } else { Established::TooLate }
     }
 }
 
@@ -325,7 +328,7 @@ mod tests {
 
     #[test]
     fn a_name_leads_only_where_its_address_may_lead() {
-        let (now, errand) = (Instant::now(), Errand(1));
+        let (now, outbound_id) = (Instant::now(), OutboundId(1));
         for (ip, we_are_local, is_dialled) in [
             ("192.0.2.1", false, true),
             ("127.0.0.1", false, false),
@@ -333,56 +336,60 @@ mod tests {
             ("0.0.0.0", true, false),
         ] {
             let mut dialling = Dialling::default();
-            dialling.begin(errand, &strings(&[NAME]), we_are_local, now).unwrap();
+            dialling.begin(outbound_id, &strings(&[NAME]), we_are_local, now).unwrap();
             assert_eq!(dialling.open_names().collect::<Vec<_>>(), ["shop.example"]);
             dialling.found("shop.example", &[ip.parse().unwrap()], now);
             let refused = dialling.take_hopeless(now);
-            assert_eq!(refused, Vec::from_iter((!is_dialled).then_some((errand, DialFailure::BadAddress))), "{ip}");
+            assert_eq!(
+                refused,
+                Vec::from_iter((!is_dialled).then_some((outbound_id, DialFailure::BadAddress))),
+                "{ip}"
+            );
             let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
-            assert_eq!(dialling.due(now), is_dialled.then_some((errand, address)), "{ip}");
+            assert_eq!(dialling.due(now), is_dialled.then_some((outbound_id, address)), "{ip}");
         }
     }
 
     #[test]
     fn a_name_that_comes_first_is_dialled_first() {
-        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
-        dialling.begin(errand, &strings(&[NAME, TCP]), false, now).unwrap();
+        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        dialling.begin(outbound_id, &strings(&[NAME, TCP]), false, now).unwrap();
         assert_eq!(dialling.due(now), None);
         dialling.found("shop.example", &["192.0.2.9".parse().unwrap()], now);
-        assert_eq!(dialling.due(now), Some((errand, "/ip4/192.0.2.9/tcp/4001".parse().unwrap())));
+        assert_eq!(dialling.due(now), Some((outbound_id, "/ip4/192.0.2.9/tcp/4001".parse().unwrap())));
     }
 
     #[test]
     fn a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt() {
-        let (mut dialling, start, errand) = (Dialling::default(), Instant::now(), Errand(1));
-        dialling.begin(errand, &strings(&[NAME, TCP]), false, start).unwrap();
+        let (mut dialling, start, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        dialling.begin(outbound_id, &strings(&[NAME, TCP]), false, start).unwrap();
         let (now, connection) = (start + limits::DIAL_STAGGER, ConnectionId::new_unchecked(1));
-        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
-        dialling.started(errand, connection);
-        assert_eq!(dialling.failed(errand, connection, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
+        dialling.started(outbound_id, connection);
+        assert_eq!(dialling.failed(outbound_id, connection, DialFailure::Unreachable, now), None);
         assert_eq!(dialling.take_hopeless(now), []);
         let end = start + limits::LOOKUP_TIMEOUT;
         assert_eq!(dialling.next_at(), Some(end));
-        assert_eq!(dialling.take_hopeless(end), [(errand, DialFailure::Unreachable)]);
+        assert_eq!(dialling.take_hopeless(end), [(outbound_id, DialFailure::Unreachable)]);
         assert_eq!(dialling.next_at(), None);
     }
 
     #[test]
     fn an_attempt_that_restarts_dials_again_and_looks_its_names_up_again() {
-        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
-        dialling.begin(errand, &strings(&[TCP, NAME]), true, now).unwrap();
+        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        dialling.begin(outbound_id, &strings(&[TCP, NAME]), true, now).unwrap();
         dialling.found("shop.example", &[], now);
         let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
         assert!(dialling.due(now).is_some());
-        dialling.started(errand, before);
+        dialling.started(outbound_id, before);
         dialling.restart(|_| false, now);
         assert_eq!(dialling.open_names().count(), 1);
-        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
-        dialling.started(errand, after);
+        assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
+        dialling.started(outbound_id, after);
         dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
         assert_eq!(dialling.due(now + limits::DIAL_STAGGER), None, "loopback was allowed only without a network");
-        assert_eq!(dialling.failed(errand, before, DialFailure::Unreachable, now), None);
-        assert_eq!(dialling.established(after), Established::Won(errand));
+        assert_eq!(dialling.failed(outbound_id, before, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.established(after), Established::Won(outbound_id));
     }
 
     #[test]
@@ -394,31 +401,31 @@ mod tests {
 
     #[test]
     fn the_second_address_waits_its_turn_and_comes_at_once_after_a_failure() {
-        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
-        dialling.begin(errand, &strings(&[TCP, QUIC]), false, now).unwrap();
+        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        dialling.begin(outbound_id, &strings(&[TCP, QUIC]), false, now).unwrap();
         let first = ConnectionId::new_unchecked(1);
-        assert_eq!(dialling.due(now), Some((errand, QUIC.parse().unwrap())));
-        dialling.started(errand, first);
+        assert_eq!(dialling.due(now), Some((outbound_id, QUIC.parse().unwrap())));
+        dialling.started(outbound_id, first);
         assert_eq!(dialling.due(now), None);
         assert_eq!(dialling.next_at(), Some(now + limits::DIAL_STAGGER));
-        assert_eq!(dialling.failed(errand, first, DialFailure::Unreachable, now), None);
-        assert_eq!(dialling.due(now), Some((errand, TCP.parse().unwrap())));
+        assert_eq!(dialling.failed(outbound_id, first, DialFailure::Unreachable, now), None);
+        assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
         let second = ConnectionId::new_unchecked(2);
-        dialling.started(errand, second);
-        assert_eq!(dialling.failed(errand, second, DialFailure::Busy, now), Some(DialFailure::Busy));
+        dialling.started(outbound_id, second);
+        assert_eq!(dialling.failed(outbound_id, second, DialFailure::Busy, now), Some(DialFailure::Busy));
         assert_eq!(dialling.next_at(), None);
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
     }
 
     #[test]
     fn the_first_connection_wins_and_a_slower_one_is_too_late() {
-        let (mut dialling, now, errand) = (Dialling::default(), Instant::now(), Errand(1));
-        dialling.begin(errand, &strings(&[TCP, QUIC]), false, now).unwrap();
+        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        dialling.begin(outbound_id, &strings(&[TCP, QUIC]), false, now).unwrap();
         for id in [1, 2] {
             assert!(dialling.due(now + Duration::from_secs(id)).is_some());
-            dialling.started(errand, ConnectionId::new_unchecked(id as usize));
+            dialling.started(outbound_id, ConnectionId::new_unchecked(id as usize));
         }
-        assert_eq!(dialling.established(ConnectionId::new_unchecked(2)), Established::Won(errand));
+        assert_eq!(dialling.established(ConnectionId::new_unchecked(2)), Established::Won(outbound_id));
         assert_eq!(dialling.established(ConnectionId::new_unchecked(1)), Established::TooLate);
         assert_eq!(dialling.established(ConnectionId::new_unchecked(9)), Established::Foreign);
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
@@ -430,33 +437,33 @@ mod tests {
         let many: Vec<String> = (1..=limits::DIAL_ADDRESSES).map(|port| format!("/ip4/192.0.2.1/tcp/{port}")).collect();
         let mut ids = (0..).map(ConnectionId::new_unchecked);
         let dead = limits::PENDING_OUT / limits::DIAL_ADDRESSES;
-        for errand in 0..dead as u64 {
-            dialling.begin(Errand(errand), &many, false, now).unwrap();
+        for outbound_id in 0..dead as u64 {
+            dialling.begin(OutboundId(outbound_id), &many, false, now).unwrap();
         }
         let mut tried = Vec::new();
         for _ in 0..limits::DIAL_ADDRESSES {
-            while let Some((errand, _)) = dialling.due(now) {
+            while let Some((outbound_id, _)) = dialling.due(now) {
                 let id = ids.next().unwrap();
-                dialling.started(errand, id);
-                tried.push((errand, id));
+                dialling.started(outbound_id, id);
+                tried.push((outbound_id, id));
             }
             now += limits::DIAL_STAGGER;
         }
         assert!(tried.len() < limits::PENDING_OUT, "libp2p's places are not all taken");
         assert_eq!(dialling.next_at(), None, "the rest waits for one of these to end");
-        let alive = Errand(100);
+        let alive = OutboundId(100);
         dialling.begin(alive, &strings(&[TCP]), false, now).unwrap();
         assert_eq!(dialling.due(now), Some((alive, TCP.parse().unwrap())));
         let mut count = tried.len();
-        while let Some((errand, id)) = tried.pop() {
-            let over = dialling.failed(errand, id, DialFailure::Unreachable, now);
-            while let Some((errand, _)) = dialling.due(now) {
+        while let Some((outbound_id, id)) = tried.pop() {
+            let over = dialling.failed(outbound_id, id, DialFailure::Unreachable, now);
+            while let Some((outbound_id, _)) = dialling.due(now) {
                 let id = ids.next().unwrap();
-                dialling.started(errand, id);
-                tried.push((errand, id));
+                dialling.started(outbound_id, id);
+                tried.push((outbound_id, id));
                 count += 1;
             }
-            assert_eq!(over.is_some(), !dialling.attempts.contains_key(&errand));
+            assert_eq!(over.is_some(), !dialling.attempts.contains_key(&outbound_id));
         }
         assert_eq!(count, dead * limits::DIAL_ADDRESSES, "each address had its turn");
     }
@@ -465,15 +472,15 @@ mod tests {
     fn where_quic_gets_no_answer_each_of_many_peers_is_soon_tried_over_tcp() {
         let (mut dialling, start) = (Dialling::default(), Instant::now());
         let peers = limits::PENDING_OUT / 2;
-        for errand in 0..peers as u64 {
-            dialling.begin(Errand(errand), &strings(&[QUIC, TCP]), false, start).unwrap();
+        for outbound_id in 0..peers as u64 {
+            dialling.begin(OutboundId(outbound_id), &strings(&[QUIC, TCP]), false, start).unwrap();
         }
         let mut ids = (0..).map(ConnectionId::new_unchecked);
         for (now, address) in [(start, QUIC), (start + limits::DIAL_STAGGER, TCP)] {
             let mut tried = 0;
-            while let Some((errand, dialled)) = dialling.due(now) {
+            while let Some((outbound_id, dialled)) = dialling.due(now) {
                 assert_eq!(dialled.to_string(), address);
-                dialling.started(errand, ids.next().unwrap());
+                dialling.started(outbound_id, ids.next().unwrap());
                 tried += 1;
             }
             assert_eq!(tried, peers, "{address}");
@@ -484,11 +491,14 @@ mod tests {
     fn attempts_have_a_limit_and_an_errand_is_tried_once_at_a_time() {
         let (mut dialling, now) = (Dialling::default(), Instant::now());
         for id in 0..limits::PENDING_OUT as u64 {
-            dialling.begin(Errand(id), &strings(&[TCP]), false, now).unwrap();
+            dialling.begin(OutboundId(id), &strings(&[TCP]), false, now).unwrap();
         }
-        let over = dialling.begin(Errand(1000), &strings(&[TCP]), false, now);
+        let over = dialling.begin(OutboundId(1000), &strings(&[TCP]), false, now);
         assert_eq!(over, Err(DialFailure::Busy));
-        assert_eq!(Dialling::default().begin(Errand(1), &[], false, now), Err(DialFailure::NoAddress));
-        assert_eq!(Dialling::default().begin(Errand(1), &strings(&["junk"]), false, now), Err(DialFailure::BadAddress));
+        assert_eq!(Dialling::default().begin(OutboundId(1), &[], false, now), Err(DialFailure::NoAddress));
+        assert_eq!(
+            Dialling::default().begin(OutboundId(1), &strings(&["junk"]), false, now),
+            Err(DialFailure::BadAddress)
+        );
     }
 }

@@ -21,8 +21,8 @@ use tokio::sync::{mpsc, oneshot};
 use tracing::{debug, info};
 
 use crate::{
-    Channel, DialFailure, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, Pacing, RequestFailure,
-    StartError,
+    Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId, Pacing,
+    RequestFailure, StartError,
     admission::Seats,
     behaviour,
     behaviour::Behaviour,
@@ -76,7 +76,7 @@ pub(super) struct SwarmLoop {
     /// Doubted links with a request of a session, and when each is given up unless it answers.
     on_trial: HashMap<Link, Instant>,
     listening: Vec<(ListenerId, Multiaddr)>,
-    requests: HashMap<(Channel, OutboundRequestId), (Errand, Link)>,
+    requests: HashMap<(Channel, OutboundRequestId), (OutboundId, Link)>,
     open: HashMap<Exchange, Open>,
     by_request: HashMap<(Channel, InboundRequestId), Exchange>,
     /// Answers handed to libp2p and not yet on the wire.
@@ -196,20 +196,20 @@ impl SwarmLoop {
 
     fn on_command(&mut self, command: NetworkCommand) {
         match command {
-            NetworkCommand::Dial { errand, addresses } => {
+            NetworkCommand::Dial { outbound_id, addresses } => {
                 self.poll_routes();
                 let now = Instant::now();
                 // A change that came before this dial is no reason to repeat it, or to doubt its link.
                 self.look_for_change(now);
                 let we_are_local = self.may_dial_itself()(&addresses);
-                if let Err(reason) = self.dialling.begin(errand, &addresses, we_are_local, now) {
-                    self.dial_failed(errand, reason);
+                if let Err(reason) = self.dialling.begin(outbound_id, &addresses, we_are_local, now) {
+                    self.dial_failed(outbound_id, reason);
                 }
                 self.dial_due(now);
             }
-            NetworkCommand::Request { errand, link, channel, bytes } => {
-                if let Err(reason) = self.request(errand, link, channel, bytes) {
-                    self.outbox.must(NetworkEvent::Failed { errand, reason });
+            NetworkCommand::Request { outbound_id, link, channel, bytes } => {
+                if let Err(reason) = self.request(outbound_id, link, channel, bytes) {
+                    self.outbox.must(NetworkEvent::Failed { outbound_id, reason });
                 }
             }
             NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, bytes),
@@ -258,9 +258,9 @@ impl SwarmLoop {
         move |addresses| always || addresses.iter().any(|address| expected.contains(address))
     }
 
-    fn dial_failed(&mut self, errand: Errand, reason: DialFailure) {
+    fn dial_failed(&mut self, outbound_id: OutboundId, reason: DialFailure) {
         self.watch.failed(Instant::now());
-        self.outbox.must(NetworkEvent::DialFailed { errand, reason });
+        self.outbox.must(NetworkEvent::DialFailed { outbound_id, reason });
     }
 
     fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
@@ -290,24 +290,24 @@ impl SwarmLoop {
 
     /// Hands every name to the resolver, and every address that is due to libp2p.
     fn dial_due(&mut self, now: Instant) {
-        for (errand, reason) in self.dialling.take_hopeless(now) {
-            self.dial_failed(errand, reason);
+        for (outbound_id, reason) in self.dialling.take_hopeless(now) {
+            self.dial_failed(outbound_id, reason);
         }
         for name in self.dialling.open_names() {
             self.names.ask(name.clone());
         }
-        while let Some((errand, address)) = self.dialling.due(now) {
+        while let Some((outbound_id, address)) = self.dialling.due(now) {
             if let Some(destination) = reach::ip(&address) {
                 self.watch.dialling(destination);
             }
             let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
             let connection = options.connection_id();
-            self.dialling.started(errand, connection);
+            self.dialling.started(outbound_id, connection);
             // An error here raises no event.
             if let Err(error) = self.swarm.dial(options)
-                && let Some(reason) = self.dialling.failed(errand, connection, dial_failure(&error), now)
+                && let Some(reason) = self.dialling.failed(outbound_id, connection, dial_failure(&error), now)
             {
-                self.dial_failed(errand, reason);
+                self.dial_failed(outbound_id, reason);
             }
         }
     }
@@ -320,7 +320,13 @@ impl SwarmLoop {
         }
     }
 
-    fn request(&mut self, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) -> Result<(), RequestFailure> {
+    fn request(
+        &mut self,
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    ) -> Result<(), RequestFailure> {
         let (peer, state) = self.links.of_link(link).ok_or(RequestFailure::Gone)?;
         if bytes.len() > frame_max_bytes(channel) {
             return Err(RequestFailure::TooLarge);
@@ -334,7 +340,7 @@ impl SwarmLoop {
             self.on_trial.entry(link).or_insert(state.used + limits::DOUBTED_ANSWER);
         }
         let request = self.exchanges(channel).request(&peer, bytes);
-        self.requests.insert((channel, request), (errand, link));
+        self.requests.insert((channel, request), (outbound_id, link));
         Ok(())
     }
 

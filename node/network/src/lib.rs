@@ -38,7 +38,7 @@ mod throttle;
 mod watch;
 
 pub use allod_protocol::{
-    model::id::{Errand, Exchange, Link},
+    model::id::{Exchange, Link, OutboundId},
     step::effect::Channel,
 };
 pub use codec::Received;
@@ -96,19 +96,19 @@ pub enum NetworkEvent {
     /// This machine's addresses or routes changed, so dials that failed may work now.
     Changed,
     /// A peer is connected. `dialled` is set if a dial of ours made the link.
-    LinkUp { link: Link, dialled: Option<Errand> },
+    LinkUp { link: Link, dialled: Option<OutboundId> },
     /// The peer is gone. Failures of its requests may still follow.
     LinkDown { link: Link },
     /// The dial failed at all its addresses.
-    DialFailed { errand: Errand, reason: DialFailure },
+    DialFailed { outbound_id: OutboundId, reason: DialFailure },
     /// A peer asks. Answer or refuse it by its number; after [`limits::REQUEST_TIMEOUT`] that does nothing.
     Request { link: Link, exchange: Exchange, channel: Channel, bytes: Received },
     /// A peer announced a message over the cap. Nothing of it was read and the peer was refused.
     TooLarge { link: Link, channel: Channel, announced_bytes: u32 },
     /// The answer to a request of ours.
-    Answered { errand: Errand, bytes: Received },
+    Answered { outbound_id: OutboundId, bytes: Received },
     /// There is no answer to a request of ours.
-    Failed { errand: Errand, reason: RequestFailure },
+    Failed { outbound_id: OutboundId, reason: RequestFailure },
     /// A well-formed hint in a subscribed topic. Its author is unknown.
     Hint { topic: u8, bytes: Vec<u8> },
 }
@@ -116,9 +116,9 @@ pub enum NetworkEvent {
 /// A command from the engine to the network.
 pub enum NetworkCommand {
     /// One attempt over all addresses: [`NetworkEvent::LinkUp`] with the errand, or [`NetworkEvent::DialFailed`].
-    Dial { errand: Errand, addresses: Vec<String> },
+    Dial { outbound_id: OutboundId, addresses: Vec<String> },
     /// [`NetworkEvent::Answered`] or [`NetworkEvent::Failed`] follows, and exactly one of them.
-    Request { errand: Errand, link: Link, channel: Channel, bytes: Vec<u8> },
+    Request { outbound_id: OutboundId, link: Link, channel: Channel, bytes: Vec<u8> },
     /// Answers a peer's request.
     Answer { exchange: Exchange, bytes: Vec<u8> },
     /// Ends the exchange without an answer.
@@ -147,15 +147,15 @@ impl std::fmt::Debug for NetworkEvent {
             Self::Changed => f.write_str("Changed"),
             Self::LinkUp { link, dialled } => write!(f, "LinkUp({link:?}, {dialled:?})"),
             Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
-            Self::DialFailed { errand, reason } => write!(f, "DialFailed({errand:?}, {reason:?})"),
+            Self::DialFailed { outbound_id, reason } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
             Self::Request { link, exchange, channel, bytes } => {
                 write!(f, "Request({link:?}, {exchange:?}, {channel:?}, {} bytes)", bytes.len())
             }
             Self::TooLarge { link, channel, announced_bytes } => {
                 write!(f, "TooLarge({link:?}, {channel:?}, {announced_bytes} bytes)")
             }
-            Self::Answered { errand, bytes } => write!(f, "Answered({errand:?}, {} bytes)", bytes.len()),
-            Self::Failed { errand, reason } => write!(f, "Failed({errand:?}, {reason:?})"),
+            Self::Answered { outbound_id, bytes } => write!(f, "Answered({outbound_id:?}, {} bytes)", bytes.len()),
+            Self::Failed { outbound_id, reason } => write!(f, "Failed({outbound_id:?}, {reason:?})"),
             Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
         }
     }

@@ -29,7 +29,7 @@ struct Node {
     /// Came while something else was waited for.
     unread: VecDeque<NetworkEvent>,
     addresses: Vec<String>,
-    errands: u64,
+    outbound_ids: u64,
 }
 
 /// A node in a process that runs hundreds of other tests: what those hold is not its own memory. A test that sets the bound keeps it.
@@ -53,7 +53,7 @@ impl Node {
         let (sender, events) = mpsc::channel(256);
         let listens = config.listen.len();
         let commands = driver::start(in_company(config), seats, sender).expect("starts");
-        let mut node = Self { commands, events, unread: VecDeque::new(), addresses: Vec::new(), errands: 0 };
+        let mut node = Self { commands, events, unread: VecDeque::new(), addresses: Vec::new(), outbound_ids: 0 };
         if listens > 0 {
             node.addresses = node
                 .until("listening", |event| match event {
@@ -104,17 +104,17 @@ impl Node {
         waited.await.unwrap_or_else(|_| panic!("no {what}; instead {:?}", self.unread))
     }
 
-    fn errand(&mut self) -> Errand {
-        self.errands += 1;
-        Errand(self.errands)
+    fn outbound_id(&mut self) -> OutboundId {
+        self.outbound_ids += 1;
+        OutboundId(self.outbound_ids)
     }
 
     async fn dial(&mut self, addresses: &[String]) -> Result<Link, DialFailure> {
-        let ours = self.errand();
-        self.send(NetworkCommand::Dial { errand: ours, addresses: addresses.to_vec() }).await;
+        let ours = self.outbound_id();
+        self.send(NetworkCommand::Dial { outbound_id: ours, addresses: addresses.to_vec() }).await;
         self.until("end of a dial", |event| match event {
-            NetworkEvent::LinkUp { link, dialled: Some(errand) } if *errand == ours => Some(Ok(*link)),
-            NetworkEvent::DialFailed { errand, reason } if *errand == ours => Some(Err(*reason)),
+            NetworkEvent::LinkUp { link, dialled: Some(outbound_id) } if *outbound_id == ours => Some(Ok(*link)),
+            NetworkEvent::DialFailed { outbound_id, reason } if *outbound_id == ours => Some(Err(*reason)),
             _ => None,
         })
         .await
@@ -141,16 +141,16 @@ impl Node {
         assert_eq!(self.dial(&[]).await, Err(DialFailure::NoAddress));
     }
 
-    async fn request(&mut self, link: Link, channel: Channel, bytes: Vec<u8>) -> Errand {
-        let errand = self.errand();
-        self.send(NetworkCommand::Request { errand, link, channel, bytes }).await;
-        errand
+    async fn request(&mut self, link: Link, channel: Channel, bytes: Vec<u8>) -> OutboundId {
+        let outbound_id = self.outbound_id();
+        self.send(NetworkCommand::Request { outbound_id, link, channel, bytes }).await;
+        outbound_id
     }
 
-    async fn result(&mut self, ours: Errand) -> Result<Vec<u8>, RequestFailure> {
+    async fn result(&mut self, ours: OutboundId) -> Result<Vec<u8>, RequestFailure> {
         self.until("result", |event| match event {
-            NetworkEvent::Answered { errand, bytes } if *errand == ours => Some(Ok(bytes.to_vec())),
-            NetworkEvent::Failed { errand, reason } if *errand == ours => Some(Err(*reason)),
+            NetworkEvent::Answered { outbound_id, bytes } if *outbound_id == ours => Some(Ok(bytes.to_vec())),
+            NetworkEvent::Failed { outbound_id, reason } if *outbound_id == ours => Some(Err(*reason)),
             _ => None,
         })
         .await

@@ -1,7 +1,7 @@
 //! What many answers share: pages of a listing, times, and who was told.
 
 pub(crate) use allod_formats::time_text::{known_time, time};
-use allod_protocol::step::command::{Hindrance, Listing, Told};
+use allod_protocol::step::command::{DeliveryStatus, Hindrance, Listing};
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -49,8 +49,8 @@ pub struct ToldJson {
     pub because: Option<String>,
 }
 
-impl From<Told> for ToldJson {
-    fn from(told: Told) -> Self {
+impl From<DeliveryStatus> for ToldJson {
+    fn from(told: DeliveryStatus) -> Self {
         Self {
             peer: told.peer,
             state: told.state.as_str().into(),
@@ -60,7 +60,7 @@ impl From<Told> for ToldJson {
 }
 
 /// The list of who was told.
-pub(crate) fn told(told: Vec<Told>) -> Vec<ToldJson> {
+pub(crate) fn told(told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
     told.into_iter().map(ToldJson::from).collect()
 }
 

@@ -6,13 +6,13 @@ use allod_protocol::{
     step::{
         table::Key,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
 use super::Api;
 
-type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, Stop> + Send + Sync>;
+type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync>;
 
 struct Step<T>(Work<T>);
 
@@ -25,7 +25,7 @@ impl<T> std::fmt::Debug for Step<T> {
 impl<T: Send + Sync + 'static> Task for Step<T> {
     type Output = T;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<T, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<T, StepError> {
         self.0(tx)
     }
 }

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use super::error::{Done, Ending};
+use super::error::{CliError, Done};
 
 /// A type that a route answers with.
 pub trait Answer: DeserializeOwned + ToSchema {}
@@ -48,7 +48,7 @@ pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     T::deserialize(answer).or_else(|_| {
         let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());
         fill(&mut answer, &schema, &named);
-        T::deserialize(&answer).map_err(Ending::internal)
+        T::deserialize(&answer).map_err(CliError::internal)
     })
 }
 

@@ -22,7 +22,7 @@ use zeroize::Zeroizing;
 
 use super::{
     Session,
-    error::{Done, Ending},
+    error::{CliError, Done},
     screen::Screen,
 };
 use crate::{client::Url, messages::Facts};
@@ -44,7 +44,7 @@ pub enum Consent {
 impl Consent {
     /// Fails if there is neither `--yes` nor a person to ask.
     pub fn required(self) -> Done<Self> {
-        if self == Self::Missing { Err(Ending::usage("cli-needs-yes", Facts::none())) } else { Ok(self) }
+        if self == Self::Missing { Err(CliError::usage("cli-needs-yes", Facts::none())) } else { Ok(self) }
     }
 
     /// Like [`Consent::required`], but a node that is not running is reported first.
@@ -94,7 +94,7 @@ pub fn consent(yes: bool) -> Consent {
 /// Asks yes or no; an empty answer is no. Nothing is asked if what came before the question has reached nobody.
 pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
     let screen = &session.screen;
-    screen.still_read().map_err(|_| Ending::failed(Code::Failed, "cli-question-unseen", Facts::none()))?;
+    screen.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen", Facts::none()))?;
     let question = format!("{} {} ", screen.text(id, facts), screen.word("ask-yes-no"));
     loop {
         let answer = line(question.clone()).await?.trim().to_lowercase();
@@ -111,7 +111,7 @@ pub async fn confirm_or_end(session: &Session, consent: Consent, id: &str, facts
     if consent.required()? == Consent::Given || confirm(session, id, facts).await? {
         return Ok(());
     }
-    Err(Ending::failed(Code::Declined, "cli-not-confirmed", Facts::none()))
+    Err(CliError::failed(Code::Declined, "cli-not-confirmed", Facts::none()))
 }
 
 /// Asks for a line, with echo.
@@ -150,13 +150,13 @@ impl Source {
         if has_keyboard() {
             return Ok(Self::Terminal);
         }
-        Err(Ending::failed(Code::Locked, "cli-no-terminal", Facts::none()))
+        Err(CliError::failed(Code::Locked, "cli-no-terminal", Facts::none()))
     }
 
     /// The same for a new passphrase, which `option` names a file for.
     pub fn find_new(file: Option<&Path>, option: &'static str) -> Done<Self> {
         Self::find(file)
-            .map_err(|_| Ending::failed(Code::Locked, "cli-no-new-passphrase", Facts::none().text("option", option)))
+            .map_err(|_| CliError::failed(Code::Locked, "cli-no-new-passphrase", Facts::none().text("option", option)))
     }
 
     /// The passphrase of a vault that exists.
@@ -177,7 +177,7 @@ impl Source {
     pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
         let new = allod_core::daemon::passphrase::checked(self.read(screen, screen.word("ask-new-passphrase")).await?)?;
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
-            return Err(Ending::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
+            return Err(CliError::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
         }
         if is_weak(&new) {
             screen.remark("passphrase-weak", &Facts::none());
@@ -210,12 +210,12 @@ pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<St
     let mut text = Zeroizing::new(String::with_capacity(PHRASE_MAX_BYTES as usize + 1));
     if let Some(path) = file {
         let read = File::open(path).and_then(|file| file.take(PHRASE_MAX_BYTES).read_to_string(&mut text));
-        read.map_err(|error| Ending::file(path, &error))?;
+        read.map_err(|error| CliError::file(path, &error))?;
         return Ok(text);
     }
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
-            return Err(Ending::failed(Code::Locked, "cli-no-terminal", Facts::none()));
+            return Err(CliError::failed(Code::Locked, "cli-no-terminal", Facts::none()));
         }
         let text = hidden(session.screen.word("ask-phrase")).await?;
         // A typing mistake is reported before the person chooses a new passphrase.
@@ -228,7 +228,7 @@ pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<St
 
 async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send + 'static) -> Done<T> {
     let asked = tokio::task::spawn_blocking(ask).await;
-    Ok(asked.map_err(|_| Ending::Interrupted)??)
+    Ok(asked.map_err(|_| CliError::Interrupted)??)
 }
 
 /// Says which vault the passphrase is for.

@@ -16,11 +16,11 @@ use serde_json::{Value, json};
 use crate::messages::{Facts, Lang, Messages};
 
 /// What a verb returns.
-pub type Done<T = ()> = Result<T, Ending>;
+pub type Done<T = ()> = Result<T, CliError>;
 
 /// Why a command ends early.
 #[derive(Debug)]
-pub enum Ending {
+pub enum CliError {
     /// Something is wrong, and there are two lines about it.
     Failed(Box<Failure>),
     /// The verb has printed its failures itself; this is the exit code.
@@ -110,7 +110,7 @@ impl Failure {
     }
 }
 
-impl Ending {
+impl CliError {
     /// A failure of that message.
     #[must_use]
     pub fn failed(code: Code, id: &'static str, facts: Facts) -> Self {
@@ -153,26 +153,26 @@ impl Ending {
     }
 }
 
-impl From<Failure> for Ending {
+impl From<Failure> for CliError {
     fn from(failure: Failure) -> Self {
         Self::Failed(Box::new(failure))
     }
 }
 
-impl From<Refusal> for Ending {
+impl From<Refusal> for CliError {
     fn from(refusal: Refusal) -> Self {
         Failure::new(refusal.code(), refusal.id(), refusal.facts().into()).into()
     }
 }
 
-impl From<NodeFailure> for Ending {
+impl From<NodeFailure> for CliError {
     fn from(failure: NodeFailure) -> Self {
         Failure::new(failure.code, failure.id, failure.facts.into()).into()
     }
 }
 
 /// Our own output failed, as when the disk behind it is full.
-impl From<io::Error> for Ending {
+impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             io::ErrorKind::Interrupted => Self::Interrupted,
@@ -194,7 +194,7 @@ mod tests {
         let failure = Failure::from_json(&error);
         assert_eq!(failure.two_lines(Lang::French).0, "Aucune relation ne s’appelle «\u{a0}acme\u{a0}».");
         assert_eq!(failure.json()["error"]["message"], "You are not connected with anyone called \"acme\".");
-        assert_eq!(Ending::from(failure).exit(), 4);
+        assert_eq!(CliError::from(failure).exit(), 4);
     }
 
     #[test]

@@ -23,7 +23,7 @@ use serde_json::Value;
 use super::{
     Session,
     answers::Text,
-    error::{Done, Ending},
+    error::{CliError, Done},
     screen::Screen,
 };
 use crate::{
@@ -163,7 +163,7 @@ pub fn time(session: &Session, option: &str, typed: Option<&str>, meaning: Meani
         let day = typed::written(Type::Date, typed, session.screen.lang());
         time_text::parse_time(day.as_deref().unwrap_or(typed), meaning, now(), session.screen.zone())
             .map(time_text::rfc3339)
-            .ok_or_else(|| Ending::usage("cli-bad-time", Facts::none().text("text", typed).text("option", option)))
+            .ok_or_else(|| CliError::usage("cli-bad-time", Facts::none().text("text", typed).text("option", option)))
     };
     typed.map(read).transpose()
 }
@@ -181,8 +181,9 @@ pub fn end(session: &Session, typed: Option<&str>) -> Done<Option<String>> {
 /// A typed duration.
 pub fn duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
     let read = |typed: &str| {
-        time_text::parse_duration(typed)
-            .ok_or_else(|| Ending::usage("cli-bad-duration", Facts::none().text("text", typed).text("option", option)))
+        time_text::parse_duration(typed).ok_or_else(|| {
+            CliError::usage("cli-bad-duration", Facts::none().text("text", typed).text("option", option))
+        })
     };
     typed.map(read).transpose()
 }

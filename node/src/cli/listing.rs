@@ -9,7 +9,7 @@ use super::{
     Session,
     answers::{Answer, read},
     arguments::Page,
-    error::{Done, Ending},
+    error::{CliError, Done},
     screen::{Screen, Table},
 };
 use crate::{client::Url, messages::Facts};
@@ -139,7 +139,7 @@ impl<'a> Pages<'a> {
         let first = match self.after.take() {
             None => 0,
             Some(cursor) => {
-                cursor.parse().map_err(|_| Ending::usage("cli-bad-cursor", Facts::none().text("cursor", cursor)))?
+                cursor.parse().map_err(|_| CliError::usage("cli-bad-cursor", Facts::none().text("cursor", cursor)))?
             }
         };
         let end = match self.wanted {

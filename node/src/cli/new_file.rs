@@ -10,7 +10,7 @@ use std::{
 use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
 
-use super::error::{Done, Ending};
+use super::error::{CliError, Done};
 use crate::messages::Facts;
 
 /// What becomes of a file that has the name already.
@@ -35,7 +35,7 @@ impl NewFile {
     /// # Errors
     /// Something with that name is there, or the directory takes no file.
     pub fn begin(to: &Path, former: Former) -> Done<Self> {
-        let failed = |error: io::Error| Ending::file(to, &error);
+        let failed = |error: io::Error| CliError::file(to, &error);
         // A device or a directory is never replaced.
         let replaced = former == Former::Replaced && to.is_file();
         if to.symlink_metadata().is_ok() && !replaced {
@@ -44,7 +44,7 @@ impl NewFile {
         let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
         let facts = Facts::none().text("path", directory.display().to_string());
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => Ending::failed(Code::NotFound, "cli-no-such-directory", facts),
+            io::ErrorKind::NotFound => CliError::failed(Code::NotFound, "cli-no-such-directory", facts),
             _ => failed(error),
         })?;
         Ok(Self { to: to.to_owned(), directory: directory.to_owned(), former, file })
@@ -56,7 +56,7 @@ impl NewFile {
     /// The disk is full or refuses; nothing is left then.
     pub fn finish(self) -> Done {
         let Self { to, directory, former, file } = self;
-        let failed = |error: io::Error| Ending::file(&to, &error);
+        let failed = |error: io::Error| CliError::file(&to, &error);
         file.as_file().sync_all().map_err(failed)?;
         let persisted = match former {
             Former::Kept => file.persist_noclobber(&to),

@@ -22,7 +22,7 @@ use unicode_width::UnicodeWidthStr;
 
 use super::{
     answers::{Answer, Text, read},
-    error::{Done, Ending},
+    error::{CliError, Done},
 };
 use crate::messages::{Facts, Lang, Messages, plain};
 
@@ -255,9 +255,9 @@ impl Screen {
         Ok(())
     }
 
-    /// Fails with [`Ending::PipeClosed`] if some of stdout has reached nobody.
+    /// Fails with [`CliError::PipeClosed`] if some of stdout has reached nobody.
     pub fn still_read(&self) -> Done {
-        if self.is_unread.load(Ordering::Relaxed) { Err(Ending::PipeClosed) } else { Ok(()) }
+        if self.is_unread.load(Ordering::Relaxed) { Err(CliError::PipeClosed) } else { Ok(()) }
     }
 
     /// A sentence on stdout.

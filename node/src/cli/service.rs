@@ -12,7 +12,7 @@ use super::{
     Session, arguments,
     arguments::ServiceAction,
     asking,
-    error::{Done, Ending},
+    error::{CliError, Done},
 };
 use crate::{client::Url, messages::Facts};
 
@@ -22,7 +22,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 
 pub async fn service(session: &Session, args: arguments::Service) -> Done {
     let unit = Autostart::of(&session.home, &Settings::load(&session.home)?.node);
-    let unit = unit.ok_or_else(|| Ending::usage("cli-no-home-directory", Facts::none()))?;
+    let unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))?;
     match args.action {
         Some(ServiceAction::Install { passphrase_file }) => install(session, &unit, passphrase_file.as_deref()).await?,
         Some(ServiceAction::Remove) => remove(session, &unit).await?,
@@ -44,9 +44,9 @@ async fn is_running(session: &Session) -> bool {
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(&session.screen, file));
-    let file = file.map(|file| fs::canonicalize(file).map_err(|error| Ending::file(file, &error))).transpose()?;
+    let file = file.map(|file| fs::canonicalize(file).map_err(|error| CliError::file(file, &error))).transpose()?;
     let refused = |error: io::Error| {
-        Ending::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
+        CliError::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
     };
     // An autostart entry is only read by a desktop.
     if unit.manager == Manager::Xdg && !allod_platform::desktop::has_display() && !session.screen.is_json() {
@@ -61,14 +61,14 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         return Ok(());
     }
     let id = if unit.manager == Manager::Systemd { "cli-service-silent" } else { "cli-open-failed" };
-    Err(Ending::failed(Code::Failed, id, Facts::none().text("unit", unit.name.clone())))
+    Err(CliError::failed(Code::Failed, id, Facts::none().text("unit", unit.name.clone())))
 }
 
 async fn remove(session: &Session, unit: &Autostart) -> Done {
     if !unit.file.exists() {
         return Ok(());
     }
-    unit.remove().map_err(|error| Ending::file(&unit.file, &error))?;
+    unit.remove().map_err(|error| CliError::file(&unit.file, &error))?;
     if unit.manager == Manager::Xdg && is_running(session).await {
         session.post(&Url::new("/v1/stop"), json!({})).await?;
         becomes(session, false).await;

@@ -32,7 +32,7 @@ use super::{
     Page,
     document::{bare, come_in_first},
     letters,
-    locale::Speech,
+    locale::Locale,
     locked,
     sent::Sent,
 };
@@ -64,7 +64,7 @@ const PUBLIC: [&str; 2] = ["/link", "/style.css"];
 
 /// Links and sessions. They live in memory: after a restart `allod open` makes another.
 #[derive(Default)]
-pub struct Door {
+pub struct Auth {
     pub gate: OnceLock<Arc<Gate>>,
     tickets: Mutex<VecDeque<(String, Instant)>>,
     sessions: Mutex<VecDeque<Session>>,
@@ -85,7 +85,7 @@ fn same(one: &str, other: &str) -> bool {
     one.as_bytes().ct_eq(other.as_bytes()).into()
 }
 
-impl Door {
+impl Auth {
     /// A ticket that is good once.
     pub fn ticket(&self) -> String {
         let ticket = letters();
@@ -161,7 +161,7 @@ fn token_of(uri: &Uri) -> Option<&str> {
 
 /// Whether these headers carry a session that is awake. It stays as it is.
 pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
-    page.0.door.with(headers, |_| ()).is_some() && !page.0.door.is_closed() && !page.0.door.lacks_proof(headers)
+    page.0.auth.with(headers, |_| ()).is_some() && !page.0.auth.is_closed() && !page.0.auth.lacks_proof(headers)
 }
 
 /// Where a request comes from.
@@ -180,18 +180,18 @@ fn judge(page: &Page, request: &Request) -> Verdict {
     let is = |name: HeaderName, expected: &str| {
         request.headers().get(name).and_then(|value: &HeaderValue| value.to_str().ok()) == Some(expected)
     };
-    let (path, door) = (request.uri().path(), &page.0.door);
+    let (path, auth) = (request.uri().path(), &page.0.auth);
     let ticket = path.strip_prefix("/in/");
     if !is(HOST, &host) {
         let is_local = is(HOST, &format!("localhost:{}", page.place().port));
-        let is_launched = is_local && ticket.is_some_and(|ticket| door.take(ticket));
+        let is_launched = is_local && ticket.is_some_and(|ticket| auth.take(ticket));
         return if is_launched { Verdict::Launched } else { Verdict::Elsewhere };
     }
     if matches!(*request.method(), Method::GET | Method::HEAD) {
-        let may = ticket.is_some() || PUBLIC.contains(&path) || door.with(request.headers(), |_| ()).is_some();
+        let may = ticket.is_some() || PUBLIC.contains(&path) || auth.with(request.headers(), |_| ()).is_some();
         return if may { Verdict::Ours } else { Verdict::Foreign };
     }
-    let token = page.0.door.with(request.headers(), |session| session.token.clone());
+    let token = page.0.auth.with(request.headers(), |session| session.token.clone());
     let is_sent = token.zip(token_of(request.uri())).is_some_and(|(token, sent)| same(&token, sent));
     // Under our own referrer policy a browser says `null` for the origin of a form, so `Sec-Fetch-Site` decides.
     let is_ours = is(ORIGIN, &format!("http://{host}")) || is(ORIGIN, "null") && is(SEC_FETCH_SITE, "same-origin");
@@ -206,7 +206,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
         Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
         Verdict::Launched => {
             let (host, query) = (page.place().host(), request.uri().query().unwrap_or_default());
-            Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.door.ticket())).into_response()
+            Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.auth.ticket())).into_response()
         }
         Verdict::Foreign => come_in_first(&page),
         Verdict::Ours => until_guarded(&page, request, next).await,
@@ -225,7 +225,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
 
 /// Answers, unless the first assistant is added meanwhile: a program could begin a form before that and finish it later.
 async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
-    let gate = page.0.door.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != ASSISTANTS);
+    let gate = page.0.auth.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != ASSISTANTS);
     let Some(gate) = gate else { return next.run(request).await };
     tokio::select! {
         biased;
@@ -236,26 +236,26 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
 
 /// A link from `allod open`: a session begins, and the address is left behind.
 pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Uri) -> Response {
-    if !page.0.door.take(&ticket) {
+    if !page.0.auth.take(&ticket) {
         return come_in_first(&page);
     }
-    let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.0.door.begin());
+    let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.0.auth.begin());
     let query = Sent::of_query(&uri);
     let path = query.then();
     if query.one("launched") != "true" {
         return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
     }
     // Some browsers hold a strict cookie back along redirects that began at another host, so a page of ours takes the last step.
-    let speech = Speech::new(page.lang());
-    let content = html! { h1 { "Allod" } p { a href=(path) { (speech.word("page-go-on")) } } };
+    let locale = Locale::new(page.lang());
+    let content = html! { h1 { "Allod" } p { a href=(path) { (locale.word("page-go-on")) } } };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
-    (headers, bare(&speech, StatusCode::OK, "Allod", &content)).into_response()
+    (headers, bare(&locale, StatusCode::OK, "Allod", &content)).into_response()
 }
 
 /// Somebody with a session: what every screen is made for.
-pub struct Guest {
+pub struct PageContext {
     pub page: Page,
-    pub speech: Speech,
+    pub locale: Locale,
     pub token: String,
     /// What was done before this page.
     pub said: Option<Markup>,
@@ -265,20 +265,20 @@ pub struct Guest {
     pub query: Sent,
 }
 
-impl Guest {
+impl PageContext {
     fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
-        let (door, headers) = (&page.0.door, &parts.headers);
+        let (auth, headers) = (&page.0.auth, &parts.headers);
         // Writing down the 24 words may take long, and no node could check a passphrase yet.
-        let asleep = door.is_closed() && !page.0.first.is_under_way() || door.lacks_proof(headers);
+        let asleep = auth.is_closed() && !page.0.first.is_under_way() || auth.lacks_proof(headers);
         let is_click = !asleep && !headers.contains_key(BY_ITSELF);
         let (token, said) =
-            door.with(headers, |session| (session.token.clone(), session.said.take_if(|_| is_click)))?;
+            auth.with(headers, |session| (session.token.clone(), session.said.take_if(|_| is_click)))?;
         if is_click {
-            door.click();
+            auth.click();
         }
         let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
-        let (speech, query) = (Speech::new(page.lang()), Sent::of_query(&parts.uri));
-        Some((Self { page: page.clone(), speech, query, token, said, headers: headers.clone(), here }, asleep))
+        let (locale, query) = (Locale::new(page.lang()), Sent::of_query(&parts.uri));
+        Some((Self { page: page.clone(), locale, query, token, said, headers: headers.clone(), here }, asleep))
     }
 
     /// The screen that asks for the passphrase and then comes back here.
@@ -288,40 +288,40 @@ impl Guest {
 
     /// Keeps what was done for the next page to say.
     pub fn say_next(&self, said: Markup) {
-        self.page.0.door.with(&self.headers, |session| session.said = Some(said));
+        self.page.0.auth.with(&self.headers, |session| session.said = Some(said));
     }
 
     /// The passphrase was right: the session is awake again.
     pub fn wake(&self) {
-        let door = &self.page.0.door;
-        if door.is_closed() {
-            door.forget_proofs();
+        let auth = &self.page.0.auth;
+        if auth.is_closed() {
+            auth.forget_proofs();
         }
-        door.with(&self.headers, |session| session.proved = door.is_guarded());
-        door.click();
+        auth.with(&self.headers, |session| session.proved = auth.is_guarded());
+        auth.click();
     }
 }
 
-impl FromRequestParts<Page> for Guest {
+impl FromRequestParts<Page> for PageContext {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
         match Self::find(page, parts) {
             None => Err(come_in_first(page)),
-            Some((guest, true)) => Err(Redirect::to(&guest.opening()).into_response()),
-            Some((guest, false)) => Ok(guest),
+            Some((context, true)) => Err(Redirect::to(&context.opening()).into_response()),
+            Some((context, false)) => Ok(context),
         }
     }
 }
 
 /// Somebody with a session that may have fallen asleep: for the one screen that wakes it.
-pub struct Sleeper(pub Guest);
+pub struct Sleeper(pub PageContext);
 
 impl FromRequestParts<Page> for Sleeper {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        Guest::find(page, parts).map(|(guest, _)| Self(guest)).ok_or_else(|| come_in_first(page))
+        PageContext::find(page, parts).map(|(context, _)| Self(context)).ok_or_else(|| come_in_first(page))
     }
 }
 
@@ -331,19 +331,19 @@ mod tests {
 
     #[test]
     fn a_link_is_good_once() {
-        let door = Door::default();
-        let ticket = door.ticket();
-        assert!(!door.take("other"));
-        assert!(door.take(&ticket));
-        assert!(!door.take(&ticket));
+        let auth = Auth::default();
+        let ticket = auth.ticket();
+        assert!(!auth.take("other"));
+        assert!(auth.take(&ticket));
+        assert!(!auth.take(&ticket));
     }
 
     #[test]
     fn a_link_that_is_older_than_a_minute_lets_nobody_in() {
-        let door = Door::default();
-        let ticket = door.ticket();
-        door.tickets.lock().unwrap()[0].1 -= TICKET_LIFETIME;
-        assert!(!door.take(&ticket));
+        let auth = Auth::default();
+        let ticket = auth.ticket();
+        auth.tickets.lock().unwrap()[0].1 -= TICKET_LIFETIME;
+        assert!(!auth.take(&ticket));
     }
 
     #[test]

@@ -5,10 +5,10 @@
 use futures::FutureExt;
 use serde_json::{Value, json};
 
-use super::{auth::Guest, frame::Trouble, json::items};
+use super::{auth::PageContext, frame::Trouble, json::items};
 use crate::client::{Client, ClientError, Url};
 
-impl Guest {
+impl PageContext {
     pub async fn try_get(&self, url: &Url) -> Result<Value, ClientError> {
         self.page.client().get(url).boxed().await
     }
@@ -34,7 +34,7 @@ impl Guest {
     }
 
     pub async fn try_post(&self, url: &Url, body: Value) -> Result<Value, ClientError> {
-        self.page.client().clone().speaking(self.speech.lang()).post(url, body).boxed().await
+        self.page.client().clone().speaking(self.locale.lang()).post(url, body).boxed().await
     }
 
     pub async fn post(&self, url: &Url, body: Value) -> Result<Value, Trouble> {
@@ -54,7 +54,7 @@ impl Guest {
 
     /// The same guest on a screen about this peer, so that a person is not called "it".
     pub async fn about(mut self, peer: &str) -> Self {
-        self.speech.of_person = self.peer(peer).await.is_ok_and(|peer| peer["kind"] == "person");
+        self.locale.of_person = self.peer(peer).await.is_ok_and(|peer| peer["kind"] == "person");
         self
     }
 

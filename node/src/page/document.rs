@@ -6,7 +6,7 @@ use axum::{
 };
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-use super::{Page, locale::Speech};
+use super::{Page, locale::Locale};
 use crate::messages::{Lang, plain};
 
 pub const LOGO: &str = r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/><path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#;
@@ -30,21 +30,21 @@ pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, b
 }
 
 /// A screen without places: the first visit, a locked node, and whoever has no session.
-pub fn bare(speech: &Speech, status: StatusCode, title: &str, content: &Markup) -> Response {
+pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) -> Response {
     let body = html! {
-        a.skip href="#page" { (speech.word("page-skip")) }
+        a.skip href="#page" { (locale.word("page-skip")) }
         header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
         main #page tabindex="-1" { (content) }
     };
-    document(status, speech.lang(), title, "frame asking", &body)
+    document(status, locale.lang(), title, "frame asking", &body)
 }
 
 /// For a request without a session: nothing of the person, and how to come in.
 pub fn come_in_first(page: &Page) -> Response {
-    let speech = Speech::new(page.lang());
+    let locale = Locale::new(page.lang());
     let content = html! {
-        div.top { h1 { (speech.word("page-come-in")) } p.lead { (speech.word("page-come-in-how")) } }
+        div.top { h1 { (locale.word("page-come-in")) } p.lead { (locale.word("page-come-in-how")) } }
         pre.code { "allod open" }
     };
-    bare(&speech, StatusCode::FORBIDDEN, &speech.text("page-come-in", []), &content)
+    bare(&locale, StatusCode::FORBIDDEN, &locale.text("page-come-in", []), &content)
 }

@@ -2,14 +2,14 @@
 
 use maud::{Markup, Render, html};
 
-use super::{auth::Guest, locale::Speech};
+use super::{auth::PageContext, locale::Locale};
 
 /// A form that searches the list at `path`.
-pub fn search_form(speech: &Speech, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
+pub fn search_form(locale: &Locale, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
     html! {
         form.search role="search" action=(path) {
-            input type="search" name="q" value=(value) aria-label=(speech.text(label, [])) placeholder=(speech.text(example, []));
-            button { (speech.word("page-search")) }
+            input type="search" name="q" value=(value) aria-label=(locale.text(label, [])) placeholder=(locale.text(example, []));
+            button { (locale.word("page-search")) }
         }
     }
 }
@@ -30,9 +30,9 @@ impl<'f> Field<'f> {
     }
 
     /// `p1` and `p2`, which [`Sent::new_passphrase`](super::Sent::new_passphrase) reads.
-    pub fn new_passphrase(speech: &Speech, label: &str, is_wrong: bool) -> Markup {
+    pub fn new_passphrase(locale: &Locale, label: &str, is_wrong: bool) -> Markup {
         let field =
-            |name, id| Field { name, label: speech.word(id), kind: "password", complete: "new-password", value: "" };
+            |name, id| Field { name, label: locale.word(id), kind: "password", complete: "new-password", value: "" };
         html! { (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again")) }
     }
 
@@ -91,13 +91,13 @@ impl<'c> Choice<'c> {
     }
 }
 
-impl Guest {
+impl PageContext {
     /// A button that unfolds a form. `button` is the id of the text that sends it.
     pub fn drawer(&self, summary: Markup, action: &str, button: &str, fields: Markup) -> Markup {
         html! {
             details {
                 summary.button.second { (summary) }
-                form.opened method="post" action=(self.to(action)) { (fields) div.actions { button { (self.speech.word(button)) } } }
+                form.opened method="post" action=(self.to(action)) { (fields) div.actions { button { (self.locale.word(button)) } } }
             }
         }
     }
@@ -107,7 +107,7 @@ impl Guest {
         html! {
             form.actions method="post" action=(self.to(action)) {
                 @for (name, value) in hidden { input type="hidden" name=(name) value=(value); }
-                button { (yes) } a href=(back) { (self.speech.word(no)) }
+                button { (yes) } a href=(back) { (self.locale.word(no)) }
             }
         }
     }

@@ -12,10 +12,10 @@ use maud::{Markup, PreEscaped, Render, html};
 use serde_json::Value;
 
 use super::{
-    auth::{Guest, IDLE_MAX},
+    auth::{IDLE_MAX, PageContext},
     document::{LOGO, document},
     json::text,
-    locale::{Speech, bdi},
+    locale::{Locale, bdi},
 };
 use crate::{
     client::{ClientError, Url},
@@ -27,14 +27,14 @@ const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
 
 /// The places that are always in sight.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Room {
+pub enum Tab {
     Today,
     Data,
     Companies,
     Settings,
 }
 
-impl Room {
+impl Tab {
     const ALL: [(Self, &'static str, &'static str); 4] = [
         (Self::Today, "/", "page-place-today"),
         (Self::Data, "/data", "page-place-data"),
@@ -62,32 +62,33 @@ impl From<Response> for Trouble {
 pub type Shown = Result<Response, Trouble>;
 
 /// No such page.
-pub async fn nothing_there(guest: Guest) -> Response {
-    let speech = &guest.speech;
+pub async fn nothing_there(context: PageContext) -> Response {
+    let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (speech.word("page-nothing-there")) } }
-        div.actions { a.button href="/" { (speech.word("page-back-today")) } }
+        div.top { h1 { (locale.word("page-nothing-there")) } }
+        div.actions { a.button href="/" { (locale.word("page-back-today")) } }
     };
-    (StatusCode::NOT_FOUND, guest.screen(Room::Today, &speech.text("page-nothing-there", []), &content)).into_response()
+    (StatusCode::NOT_FOUND, context.screen(Tab::Today, &locale.text("page-nothing-there", []), &content))
+        .into_response()
 }
 
-impl Guest {
-    fn framed(&self, room: Room, class: &str, title: &str, content: &Markup) -> Response {
-        let speech = &self.speech;
+impl PageContext {
+    fn framed(&self, room: Tab, class: &str, title: &str, content: &Markup) -> Response {
+        let locale = &self.locale;
         let body = html! {
-            a.skip href="#page" { (speech.word("page-skip")) }
+            a.skip href="#page" { (locale.word("page-skip")) }
             header.rail {
-                a.brand href="/" aria-label=(speech.text("page-home", [])) { (PreEscaped(LOGO)) "Allod" }
-                nav.places aria-label=(speech.text("page-places", [])) {
+                a.brand href="/" aria-label=(locale.text("page-home", [])) { (PreEscaped(LOGO)) "Allod" }
+                nav.places aria-label=(locale.text("page-places", [])) {
                     ul {
-                        @for (each, path, id) in Room::ALL {
-                            li { a href=(path) aria-current=[(each == room).then_some("page")] { (speech.word(id)) } }
+                        @for (each, path, id) in Tab::ALL {
+                            li { a href=(path) aria-current=[(each == room).then_some("page")] { (locale.word(id)) } }
                         }
                     }
                 }
-                form.lock method="post" action=(self.to("/lock")) { button.plain { (speech.word("page-lock")) } }
+                form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.word("page-lock")) } }
             }
-            main #page tabindex="-1" data-stopped=(speech.text("page-stopped", [])) {
+            main #page tabindex="-1" data-stopped=(locale.text("page-stopped", [])) {
                 @if let Some(said) = &self.said { p.said #said role="status" { (said) } }
                 (content)
             }
@@ -95,16 +96,16 @@ impl Guest {
         };
         // The browser leaves the screen when the page closes, with scripts off too.
         let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, self.opening());
-        ([(REFRESH, closes)], document(StatusCode::OK, speech.lang(), title, class, &body)).into_response()
+        ([(REFRESH, closes)], document(StatusCode::OK, locale.lang(), title, class, &body)).into_response()
     }
 
     /// A screen with its places.
-    pub fn screen(&self, room: Room, title: &str, content: &Markup) -> Response {
+    pub fn screen(&self, room: Tab, title: &str, content: &Markup) -> Response {
         self.framed(room, "frame", title, content)
     }
 
     /// A screen that asks one thing: on a phone the places are out of the way.
-    pub fn question(&self, room: Room, title: &str, content: &Markup) -> Response {
+    pub fn question(&self, room: Tab, title: &str, content: &Markup) -> Response {
         self.framed(room, "frame asking", title, content)
     }
 
@@ -127,7 +128,7 @@ impl Guest {
 
     /// What went wrong, what is safe, and what to do.
     pub fn trouble(&self, error: &ClientError) -> Trouble {
-        let speech = &self.speech;
+        let locale = &self.locale;
         let (id, status, why) = match error {
             ClientError::Answered(error) if error["code"] == "locked" => {
                 return go(&self.opening()).into();
@@ -159,20 +160,20 @@ impl Guest {
             _ => Some("page-trouble-safe"),
         };
         let content = html! {
-            div.top { h1 { (speech.word(id)) } }
+            div.top { h1 { (locale.word(id)) } }
             div.note.bad role="alert" {
                 @if let Some(why) = why { p { b { (bdi(&why)) } } }
-                @if let Some(outcome) = outcome { p { (speech.word(outcome)) } }
+                @if let Some(outcome) = outcome { p { (locale.word(outcome)) } }
             }
-            div.actions { a.button href="/" { (speech.word("page-back-today")) } }
+            div.actions { a.button href="/" { (locale.word("page-back-today")) } }
         };
-        (status, self.screen(Room::Today, &speech.text(id, []), &content)).into_response().into()
+        (status, self.screen(Tab::Today, &locale.text(id, []), &content)).into_response().into()
     }
 
     /// The first of the two lines that the terminal would show: what happened.
     #[must_use]
     pub fn reason(&self, error: &Value) -> String {
-        let known = error["id"].as_str().and_then(|id| self.speech.terminal(id, &Facts::of_json(&error["facts"])));
+        let known = error["id"].as_str().and_then(|id| self.locale.terminal(id, &Facts::of_json(&error["facts"])));
         known.unwrap_or_else(|| text(&error["message"]).to_owned())
     }
 
@@ -219,11 +220,11 @@ pub fn back(path: &str, name: impl Render) -> Markup {
 }
 
 /// The places inside one place.
-pub fn local(speech: &Speech, label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
+pub fn local(locale: &Locale, label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
     html! {
-        nav.local aria-label=(speech.text(label, [])) {
+        nav.local aria-label=(locale.text(label, [])) {
             @for (path, id) in places {
-                a href=(path) aria-current=[(*path == here).then_some("page")] { (speech.word(id)) }
+                a href=(path) aria-current=[(*path == here).then_some("page")] { (locale.word(id)) }
             }
         }
     }

@@ -6,11 +6,11 @@ use serde_json::Value;
 
 use super::{
     Page,
-    auth::Guest,
+    auth::PageContext,
     form::search_form,
-    frame::{Room, Shown, Trouble, back, company_path},
+    frame::{Shown, Tab, Trouble, back, company_path},
     json::{number, text, texts, time},
-    locale::{Speech, bdi, marked},
+    locale::{Locale, bdi, marked},
     overview::LATEST,
     paging::LINES,
     route::get,
@@ -32,22 +32,22 @@ pub struct Event {
 }
 
 /// The newest things that happened, newest first.
-pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<Vec<Event>, Trouble> {
+pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> Result<Vec<Event>, Trouble> {
     let entries = match peer {
-        Some(_) => guest.latest(peer, 0, LINES).await?,
-        None => guest.overview().await?.latest.clone(),
+        Some(_) => context.latest(peer, 0, LINES).await?,
+        None => context.overview().await?.latest.clone(),
     };
-    let speech = &guest.speech;
-    let mut events: Vec<Event> = events(speech, &entries).take(most).collect();
+    let locale = &context.locale;
+    let mut events: Vec<Event> = events(locale, &entries).take(most).collect();
     // A company's own page says it beside its chart.
     let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
     for event in &mut events {
         let Some(peer) = event.used_by.take().filter(|peer| !judged.contains(peer)) else { continue };
-        let used = guest.all(&crate::client::Url::new("/v1/used").with("peer", &peer), usize::MAX).await?;
+        let used = context.all(&crate::client::Url::new("/v1/used").with("peer", &peer), usize::MAX).await?;
         if let Some(usual) = usual::exceeded(&used) {
             event.said = html! {
                 (event.said) br;
-                span.small { (speech.say("page-used-unusual", [("count", usual.into())])) " " a href={ (company_path(&peer)) "#used" } { (speech.word("page-used-see")) } }
+                span.small { (locale.say("page-used-unusual", [("count", usual.into())])) " " a href={ (company_path(&peer)) "#used" } { (locale.word("page-used-see")) } }
             };
         }
         judged.push(peer);
@@ -55,17 +55,17 @@ pub async fn of_late(guest: &Guest, peer: Option<&str>, most: usize) -> Result<V
     Ok(events)
 }
 
-fn events(speech: &Speech, entries: &[std::sync::Arc<Value>]) -> impl Iterator<Item = Event> {
+fn events(locale: &Locale, entries: &[std::sync::Arc<Value>]) -> impl Iterator<Item = Event> {
     entries.iter().filter_map(|entry| {
-        let said = tell(speech, entry)?;
-        let when = time(&entry["at"]).map(|at| speech.moment(at)).unwrap_or_default();
+        let said = tell(locale, entry)?;
+        let when = time(&entry["at"]).map(|at| locale.moment(at)).unwrap_or_default();
         let used_by = (entry["summary_of"]["id"] == "log-used").then(|| text(&entry["peer"]).to_owned());
         Some(Event { at: text(&entry["at"]).to_owned(), when, said, used_by })
     })
 }
 
 /// An entry as a sentence; nothing for what only machines say to each other.
-fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
+fn tell(locale: &Locale, entry: &Value) -> Option<Markup> {
     let ours = entry["direction"] == "sent";
     let by_rule = entry["summary_of"]["facts"]["by"] == "rule";
     let id = match (text(&entry["summary_of"]["id"]), ours) {
@@ -107,14 +107,14 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
     let is_held =
         matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-lent" | "page-happened-rule-lent");
     let things = if is_held {
-        mention(speech, &selectors)
+        mention(locale, &selectors)
     } else if matches!(id, "page-happened-lent-you" | "page-happened-took-back" | "page-happened-you-gave-back") {
-        mention_theirs(speech, &selectors)
+        mention_theirs(locale, &selectors)
     } else {
-        mention_own(speech, &selectors)
+        mention_own(locale, &selectors)
     };
     let purpose = format!("page-for-{}", text(&facts["purpose"]));
-    let purpose = if speech.has(&purpose) { speech.text(&purpose, []) } else { String::new() };
+    let purpose = if locale.has(&purpose) { locale.text(&purpose, []) } else { String::new() };
     // A report counts each field, and one look at an address is one use.
     let count = (number(&facts["count"]) / selectors.len().max(1) as u64).max(1);
     let parts = [
@@ -124,33 +124,33 @@ fn tell(speech: &Speech, entry: &Value) -> Option<Markup> {
         ("count", count.into()),
         ("text", text(&facts["text"]).into()),
     ];
-    Some(speech.say(id, parts))
+    Some(locale.say(id, parts))
 }
 
 /// "your address and your name", marked: a company has them.
 #[must_use]
-pub fn mention(speech: &Speech, selectors: &[&str]) -> Markup {
-    let named: Vec<Markup> = named(speech, selectors).into_iter().map(marked).collect();
-    speech.some_of(&named)
+pub fn mention(locale: &Locale, selectors: &[&str]) -> Markup {
+    let named: Vec<Markup> = named(locale, selectors).into_iter().map(marked).collect();
+    locale.some_of(&named)
 }
 
 /// The same, where no company has them.
 #[must_use]
-pub fn mention_own(speech: &Speech, selectors: &[&str]) -> Markup {
-    speech.some_of(&named(speech, selectors))
+pub fn mention_own(locale: &Locale, selectors: &[&str]) -> Markup {
+    locale.some_of(&named(locale, selectors))
 }
 
 /// "Phone and Address", where they are the other side's.
 #[must_use]
-pub fn mention_theirs(speech: &Speech, selectors: &[&str]) -> Markup {
-    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)).collect());
-    speech.some_of(&things.iter().map(|thing| bdi(&thing.label)).collect::<Vec<_>>())
+pub fn mention_theirs(locale: &Locale, selectors: &[&str]) -> Markup {
+    let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
+    locale.some_of(&things.iter().map(|thing| bdi(&thing.label)).collect::<Vec<_>>())
 }
 
-fn named(speech: &Speech, selectors: &[&str]) -> Vec<Markup> {
-    let things = things::gather(speech, selectors.iter().map(|selector| (*selector, None)).collect());
+fn named(locale: &Locale, selectors: &[&str]) -> Vec<Markup> {
+    let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
     let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
-    let name = |thing| if own(thing) { things::yours(speech, &thing.label).render() } else { bdi(&thing.label) };
+    let name = |thing| if own(thing) { things::yours(locale, &thing.label).render() } else { bdi(&thing.label) };
     things.iter().map(name).collect()
 }
 
@@ -164,38 +164,38 @@ pub fn list(events: &[Event]) -> Markup {
     }
 }
 
-async fn all(guest: Guest, asked: Sent) -> Shown {
+async fn all(context: PageContext, asked: Sent) -> Shown {
     let peer = asked.some("peer");
-    let (speech, skipped, overview) = (&guest.speech, guest.skipped(), guest.overview().await?);
+    let (locale, skipped, overview) = (&context.locale, context.skipped(), context.overview().await?);
     let words = asked.one("q").to_lowercase();
     let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = html! { (words) }.0;
         let found: Vec<Event> =
-            events(speech, &overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
+            events(locale, &overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
         let lines = found.len();
         (found.into_iter().skip(skipped).take(LINES).collect(), lines)
     } else if peer.is_none() && skipped + LINES < LATEST {
-        (events(speech, guest.paged(&overview.latest)).collect(), overview.latest.len())
+        (events(locale, context.paged(&overview.latest)).collect(), overview.latest.len())
     } else {
-        let entries = guest.latest(peer, skipped, LINES + 1).await?;
-        (events(speech, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
+        let entries = context.latest(peer, skipped, LINES + 1).await?;
+        (events(locale, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
     };
     let month = |event: &Event| {
-        allod_formats::time_text::parse_rfc3339(&event.at).map(|at| speech.month(at)).unwrap_or_default()
+        allod_formats::time_text::parse_rfc3339(&event.at).map(|at| locale.month(at)).unwrap_or_default()
     };
     let content = html! {
-        (peer.map_or_else(|| back("/", speech.word("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
-        div.top { h1 { (speech.word("page-happened-title")) } p.lead { (speech.word("page-happened-same")) } }
-        (search_form(speech, "/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
-        @if shown.is_empty() && words.is_empty() { p { (speech.word("page-happened-nothing")) } }
-        @else if shown.is_empty() { p { (speech.say("page-found-title", [("count", 0_u64.into()), ("words", asked.exact("q").into())])) } }
+        (peer.map_or_else(|| back("/", locale.word("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
+        div.top { h1 { (locale.word("page-happened-title")) } p.lead { (locale.word("page-happened-same")) } }
+        (search_form(locale, "/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
+        @if shown.is_empty() && words.is_empty() { p { (locale.word("page-happened-nothing")) } }
+        @else if shown.is_empty() { p { (locale.say("page-found-title", [("count", 0_u64.into()), ("words", asked.exact("q").into())])) } }
         @for of_month in shown.chunk_by(|one, next| month(one) == month(next)) {
             section.part { h2.sentence { (month(&of_month[0])) } (list(of_month)) }
         }
-        (guest.pager(lines))
-        @if !words.is_empty() && overview.latest.len() == LATEST { p.soft { (speech.word("page-happened-searched")) } }
+        (context.pager(lines))
+        @if !words.is_empty() && overview.latest.len() == LATEST { p.soft { (locale.word("page-happened-searched")) } }
     };
-    Ok(guest.screen(Room::Today, &speech.text("page-happened-title", []), &content))
+    Ok(context.screen(Tab::Today, &locale.text("page-happened-title", []), &content))
 }
 
 /// The words of a sentence in small letters, still escaped.

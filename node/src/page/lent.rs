@@ -6,7 +6,7 @@ use allod_protocol::model::time::Timestamp;
 use serde_json::Value;
 
 use super::{
-    auth::Guest,
+    auth::PageContext,
     frame::Trouble,
     json::{list, text, texts, time},
     things::parts,
@@ -27,16 +27,16 @@ pub struct Holding {
 
 impl Lent {
     /// All that is lent.
-    pub async fn all(guest: &Guest) -> Result<Self, Trouble> {
-        let overview = guest.overview().await?;
+    pub async fn all(context: &PageContext) -> Result<Self, Trouble> {
+        let overview = context.overview().await?;
         let grants = overview.companies.values().flat_map(|company| &company.grants);
         let running = grants.filter(|grant| matches!(text(&grant["state"]), "active" | "suspended"));
         Ok(Self { grants: running.cloned().collect() })
     }
 
     /// All that is lent to one company.
-    pub async fn to(guest: &Guest, peer: &str) -> Result<Self, Trouble> {
-        let mut lent = Self::all(guest).await?;
+    pub async fn to(context: &PageContext, peer: &str) -> Result<Self, Trouble> {
+        let mut lent = Self::all(context).await?;
         lent.grants.retain(|grant| grant["peer"] == peer);
         Ok(lent)
     }

@@ -61,14 +61,14 @@ impl From<Markup> for Part<'_> {
 
 /// One reader's language and day.
 #[derive(Clone)]
-pub struct Speech {
+pub struct Locale {
     lang: Lang,
     now: ZonedDateTime,
     /// The screen is about a person. A sentence that has a form ending in `-person` is said in that form.
     pub of_person: bool,
 }
 
-impl Speech {
+impl Locale {
     /// For a reader of this language, now and here.
     #[must_use]
     pub fn new(lang: Lang) -> Self {
@@ -160,7 +160,7 @@ impl Speech {
         }
     }
 
-    /// As [`Speech::list`], for what may be very many: "a, b, c and 26 others".
+    /// As [`Locale::list`], for what may be very many: "a, b, c and 26 others".
     #[must_use]
     pub fn some_of(&self, parts: &[Markup]) -> Markup {
         const NAMED: usize = 4;
@@ -317,10 +317,10 @@ pub fn marked(text: impl Render) -> Markup {
 mod tests {
     use super::*;
 
-    fn speech(lang: Lang) -> Speech {
+    fn locale(lang: Lang) -> Locale {
         let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let now: jiff::Timestamp = "2027-01-11T09:00:00Z".parse().unwrap();
-        Speech { lang, now: now.to_zoned_datetime(zone), of_person: false }
+        Locale { lang, now: now.to_zoned_datetime(zone), of_person: false }
     }
 
     fn time(text: &str) -> Timestamp {
@@ -329,7 +329,7 @@ mod tests {
 
     #[test]
     fn days_read_as_people_say_them() {
-        let (english, french) = (speech(Lang::English), speech(Lang::French));
+        let (english, french) = (locale(Lang::English), locale(Lang::French));
         for (at, en, fr) in [
             ("2027-01-11T08:12:00Z", "Today, 09:12", "Aujourd’hui, 9\u{a0}h\u{a0}12"),
             ("2027-01-10T20:00:00Z", "Yesterday", "Hier"),
@@ -344,14 +344,14 @@ mod tests {
 
     #[test]
     fn amounts_have_the_signs_of_the_language() {
-        assert_eq!(speech(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
-        assert_eq!(speech(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
-        assert_eq!(speech(Lang::French).amount("120"), "120");
+        assert_eq!(locale(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
+        assert_eq!(locale(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
+        assert_eq!(locale(Lang::French).amount("120"), "120");
     }
 
     #[test]
     fn a_name_cannot_be_markup_and_cannot_turn_a_sentence_around() {
-        let said = speech(Lang::English)
+        let said = locale(Lang::English)
             .say("page-company-asks", [("peer", "<b>\u{202e}X</b>".into()), ("count", 1usize.into())]);
         assert!(said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"), "{}", said.0);
     }

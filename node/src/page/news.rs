@@ -7,7 +7,7 @@ use std::time::Duration;
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::{Page, auth::Guest, locale::Speech};
+use super::{Page, auth::PageContext, locale::Locale};
 use crate::client::{ClientError, Url};
 
 /// A deadline is near from this long before it.
@@ -88,20 +88,20 @@ impl Render for Item {
     }
 }
 
-/// What a source works with. Notifications are made without a browser, so this is less than a `Guest`.
+/// What a source works with. Notifications are made without a browser, so this is less than a `PageContext`.
 pub struct Reader {
-    pub speech: Speech,
+    pub locale: Locale,
     page: Page,
     token: String,
 }
 
 impl Reader {
-    pub fn of(guest: &Guest) -> Self {
-        Self { speech: guest.speech.clone(), page: guest.page.clone(), token: guest.token.clone() }
+    pub fn of(context: &PageContext) -> Self {
+        Self { locale: context.locale.clone(), page: context.page.clone(), token: context.token.clone() }
     }
 
     pub fn unattended(page: &Page) -> Self {
-        Self { speech: Speech::new(page.lang()), page: page.clone(), token: String::new() }
+        Self { locale: Locale::new(page.lang()), page: page.clone(), token: String::new() }
     }
 
     /// Asks the control API.

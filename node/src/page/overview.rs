@@ -9,7 +9,7 @@ use serde_json::Value;
 use tokio::sync::Mutex;
 
 use super::{
-    auth::Guest,
+    auth::PageContext,
     frame::Trouble,
     json::{list, number, text, texts},
 };
@@ -56,7 +56,7 @@ pub struct Overview {
 /// The overview that was read last.
 pub type Cache = Mutex<Option<Arc<Overview>>>;
 
-impl Guest {
+impl PageContext {
     /// All companies as they are now.
     pub async fn overview(&self) -> Result<Arc<Overview>, Trouble> {
         let mut cached = self.page.0.overview.lock().await;
@@ -101,20 +101,20 @@ impl Guest {
 }
 
 impl Overview {
-    async fn read(guest: &Guest) -> Result<Self, Trouble> {
-        let peers = guest.get(&Url::new("/v1/peers")).await?;
+    async fn read(context: &PageContext) -> Result<Self, Trouble> {
+        let peers = context.get(&Url::new("/v1/peers")).await?;
         let mut overview =
             Self { companies: super::json::items(&peers).iter().map(Company::of).collect(), ..Self::default() };
-        overview.add(guest, None).await?;
+        overview.add(context, None).await?;
         Ok(overview)
     }
 
-    async fn updated(mut self, guest: &Guest, changed: &[&str]) -> Result<Self, Trouble> {
+    async fn updated(mut self, context: &PageContext, changed: &[&str]) -> Result<Self, Trouble> {
         self.companies.retain(|_, company| !changed.contains(&company.id.as_str()));
         self.latest.retain(|entry| self.companies.contains_key(text(&entry["peer"])));
         for id in changed {
-            self.companies.extend([Company::of(&guest.peer(id).await?)]);
-            self.add(guest, Some(id)).await?;
+            self.companies.extend([Company::of(&context.peer(id).await?)]);
+            self.add(context, Some(id)).await?;
         }
         // The sort is stable, so entries of one company with the same time keep their order.
         self.latest.sort_by_cached_key(|entry| std::cmp::Reverse(text(&entry["at"]).to_owned()));
@@ -123,14 +123,14 @@ impl Overview {
     }
 
     /// Adds the grants and the newest entries of one company, or of all.
-    async fn add(&mut self, guest: &Guest, peer: Option<&str>) -> Result<(), Trouble> {
+    async fn add(&mut self, context: &PageContext, peer: Option<&str>) -> Result<(), Trouble> {
         let url = Url::new("/v1/grants").with("direction", "given").with_some("peer", peer);
-        for grant in guest.all(&url, usize::MAX).await? {
+        for grant in context.all(&url, usize::MAX).await? {
             if let Some(company) = self.companies.get_mut(text(&grant["peer"])) {
                 company.grants.push(Arc::new(grant));
             }
         }
-        self.latest.extend(guest.latest(peer, 0, LATEST).await?);
+        self.latest.extend(context.latest(peer, 0, LATEST).await?);
         Ok(())
     }
 }

@@ -2,12 +2,12 @@
 
 use maud::{Markup, html};
 
-use super::auth::Guest;
+use super::auth::PageContext;
 
 /// Lines of one page: with the longest names they stay below 100 KB.
 pub const LINES: usize = 50;
 
-impl Guest {
+impl PageContext {
     /// How many lines come before this page.
     pub fn skipped(&self) -> usize {
         self.query.one("skip").parse::<u32>().unwrap_or(0) as usize
@@ -27,8 +27,8 @@ impl Guest {
         html! {
             @if skipped > 0 || lines > LINES {
                 p.actions {
-                    @if skipped > 0 { a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(LINES)) } { (self.speech.word("page-previous")) } }
-                    @if skipped + LINES < lines { a rel="next" href={ "?" (others) "skip=" (skipped + LINES) } { (self.speech.word("page-more")) } }
+                    @if skipped > 0 { a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(LINES)) } { (self.locale.word("page-previous")) } }
+                    @if skipped + LINES < lines { a rel="next" href={ "?" (others) "skip=" (skipped + LINES) } { (self.locale.word("page-more")) } }
                 }
             }
         }

@@ -2,7 +2,7 @@
 
 use maud::Markup;
 
-use super::{frame::local, locale::Speech, things::parts};
+use super::{frame::local, locale::Locale, things::parts};
 use crate::client::Url;
 
 const COMPANY_PLACES: &[(&str, &str)] = &[
@@ -15,8 +15,8 @@ const COMPANY_PLACES: &[(&str, &str)] = &[
 
 /// The places inside Companies.
 #[must_use]
-pub fn company_places(speech: &Speech, here: &str) -> Markup {
-    local(speech, "page-place-companies", here, COMPANY_PLACES)
+pub fn company_places(locale: &Locale, here: &str) -> Markup {
+    local(locale, "page-place-companies", here, COMPANY_PLACES)
 }
 
 const DATA_PLACES: [(&str, &str); 3] =
@@ -24,8 +24,8 @@ const DATA_PLACES: [(&str, &str); 3] =
 
 /// The places inside My data.
 #[must_use]
-pub fn data_places(speech: &Speech, here: &str) -> Markup {
-    local(speech, "page-place-data", here, &DATA_PLACES)
+pub fn data_places(locale: &Locale, here: &str) -> Markup {
+    local(locale, "page-place-data", here, &DATA_PLACES)
 }
 
 /// The page that takes these back; all of it if none are named.

@@ -4,10 +4,10 @@ use maud::html;
 use serde_json::Value;
 
 use super::{
-    auth::Guest,
-    frame::{Room, Trouble},
+    auth::PageContext,
+    frame::{Tab, Trouble},
     json::items,
-    locale::Speech,
+    locale::Locale,
     places::record_path,
     things,
     things::ME,
@@ -18,27 +18,27 @@ use crate::client::Url;
 const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 
 /// Asks the search index. After unlocking or a large import it is still being filled, and a page says so instead.
-pub async fn indexed(guest: &Guest, url: &Url) -> Result<Value, Trouble> {
-    tokio::time::timeout(INDEX_AWAITED, guest.get(url)).await.unwrap_or_else(|_| {
-        let speech = &guest.speech;
+pub async fn indexed(context: &PageContext, url: &Url) -> Result<Value, Trouble> {
+    tokio::time::timeout(INDEX_AWAITED, context.get(url)).await.unwrap_or_else(|_| {
+        let locale = &context.locale;
         let content = html! {
-            div.top { h1 { (speech.word("page-data-reading")) } p.lead { (speech.word("page-data-reading-how")) } }
-            div.actions data-wait { a.button href=(guest.here.to_string()) { (speech.word("page-look-again")) } a href=(record_path(ME)) { (speech.word("page-about-me")) } }
+            div.top { h1 { (locale.word("page-data-reading")) } p.lead { (locale.word("page-data-reading-how")) } }
+            div.actions data-wait { a.button href=(context.here.to_string()) { (locale.word("page-look-again")) } a href=(record_path(ME)) { (locale.word("page-about-me")) } }
         };
-        Err(guest.screen(Room::Data, &speech.text("page-place-data", []), &content).into())
+        Err(context.screen(Tab::Data, &locale.text("page-place-data", []), &content).into())
     })
 }
 
 /// What stands beside its name: an amount with its day, or how to reach a person.
-pub fn beside(speech: &Speech, fields: &Value) -> String {
-    let one = |name: &str| things::value(speech, &fields[name]);
-    let amount = if fields["unit"].is_null() { things::money(speech, &fields["amount"]) } else { one("amount") };
+pub fn beside(locale: &Locale, fields: &Value) -> String {
+    let one = |name: &str| things::value(locale, &fields[name]);
+    let amount = if fields["unit"].is_null() { things::money(locale, &fields["amount"]) } else { one("amount") };
     let amount = format!("{amount}\u{a0}{}{}", one("currency"), one("unit")).trim().to_owned();
     let parts = [amount, one("date"), one("phone"), one("city")];
     parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(", ")
 }
 
 /// The person's own details, by field name; empty where there are none.
-pub async fn own_details(guest: &Guest) -> Result<Vec<Value>, Trouble> {
-    Ok(things::in_order(items(&guest.get_or_null(&Url::new("/v1/fields").with("path", ME)).await?)))
+pub async fn own_details(context: &PageContext) -> Result<Vec<Value>, Trouble> {
+    Ok(things::in_order(items(&context.get_or_null(&Url::new("/v1/fields").with("path", ME)).await?)))
 }

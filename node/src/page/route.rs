@@ -1,6 +1,6 @@
 //! Makes a route of a screen's function. All share one axum handler, because axum compiles a tower of services for each.
 //!
-//! The function takes a [`Guest`], then optionally a `String` with the path's parameters joined by `/`, then optionally a [`Sent`].
+//! The function takes a [`PageContext`], then optionally a `String` with the path's parameters joined by `/`, then optionally a [`Sent`].
 
 use std::sync::Arc;
 
@@ -11,9 +11,9 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{Page, auth::Guest, sent::Sent};
+use super::{Page, auth::PageContext, sent::Sent};
 
-type Erased = Arc<dyn Fn(Guest, String, Sent) -> BoxFuture<'static, Response> + Send + Sync>;
+type Erased = Arc<dyn Fn(PageContext, String, Sent) -> BoxFuture<'static, Response> + Send + Sync>;
 
 pub trait Screen<Arguments> {
     fn erase(self) -> Erased;
@@ -23,11 +23,11 @@ macro_rules! screen {
     (|$named:pat_param, $sent:pat_param| $($argument:ident: $type:ty),*) => {
         impl<F, R> Screen<($($type,)*)> for F
         where
-            F: Fn(Guest, $($type),*) -> R + Send + Sync + 'static,
+            F: Fn(PageContext, $($type),*) -> R + Send + Sync + 'static,
             R: Future<Output: IntoResponse> + Send + 'static,
         {
             fn erase(self) -> Erased {
-                Arc::new(move |guest, $named, $sent| self(guest, $($argument),*).map(IntoResponse::into_response).boxed())
+                Arc::new(move |context, $named, $sent| self(context, $($argument),*).map(IntoResponse::into_response).boxed())
             }
         }
     };
@@ -52,9 +52,9 @@ pub fn get_post<A, B>(shown: impl Screen<A>, sent: impl Screen<B>) -> MethodRout
 }
 
 fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
-    on(method, move |guest: Guest, path: RawPathParams, sent: Sent| {
+    on(method, move |context: PageContext, path: RawPathParams, sent: Sent| {
         // `company_path` puts a space before some names.
         let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
-        screen(guest, named.join("/"), sent)
+        screen(context, named.join("/"), sent)
     })
 }

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{
     json::{text, time},
-    locale::{Speech, bdi},
+    locale::{Locale, bdi},
 };
 use crate::{
     letter::long_date,
@@ -58,9 +58,9 @@ pub fn schema(kind: &str) -> Option<&'static Schema> {
 
 /// What a field is called: by its schema, else by its own name as words. `phone_2` is the second phone.
 #[must_use]
-pub fn field_label(speech: &Speech, kind: &str, field: &str) -> String {
+pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
-        return speech.text("page-answer-criteria-of", [("thing", field_label(speech, kind, concluded).into())]);
+        return locale.text("page-answer-criteria-of", [("thing", field_label(locale, kind, concluded).into())]);
     }
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
@@ -68,14 +68,14 @@ pub fn field_label(speech: &Speech, kind: &str, field: &str) -> String {
     };
     let known = |name: &str| {
         // A company's own kinds, such as `invoice`, mostly use the English names of a payment's fields.
-        let like = || schema("transaction").filter(|_| speech.lang() == Lang::French);
+        let like = || schema("transaction").filter(|_| locale.lang() == Lang::French);
         let field = schema(kind).or_else(like)?.field(&FieldName::parse(name).ok()?)?;
-        Some(if speech.lang() == Lang::French { field.fr.clone() } else { field.en.clone() })
+        Some(if locale.lang() == Lang::French { field.fr.clone() } else { field.en.clone() })
     };
     match known(base) {
         Some(label) if number.is_empty() => label,
         Some(label) => format!("{label} {number}"),
-        None if field == "their_id" => speech.text("page-answer-their-id", []),
+        None if field == "their_id" => locale.text("page-answer-their-id", []),
         None => as_words(field),
     }
 }
@@ -95,22 +95,22 @@ pub fn in_order(fields: &[Value]) -> Vec<Value> {
 
 /// What a kind of records is called.
 #[must_use]
-pub fn kind_label(speech: &Speech, kind: &str) -> String {
+pub fn kind_label(locale: &Locale, kind: &str) -> String {
     let id = format!("page-kind-{kind}");
-    if speech.has(&id) {
-        return speech.text(&id, []);
+    if locale.has(&id) {
+        return locale.text(&id, []);
     }
     match schema(kind) {
-        Some(schema) if speech.lang() == Lang::French => schema.fr.clone(),
+        Some(schema) if locale.lang() == Lang::French => schema.fr.clone(),
         Some(schema) => schema.en.clone(),
         None => as_words(kind),
     }
 }
 
 /// `chloé-besson` as `Chloé Besson`. The id of a given record says nothing, so its kind stands in for it.
-fn as_name(speech: &Speech, kind: &str, id: &str) -> String {
+fn as_name(locale: &Locale, kind: &str, id: &str) -> String {
     if id.starts_with("given-") {
-        return kind_label(speech, kind);
+        return kind_label(locale, kind);
     }
     id.split('-').map(as_words).collect::<Vec<_>>().join(" ")
 }
@@ -123,58 +123,58 @@ fn as_words(name: &str) -> String {
 
 /// What a selector is called: the field's name alone for the person's own details, else with whose or of how many it is.
 #[must_use]
-pub fn selector_label(speech: &Speech, selector: &str) -> String {
+pub fn selector_label(locale: &Locale, selector: &str) -> String {
     let (kind, id, field) = parts(selector);
-    let label = if field == "id" { speech.text("page-thing-exists", []) } else { field_label(speech, kind, field) };
+    let label = if field == "id" { locale.text("page-thing-exists", []) } else { field_label(locale, kind, field) };
     match id {
         _ if format!("{kind}/{id}") == ME => label,
-        "*" => speech.text("page-thing-all", [("thing", label.into()), ("kind", kind_label(speech, kind).into())]),
-        _ => speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())]),
+        "*" => locale.text("page-thing-all", [("thing", label.into()), ("kind", kind_label(locale, kind).into())]),
+        _ => locale.text("page-thing-of", [("thing", label.into()), ("record", as_name(locale, kind, id).into())]),
     }
 }
 
 /// "your address": how a thing of the person's own details stands in a sentence.
 #[must_use]
-pub fn yours(speech: &Speech, label: &str) -> String {
+pub fn yours(locale: &Locale, label: &str) -> String {
     let mut letters = label.chars();
     let lower = letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect());
-    speech.text("page-your", [("thing", lower.into())])
+    locale.text("page-your", [("thing", lower.into())])
 }
 
 /// A field's value as people read it. `field` is `{"value","type"}`.
 #[must_use]
-pub fn value(speech: &Speech, field: &Value) -> String {
+pub fn value(locale: &Locale, field: &Value) -> String {
     let value = &field["value"];
     match (text(&field["type"]), value) {
         ("date", Value::String(written)) => {
-            written.parse().map_or_else(|_| written.clone(), |date| long_date(date, speech.lang()))
+            written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
         }
         ("decimal", _)
             if matches!(parts(text(&field["path"])), ("transaction" | "document", _, "amount" | "balance")) =>
         {
-            money(speech, field)
+            money(locale, field)
         }
-        ("decimal", written) => speech.amount(&read(speech, written)),
+        ("decimal", written) => locale.amount(&read(locale, written)),
         ("instant", written) => match time(written) {
-            Some(at) => format!("{}, {}", speech.date(at), speech.clock(at)),
+            Some(at) => format!("{}, {}", locale.date(at), locale.clock(at)),
             None => plain(text(written)),
         },
         ("bytes", Value::String(base64)) => {
-            speech.text("page-file-size", [("kib", (base64.len() * 3 / 4).div_ceil(1024).into())])
+            locale.text("page-file-size", [("kib", (base64.len() * 3 / 4).div_ceil(1024).into())])
         }
-        _ => read(speech, value),
+        _ => read(locale, value),
     }
 }
 
 /// An amount of money: with both digits of its cents, if it has any.
 #[must_use]
-pub fn money(speech: &Speech, field: &Value) -> String {
+pub fn money(locale: &Locale, field: &Value) -> String {
     if field["type"] != "decimal" {
-        return value(speech, field);
+        return value(locale, field);
     }
-    let written = read(speech, &field["value"]);
+    let written = read(locale, &field["value"]);
     let is_short = written.split_once('.').is_some_and(|(_, cents)| cents.len() == 1);
-    speech.amount(&if is_short { written + "0" } else { written })
+    locale.amount(&if is_short { written + "0" } else { written })
 }
 
 /// The beginning of a value, for a list.
@@ -183,14 +183,14 @@ pub fn shortened(value: &str) -> String {
     value.char_indices().nth(200).map_or_else(|| value.to_owned(), |(end, _)| format!("{}…", &value[..end]))
 }
 
-fn read(speech: &Speech, value: &Value) -> String {
+fn read(locale: &Locale, value: &Value) -> String {
     match value {
         Value::Null => String::new(),
-        Value::Bool(yes) => speech.text(if *yes { "page-yes" } else { "page-no" }, []),
+        Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }, []),
         Value::String(text) => plain(text),
-        Value::Array(items) => items.iter().map(|item| read(speech, item)).collect::<Vec<_>>().join(", "),
+        Value::Array(items) => items.iter().map(|item| read(locale, item)).collect::<Vec<_>>().join(", "),
         Value::Object(pairs) => {
-            pairs.iter().map(|(name, item)| format!("{name}: {}", read(speech, item))).collect::<Vec<_>>().join(", ")
+            pairs.iter().map(|(name, item)| format!("{name}: {}", read(locale, item))).collect::<Vec<_>>().join(", ")
         }
         Value::Number(number) => number.to_string(),
     }
@@ -198,11 +198,11 @@ fn read(speech: &Speech, value: &Value) -> String {
 
 /// Things for a person out of selectors and their values. Fields of one address become one thing where there are several of them.
 #[must_use]
-pub fn gather(speech: &Speech, fields: Vec<(&str, Option<&Value>)>) -> Vec<Thing> {
+pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&Value>)>) -> Vec<Thing> {
     type Parts = Vec<(usize, String)>;
     let mut things: Vec<(String, Thing, Parts)> = Vec::new();
     for (selector, field) in fields {
-        let value = field.map_or_else(String::new, |field| value(speech, field));
+        let value = field.map_or_else(String::new, |field| value(locale, field));
         let (kind, id, name) = parts(selector);
         let line = ADDRESS.iter().position(|part| *part == name).filter(|_| id != "*");
         let group = line.map_or_else(|| selector.to_owned(), |_| format!("{kind}/{id}/address"));
@@ -212,18 +212,18 @@ pub fn gather(speech: &Speech, fields: Vec<(&str, Option<&Value>)>) -> Vec<Thing
             continue;
         }
         let lines = line.map(|line| (line, value.clone())).into_iter().collect();
-        let thing = Thing { label: selector_label(speech, selector), selectors: vec![selector.to_owned()], value };
+        let thing = Thing { label: selector_label(locale, selector), selectors: vec![selector.to_owned()], value };
         things.push((group, thing, lines));
     }
     things
         .into_iter()
-        .map(|(group, thing, lines)| if lines.len() > 1 { address(speech, &group, thing, lines) } else { thing })
+        .map(|(group, thing, lines)| if lines.len() > 1 { address(locale, &group, thing, lines) } else { thing })
         .collect()
 }
 
 /// The things that these fields of the API make up.
-pub fn of_fields<'f>(speech: &Speech, fields: impl IntoIterator<Item = &'f Value>) -> Vec<Thing> {
-    gather(speech, fields.into_iter().map(|field| (text(&field["path"]), Some(field))).collect())
+pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f Value>) -> Vec<Thing> {
+    gather(locale, fields.into_iter().map(|field| (text(&field["path"]), Some(field))).collect())
 }
 
 /// The selectors behind these things.
@@ -231,7 +231,7 @@ pub fn selectors_of<'t>(things: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t 
     things.into_iter().flat_map(|thing| &thing.selectors).map(String::as_str).collect()
 }
 
-fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
+fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
     lines.retain(|(_, line)| !line.is_empty());
     lines.sort();
     let mut written = String::new();
@@ -247,18 +247,18 @@ fn address(speech: &Speech, group: &str, thing: Thing, mut lines: Vec<(usize, St
         last = Some(*place);
     }
     let (kind, id, _) = parts(group);
-    let mut label = speech.text("page-thing-address", []);
+    let mut label = locale.text("page-thing-address", []);
     if format!("{kind}/{id}") != ME && kind != "address" {
-        label = speech.text("page-thing-of", [("thing", label.into()), ("record", as_name(speech, kind, id).into())]);
+        label = locale.text("page-thing-of", [("thing", label.into()), ("record", as_name(locale, kind, id).into())]);
     }
     Thing { label, value: written, ..thing }
 }
 
 /// What it is for, as a sentence's end: "to deliver your order".
 #[must_use]
-pub fn purpose(speech: &Speech, ask: &Value) -> Markup {
+pub fn purpose(locale: &Locale, ask: &Value) -> Markup {
     let id = format!("page-for-{}", text(&ask["purpose"]));
-    if speech.has(&id) { speech.word(&id) } else { bdi(text(&ask["purpose"])) }
+    if locale.has(&id) { locale.word(&id) } else { bdi(text(&ask["purpose"])) }
 }
 
 #[cfg(test)]
@@ -269,7 +269,7 @@ mod tests {
 
     #[test]
     fn an_address_is_one_thing_and_a_lone_city_is_a_city() {
-        let speech = Speech::new(Lang::English);
+        let locale = Locale::new(Lang::English);
         let value = |text: &str| json!({ "value": text, "type": "text" });
         let (street, postcode, city, phone) = (value("8 rue des Glycines"), value("69003"), value("Lyon"), value("06"));
         let fields = vec![
@@ -278,19 +278,19 @@ mod tests {
             ("contact/me/street", Some(&street)),
             ("contact/me/postcode", Some(&postcode)),
         ];
-        let things = gather(&speech, fields);
+        let things = gather(&locale, fields);
         let said: Vec<_> = things.iter().map(|thing| (thing.label.as_str(), thing.value.as_str())).collect();
         assert_eq!(said, [("Address", "8 rue des Glycines, 69003 Lyon"), ("Phone", "06")]);
         assert_eq!(things[0].selectors.len(), 3);
-        assert_eq!(gather(&speech, vec![("contact/me/city", Some(&city))])[0].label, "City");
+        assert_eq!(gather(&locale, vec![("contact/me/city", Some(&city))])[0].label, "City");
     }
 
     #[test]
     fn names_without_a_schema_read_as_words() {
-        let speech = Speech::new(Lang::French);
-        assert_eq!(field_label(&speech, "contact", "phone_2"), "Téléphone 2");
-        assert_eq!(field_label(&speech, "stamp", "year_of_issue"), "Year of issue");
-        assert_eq!(field_label(&speech, "stamp", "amount"), "Montant");
-        assert_eq!(yours(&speech, "Téléphone"), "votre téléphone");
+        let locale = Locale::new(Lang::French);
+        assert_eq!(field_label(&locale, "contact", "phone_2"), "Téléphone 2");
+        assert_eq!(field_label(&locale, "stamp", "year_of_issue"), "Year of issue");
+        assert_eq!(field_label(&locale, "stamp", "amount"), "Montant");
+        assert_eq!(yours(&locale, "Téléphone"), "votre téléphone");
     }
 }

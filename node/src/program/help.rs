@@ -17,7 +17,7 @@ use super::Arguments;
 use crate::{
     cli::{
         Session,
-        error::{Done, Ending},
+        error::{CliError, Done},
     },
     features,
     messages::{Facts, Lang, Messages},
@@ -154,7 +154,7 @@ pub(super) fn man(session: &Session, args: Man) -> Done {
             .cloned()
             .ok_or_else(|| {
                 let facts = Facts::none().text("verb", verb.clone()).text("help", "allod --help");
-                Ending::usage("cli-unknown-verb", facts)
+                CliError::usage("cli-unknown-verb", facts)
             })?
             .display_name(format!("allod-{verb}")),
     };
@@ -168,7 +168,7 @@ fn pages(command: &Command, directory: &Path, name: &str, messages: &Messages) -
     let mut text = Vec::new();
     let page = with_exit_codes(command.clone().display_name(name.to_owned()), messages);
     clap_mangen::Man::new(page).render(&mut text)?;
-    fs::write(&path, text).map_err(|error| Ending::file(&path, &error))?;
+    fs::write(&path, text).map_err(|error| CliError::file(&path, &error))?;
     if name == "allod" {
         for verb in command.get_subcommands() {
             pages(verb, directory, &format!("{name}-{}", verb.get_name()), messages)?;

@@ -9,7 +9,7 @@ use clap::{
 
 use crate::{
     cli::{
-        error::{Done, Ending},
+        error::{CliError, Done},
         screen::{Form, Screen},
     },
     features,
@@ -66,69 +66,69 @@ pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: 
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if form == Form::Text => {
             let screen = Screen::of_environment(form, lang);
             screen.note(error.render().to_string().trim_end());
-            Err(Ending::usage("cli-no-verb", Facts::none()))
+            Err(CliError::usage("cli-no-verb", Facts::none()))
         }
         _ => Err(explain(error, &help_of(typed, command))),
     }
 }
 
-fn explain(error: &clap::Error, help: &str) -> Ending {
+fn explain(error: &clap::Error, help: &str) -> CliError {
     let of = |kind: ContextKind| error.get(kind).map(words).unwrap_or_default();
     // Clap writes `<PATH>...` for what may be repeated.
     let option = of(ContextKind::InvalidArg).replace("...", "");
     let facts = Facts::none().text("help", help).text("option", option.clone());
     match error.kind() {
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
-            Ending::usage("cli-no-verb", Facts::none())
+            CliError::usage("cli-no-verb", Facts::none())
         }
         ErrorKind::UnknownArgument => match of(ContextKind::SuggestedArg) {
-            nearest if nearest.is_empty() => Ending::usage("cli-unknown-option", facts),
-            nearest => Ending::usage("cli-unknown-option-near", facts.text("nearest", nearest)),
+            nearest if nearest.is_empty() => CliError::usage("cli-unknown-option", facts),
+            nearest => CliError::usage("cli-unknown-option-near", facts.text("nearest", nearest)),
         },
         ErrorKind::InvalidSubcommand => {
             let facts = facts.text("verb", of(ContextKind::InvalidSubcommand));
             match of(ContextKind::SuggestedSubcommand) {
-                nearest if nearest.is_empty() => Ending::usage("cli-unknown-verb", facts),
-                nearest => Ending::usage("cli-unknown-verb-near", facts.text("nearest", nearest)),
+                nearest if nearest.is_empty() => CliError::usage("cli-unknown-verb", facts),
+                nearest => CliError::usage("cli-unknown-verb-near", facts.text("nearest", nearest)),
             }
         }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue) {
             value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),
-            value if value.is_empty() => Ending::usage("cli-option-needs-value", facts),
+            value if value.is_empty() => CliError::usage("cli-option-needs-value", facts),
             value => {
                 let facts = facts.text("value", value);
                 match of(ContextKind::ValidValue) {
-                    valid if valid.is_empty() => Ending::usage("cli-bad-option-value", facts),
-                    valid => Ending::usage("cli-bad-option-word", facts.text("valid", valid)),
+                    valid if valid.is_empty() => CliError::usage("cli-bad-option-value", facts),
+                    valid => CliError::usage("cli-bad-option-word", facts.text("valid", valid)),
                 }
             }
         },
         ErrorKind::ArgumentConflict => {
             let other = of(ContextKind::PriorArg);
             if other == option || other.is_empty() {
-                Ending::usage("cli-option-twice", facts)
+                CliError::usage("cli-option-twice", facts)
             } else {
-                Ending::usage("cli-options-conflict", facts.text("other", other))
+                CliError::usage("cli-options-conflict", facts.text("other", other))
             }
         }
         ErrorKind::TooFewValues | ErrorKind::WrongNumberOfValues | ErrorKind::NoEquals => {
-            Ending::usage("cli-option-needs-value", facts)
+            CliError::usage("cli-option-needs-value", facts)
         }
-        ErrorKind::TooManyValues => Ending::usage("cli-too-many-values", facts),
-        ErrorKind::InvalidUtf8 => Ending::usage("cli-not-utf8", facts),
-        _ => Ending::usage("cli-wrong-usage", facts),
+        ErrorKind::TooManyValues => CliError::usage("cli-too-many-values", facts),
+        ErrorKind::InvalidUtf8 => CliError::usage("cli-not-utf8", facts),
+        _ => CliError::usage("cli-wrong-usage", facts),
     }
 }
 
 /// What a command cannot do without, as the catalogues call it, and a line that has it.
-fn missing(option: &str, facts: Facts, help: &str) -> Ending {
+fn missing(option: &str, facts: Facts, help: &str) -> CliError {
     // `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>`, `<GRANT|PEER>`
     let named = option.split_once('<').map_or(option, |(_, value)| value);
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
     let example = features::notes(verb).example.unwrap_or(help);
-    Ending::usage(
+    CliError::usage(
         "cli-missing",
         facts.text("what", what).text("example", example).text("command", format!("allod {verb}")),
     )

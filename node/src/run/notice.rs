@@ -5,20 +5,20 @@ use std::{
     sync::Arc,
 };
 
-use allod_core::daemon::event_buffer::Ring;
+use allod_core::daemon::event_buffer::EventBuffer;
 
 use crate::messages::{Facts, Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
-pub async fn tell(ring: Arc<Ring>, messages: &'static Messages, locked: bool) {
-    let mut after = ring.newest();
+pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {
+    let mut after = event_buffer.newest();
     let show = |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
     let first = [(locked, "run-locked"), (true, "run-stays")];
     for (_, said) in first.into_iter().filter(|(holds, _)| *holds) {
         let _ = show(messages.word(said)).await;
     }
     loop {
-        let (number, asked) = ring.next_of("asked", after).await;
+        let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;
         let count = asked["selectors"].as_array().map_or(0, Vec::len) as u64;
         let peer = plain(asked["peer"].as_str().unwrap_or_default());

@@ -19,8 +19,8 @@ use crate::{
     features::imports::batch::send_survey,
     messages::Facts,
     page::{
-        Guest, Page, Room, Sent, Shown, Speech, Upload, back, bdi, data_places, get, get_post, go, is_refusal, items,
-        list, locked, marked, number, text, texts, things, time,
+        Locale, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, data_places, get, get_post, go, is_refusal,
+        items, list, locked, marked, number, text, texts, things, time,
     },
 };
 
@@ -79,35 +79,35 @@ impl Outcome {
     }
 }
 
-async fn choose(guest: Guest) -> Shown {
-    let imports = guest.get(&Url::new("/v1/imports").with("limit", "20")).await?;
+async fn choose(context: PageContext) -> Shown {
+    let imports = context.get(&Url::new("/v1/imports").with("limit", "20")).await?;
     let brought = items(&imports).iter().filter(|import| number(&import["new"]) + number(&import["changed"]) > 0);
     let brought: Vec<&Value> = brought.collect();
-    let folders = crate::features::collect::page::section(&guest).await?;
-    let speech = &guest.speech;
+    let folders = crate::features::collect::page::section(&context).await?;
+    let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (speech.word("page-import-title")) } (data_places(speech, "/import")) p.lead { (speech.word("page-import-lead")) } }
-        (file_form(&guest))
+        div.top { h1 { (locale.word("page-import-title")) } (data_places(locale, "/import")) p.lead { (locale.word("page-import-lead")) } }
+        (file_form(&context))
         section.part {
-            h2 { (speech.word("page-import-where")) }
+            h2 { (locale.word("page-import-where")) }
             ul.ledger {
                 @for export in EXPORTS {
-                    li { h3 { a href={ "/import/how/" (export) } { (speech.word(&format!("import-from-{export}"))) } } }
+                    li { h3 { a href={ "/import/how/" (export) } { (locale.word(&format!("import-from-{export}"))) } } }
                 }
             }
         }
         (folders)
         @if !brought.is_empty() {
             section.part {
-                h2 { (speech.word("page-import-brought")) }
+                h2 { (locale.word("page-import-brought")) }
                 ul.ledger {
                     @for import in brought {
                         li { div.row {
-                            span.yours { (bdi(&files_of(speech, import))) }
+                            span.yours { (bdi(&files_of(locale, import))) }
                             span.end.soft {
-                                (time(&import["at"]).map(|at| speech.moment(at)).unwrap_or_default()) " "
-                                @if import["undone"].is_null() { a href={ "/import/" (text(&import["import"])) "/undo" } { (speech.word("page-undo")) span.unseen { " " (files_of(speech, import)) } } }
-                                @else { (speech.word("page-undone")) }
+                                (time(&import["at"]).map(|at| locale.moment(at)).unwrap_or_default()) " "
+                                @if import["undone"].is_null() { a href={ "/import/" (text(&import["import"])) "/undo" } { (locale.word("page-undo")) span.unseen { " " (files_of(locale, import)) } } }
+                                @else { (locale.word("page-undone")) }
                             }
                         } }
                     }
@@ -115,53 +115,53 @@ async fn choose(guest: Guest) -> Shown {
             }
         }
     };
-    Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-import-title", []), &content))
 }
 
 /// How to get one export, step by step.
-async fn how(guest: Guest, export: String) -> Shown {
+async fn how(context: PageContext, export: String) -> Shown {
     if !EXPORTS.contains(&export.as_str()) {
         return Ok(go("/import"));
     }
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let (title, steps) =
-        (speech.text(&format!("import-from-{export}"), []), speech.text(&format!("import-how-{export}"), []));
+        (locale.text(&format!("import-from-{export}"), []), locale.text(&format!("import-how-{export}"), []));
     let content = html! {
-        (back("/import", speech.word("page-import-title")))
+        (back("/import", locale.word("page-import-title")))
         div.top { h1 { (title) } }
         ol.way {
             @for (step, more) in steps.lines().map(|line| line.split_once(". ").unwrap_or((line, ""))) {
                 li.ahead { b { (step) } span.soft { (more) } }
             }
         }
-        (file_form(&guest))
+        (file_form(&context))
     };
-    Ok(guest.question(Room::Data, &title, &content))
+    Ok(context.question(Tab::Data, &title, &content))
 }
 
-fn file_form(guest: &Guest) -> Markup {
-    let speech = &guest.speech;
+fn file_form(context: &PageContext) -> Markup {
+    let locale = &context.locale;
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(guest.to("/import")) {
-            div.field { label for="file" { (speech.word("page-import-choose")) " " span.hint { (speech.word("page-import-several")) } } input type="file" id="file" name="file" multiple required; }
+        form.part method="post" enctype="multipart/form-data" action=(context.to("/import")) {
+            div.field { label for="file" { (locale.word("page-import-choose")) " " span.hint { (locale.word("page-import-several")) } } input type="file" id="file" name="file" multiple required; }
             details {
-                summary { (speech.word("page-import-kind")) }
-                div.opened { div.field { label for="kind" { (speech.word("page-import-kind-what")) }
-                    select #kind name="kind" { option value="" { (speech.word("page-import-kind-self")) } @for kind in KINDS { option value=(kind) { (things::kind_label(speech, kind)) } } }
+                summary { (locale.word("page-import-kind")) }
+                div.opened { div.field { label for="kind" { (locale.word("page-import-kind-what")) }
+                    select #kind name="kind" { option value="" { (locale.word("page-import-kind-self")) } @for kind in KINDS { option value=(kind) { (things::kind_label(locale, kind)) } } }
                 } }
             }
-            div.actions { button { (speech.word("page-import-read")) } }
+            div.actions { button { (locale.word("page-import-read")) } }
         }
     }
 }
 
-async fn read(guest: Guest, form: Request) -> Shown {
-    let outcomes = bring_all(&guest, Upload::read(form).await).await.map_err(|error| guest.trouble(&error))?;
+async fn read(context: PageContext, form: Request) -> Shown {
+    let outcomes = bring_all(&context, Upload::read(form).await).await.map_err(|error| context.trouble(&error))?;
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
     let is_question = matches!(&outcomes[..], [only] if only.waits());
-    *locked(&guest.page.kept::<Brought>().outcomes) = outcomes;
+    *locked(&context.page.kept::<Brought>().outcomes) = outcomes;
     Ok(go(if is_question { "/import/table/0" } else { "/import/done" }))
 }
 
@@ -175,48 +175,54 @@ fn next_of(outcomes: &[Outcome]) -> Url {
     Url::new("/v1/import").with_some("import", import_of(outcomes))
 }
 
-async fn bring_all(guest: &Guest, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
+async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
-        let read = Err(guest.speech.stopped(&name, why).0);
+        let read = Err(context.locale.stopped(&name, why).0);
         outcomes.push(Outcome { name, read, is_packed: false, table: None });
     }
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
-            Ok(bytes) => bring(guest, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
+            Ok(bytes) => bring(context, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
             Err(looks_like) => {
-                let why = guest.speech.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
+                let why = context.locale.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
                 Outcome { name, read: Err(why), is_packed, table: None }
             }
         };
         outcomes.push(Outcome { is_packed, ..outcome });
     }
     if let Some((name, survey)) = upload.mail {
-        let read = Ok(json!(send_survey(guest.page.client(), &name, &survey, import_of(&outcomes), false).await?));
+        let read = Ok(json!(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?));
         outcomes.push(Outcome { name, read, is_packed: false, table: None });
-        *locked(&guest.page.kept::<Brought>().people) = survey.people;
+        *locked(&context.page.kept::<Brought>().people) = survey.people;
     }
     Ok(outcomes)
 }
 
-async fn bring(guest: &Guest, url: Url, name: String, bytes: Bytes, kind: &str) -> Result<Outcome, ClientError> {
+async fn bring(
+    context: &PageContext,
+    url: Url,
+    name: String,
+    bytes: Bytes,
+    kind: &str,
+) -> Result<Outcome, ClientError> {
     let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
     let understood = |answer: &Value| serde_json::from_value::<Understood>(answer["table"].clone()).ok();
-    let (understood, read) = match guest.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
+    let (understood, read) = match context.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
         Ok(answer) => (understood(&answer).filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
-        Err(ClientError::Answered(error)) if is_refusal(&error) => (understood(&error), Err(guest.reason(&error))),
+        Err(ClientError::Answered(error)) if is_refusal(&error) => (understood(&error), Err(context.reason(&error))),
         Err(error) => return Err(error),
     };
     Ok(Outcome { name, read, is_packed: false, table: understood.map(|understood| Table { bytes, understood }) })
 }
 
 /// The names of an import's files.
-fn files_of(speech: &Speech, import: &Value) -> String {
+fn files_of(locale: &Locale, import: &Value) -> String {
     match &texts(&import["files"])[..] {
-        [] => speech.text("page-import-unnamed", []),
+        [] => locale.text("page-import-unnamed", []),
         [first, others @ ..] if others.len() > 2 => {
-            speech.text("import-names-more", [("names", (&first[..]).into()), ("count", others.len().into())])
+            locale.text("import-names-more", [("names", (&first[..]).into()), ("count", others.len().into())])
         }
         files => files.join(", "),
     }
@@ -255,118 +261,118 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     all
 }
 
-fn last_outcomes(guest: &Guest) -> Vec<Outcome> {
-    locked(&guest.page.kept::<Brought>().outcomes).clone()
+fn last_outcomes(context: &PageContext) -> Vec<Outcome> {
+    locked(&context.page.kept::<Brought>().outcomes).clone()
 }
 
-async fn held(guest: Guest) -> Shown {
-    let outcomes = last_outcomes(&guest);
-    let (all, speech) = (waiting(&outcomes), &guest.speech);
+async fn held(context: PageContext) -> Shown {
+    let outcomes = last_outcomes(&context);
+    let (all, locale) = (waiting(&outcomes), &context.locale);
     let Some(first) = all.first() else { return Ok(go("/import")) };
     let mut peers: Vec<&str> = all.iter().flat_map(|held| &held.peers).copied().collect();
     peers.sort_unstable();
     peers.dedup();
     let content = html! {
-        (back("/import/done", speech.word("page-import-title")))
-        div.top { h1 { (speech.about_all("page-held-title", &peers)) } p.lead { (speech.say("page-held-lead", [("file", first.file.into())])) } }
-        form.stack method="post" action=(guest.to("/import/held")) {
+        (back("/import/done", locale.word("page-import-title")))
+        div.top { h1 { (locale.about_all("page-held-title", &peers)) } p.lead { (locale.say("page-held-lead", [("file", first.file.into())])) } }
+        form.stack method="post" action=(context.to("/import/held")) {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
-                    legend { (things::selector_label(speech, held.path)) }
+                    legend { (things::selector_label(locale, held.path)) }
                     div.asked {
-                        (choice(speech, held, &format!("a{place}"), true)) (choice(speech, held, &format!("b{place}"), false))
+                        (choice(locale, held, &format!("a{place}"), true)) (choice(locale, held, &format!("b{place}"), false))
                     }
                 }
             }
             div.part {
-                p { (speech.word("page-held-until")) }
-                div.actions { button { (speech.word("page-held-keep")) } a href="/import/done" { (speech.word("page-ask-later")) } }
+                p { (locale.word("page-held-until")) }
+                div.actions { button { (locale.word("page-held-keep")) } a href="/import/done" { (locale.word("page-ask-later")) } }
             }
         }
     };
-    Ok(guest.question(Room::Data, &speech.text("page-import-title", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
 }
 
 /// One of two values to choose from. The current one is preselected.
-fn choice(speech: &Speech, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
+fn choice(locale: &Locale, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
     let (value, what, who) = if is_now {
         (held.now, "page-held-now", "page-held-have")
     } else {
         (held.then, "page-held-file", "page-held-get")
     };
-    let shown = things::value(speech, &json!({ "value": value }));
+    let shown = things::value(locale, &json!({ "value": value }));
     html! {
         div.item {
             input type="radio" id=(id) name=(held.path) value=(if is_now { "now" } else { "then" }) checked[is_now];
             label for=(id) {
-                span.what { span { (speech.say(what, [("file", held.file.into())])) } } " "
-                span.value { @if shown.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&shown)) } } " "
-                span.small { (speech.about_all(who, &held.peers)) }
+                span.what { span { (locale.say(what, [("file", held.file.into())])) } } " "
+                span.value { @if shown.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&shown)) } } " "
+                span.small { (locale.about_all(who, &held.peers)) }
             }
         }
     }
 }
 
 /// A value that was chosen from a file counts as typed by the person; all others stay as they are.
-async fn choose_values(guest: Guest, sent: Sent) -> Shown {
-    let outcomes = last_outcomes(&guest);
+async fn choose_values(context: PageContext, sent: Sent) -> Shown {
+    let outcomes = last_outcomes(&context);
     let chosen: Vec<Held<'_>> = waiting(&outcomes).into_iter().filter(|held| sent.one(held.path) == "then").collect();
     let (gone, new): (Vec<&Held<'_>>, Vec<&Held<'_>>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
         let items: Vec<Value> = new.iter().map(|held| json!({ "path": held.path, "value": held.then })).collect();
-        guest.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
+        context.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
     }
     for held in gone {
-        guest.post(&Url::new("/v1/remove"), json!({ "path": held.path })).await?;
+        context.post(&Url::new("/v1/remove"), json!({ "path": held.path })).await?;
     }
-    for outcome in locked(&guest.page.kept::<Brought>().outcomes).iter_mut() {
+    for outcome in locked(&context.page.kept::<Brought>().outcomes).iter_mut() {
         if let Ok(answer) = &mut outcome.read {
             answer["held_back"] = json!([]);
         }
     }
-    Ok(guest.tell("/import/done", guest.speech.say("page-held-kept", [("count", chosen.len().into())])))
+    Ok(context.tell("/import/done", context.locale.say("page-held-kept", [("count", chosen.len().into())])))
 }
 
-async fn done(guest: Guest) -> Shown {
-    let outcomes = last_outcomes(&guest);
+async fn done(context: PageContext) -> Shown {
+    let outcomes = last_outcomes(&context);
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
     let new: u64 =
         outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| number(&answer["new"])).sum();
     let (passed_over, shown): (Vec<_>, Vec<_>) =
         outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
     let title = match &outcomes[..] {
-        [only] if only.waits() => speech.say("page-table-waits", [("file", (&only.name).into())]),
-        [Outcome { name, read: Err(_), .. }] => speech.say("page-import-nothing", [("file", name.into())]),
-        [_] => speech.say("page-import-new", [("count", new.into())]),
-        several => speech.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
+        [only] if only.waits() => locale.say("page-table-waits", [("file", (&only.name).into())]),
+        [Outcome { name, read: Err(_), .. }] => locale.say("page-import-nothing", [("file", name.into())]),
+        [_] => locale.say("page-import-new", [("count", new.into())]),
+        several => locale.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
     };
     let content = html! {
-        (back("/import", speech.word("page-import-title")))
-        div.top { h1 { (title) } @if read > 0 { p.lead { (speech.word("page-import-only-here")) } } }
+        (back("/import", locale.word("page-import-title")))
+        div.top { h1 { (title) } @if read > 0 { p.lead { (locale.word("page-import-only-here")) } } }
         @for (place, outcome) in &shown {
             section.part {
                 h2 { span.yours { (bdi(&outcome.name)) } }
                 @match &outcome.read {
                     Err(why) if outcome.waits() => {
                         p { (why) }
-                        div.actions { a.button href={ "/import/table/" (place) } { (speech.word("page-table-answer")) } }
+                        div.actions { a.button href={ "/import/table/" (place) } { (locale.word("page-table-answer")) } }
                     }
                     Err(why) => {
-                        div.note.bad role="alert" { p { b { (why) } " " (speech.word("page-trouble-safe")) } }
-                        @if is_pdf(&outcome.name) { p { a href="/import/how/bank" { (speech.word("page-import-pdf")) } } }
+                        div.note.bad role="alert" { p { b { (why) } " " (locale.word("page-trouble-safe")) } }
+                        @if is_pdf(&outcome.name) { p { a href="/import/how/bank" { (locale.word("page-import-pdf")) } } }
                     }
                     Ok(answer) => {
-                        (file(speech, answer))
+                        (file(locale, answer))
                         @if let Ok(read) = serde_json::from_value::<Understood>(answer["table"].clone()) {
                             @if !read.rows.is_empty() {
-                                h3 { (speech.word(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
-                                (table::payments(speech, &read))
+                                h3 { (locale.word(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
+                                (table::payments(locale, &read))
                             }
-                            @if outcome.table.is_some() { p { a href={ "/import/table/" (place) } { (speech.word("page-table-correct")) } } }
+                            @if outcome.table.is_some() { p { a href={ "/import/table/" (place) } { (locale.word("page-table-correct")) } } }
                         }
                     }
                 }
@@ -374,18 +380,18 @@ async fn done(guest: Guest) -> Shown {
         }
         @if !passed_over.is_empty() {
             details {
-                summary { (speech.say("page-import-passed-over", [("count", passed_over.len().into())])) }
+                summary { (locale.say("page-import-passed-over", [("count", passed_over.len().into())])) }
                 ul.opened { @for (_, one) in passed_over.iter().take(FILES_SHOWN) {
                     li { span.yours { (bdi(&one.name)) } " " @if let Err(why) = &one.read { span.soft { (why) } } }
                 } }
             }
         }
-        @if read == 0 && shown.iter().all(|(_, one)| !one.waits()) { (file_form(&guest)) }
-        @else if read > 0 { div.actions { a.button href="/data" { (speech.word("page-import-see")) } a href="/import" { (speech.word("page-import-more")) }
-            @if let Some(id) = import_of(&outcomes) { a href={ "/import/" (id) "/undo" } { (speech.word("page-undo-this")) } }
+        @if read == 0 && shown.iter().all(|(_, one)| !one.waits()) { (file_form(&context)) }
+        @else if read > 0 { div.actions { a.button href="/data" { (locale.word("page-import-see")) } a href="/import" { (locale.word("page-import-more")) }
+            @if let Some(id) = import_of(&outcomes) { a href={ "/import/" (id) "/undo" } { (locale.word("page-undo-this")) } }
         } }
     };
-    Ok(guest.screen(Room::Data, &speech.text("page-import-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-import-title", []), &content))
 }
 
 fn is_pdf(name: &str) -> bool {
@@ -393,7 +399,7 @@ fn is_pdf(name: &str) -> bool {
 }
 
 /// What came of a file that was read.
-fn file(speech: &Speech, answer: &Value) -> Markup {
+fn file(locale: &Locale, answer: &Value) -> Markup {
     let skipped = list(&answer["skipped"]);
     let held = held_for_a_yes(answer).map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
     let names = |state: &str, count: u64| {
@@ -401,28 +407,28 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
         let mut names: Vec<Markup> =
             brought.filter_map(|record| record["name"].as_str()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
         if count > 4 && !names.is_empty() {
-            names.push(speech.say("page-others", [("count", (count - names.len() as u64).into())]));
+            names.push(locale.say("page-others", [("count", (count - names.len() as u64).into())]));
         }
         let kind = text(&answer["brought"][0]["record"]).split_once('/').filter(|_| state == "new");
         html! {
-            @if !names.is_empty() { p.yours { (speech.list(&names)) } }
-            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(speech, kind)) } }
+            @if !names.is_empty() { p.yours { (locale.list(&names)) } }
+            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(locale, kind)) } }
         }
     };
-    let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (speech.word(id)) } p.end { (speech.amount(&count.to_string())) } } (names(state, count)) } } };
+    let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (locale.word(id)) } p.end { (locale.amount(&count.to_string())) } } (names(state, count)) } } };
     let has_payments = text(&answer["brought"][0]["record"]).starts_with("transaction/");
     html! {
-        @if has_payments { p { a href="/insights" { (speech.word("page-import-spending")) } } }
+        @if has_payments { p { a href="/insights" { (locale.word("page-import-spending")) } } }
         @if answer["format"] == "mail" || has_payments {
             p {
-                @if let Some(mails) = answer["mails"].as_u64() { (speech.say("companies-mail-read", [("count", mails.into())])) " " }
-                a href="/companies/found" { (speech.word("page-found-see")) }
+                @if let Some(mails) = answer["mails"].as_u64() { (locale.say("companies-mail-read", [("count", mails.into())])) " " }
+                a href="/companies/found" { (locale.word("page-found-see")) }
             }
         }
         @if held > 0 {
             div.note {
-                p { b { (speech.say("page-import-held", [("count", held.into())])) } " " (speech.word("page-import-held-how")) }
-                div.actions { a.button href="/import/held" { (speech.word("page-import-held-see")) } }
+                p { b { (locale.say("page-import-held", [("count", held.into())])) } " " (locale.word("page-import-held-how")) }
+                div.actions { a.button href="/import/held" { (locale.word("page-import-held-see")) } }
             }
         }
         ul.ledger {
@@ -431,8 +437,8 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
             (line("page-import-before", "unchanged"))
             @if !skipped.is_empty() {
                 li {
-                    div.row { h3.name { (speech.word("page-import-left-out")) } p.end { (skipped.len()) } }
-                    ul.tight { @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(speech, part)) } } }
+                    div.row { h3.name { (locale.word("page-import-left-out")) } p.end { (skipped.len()) } }
+                    ul.tight { @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(locale, part)) } } }
                 }
             }
         }
@@ -440,53 +446,53 @@ fn file(speech: &Speech, answer: &Value) -> Markup {
 }
 
 /// Where and why, in the reader's language.
-fn left_out(speech: &Speech, part: &Value) -> String {
+fn left_out(locale: &Locale, part: &Value) -> String {
     let id = text(&part["id"]);
-    if speech.has(id) {
-        let [place, why] = crate::messages::skipped(speech.lang(), id, &Facts::of_json(&part["facts"])).into();
+    if locale.has(id) {
+        let [place, why] = crate::messages::skipped(locale.lang(), id, &Facts::of_json(&part["facts"])).into();
         return format!("{place}: {why}");
     }
     format!("{}: {}", text(&part["where"]), text(&part["why"]))
 }
 
-async fn undo_first(guest: Guest, id: String) -> Shown {
-    let imports = guest.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
+async fn undo_first(context: PageContext, id: String) -> Shown {
+    let imports = context.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
     let import = imports.into_iter().find(|import| text(&import["import"]) == id);
     let Some(import) = import.filter(|import| import["undone"].is_null()) else {
         return Ok(go("/import"));
     };
-    let speech = &guest.speech;
-    let when = time(&import["at"]).map(|at| speech.moment(at)).unwrap_or_default();
+    let locale = &context.locale;
+    let when = time(&import["at"]).map(|at| locale.moment(at)).unwrap_or_default();
     let content = html! {
-        (back("/import", speech.word("page-import-title")))
-        div.top { h1 { (speech.say("page-undo-title", [("file", (&files_of(speech, &import)).into())])) } p.lead { (speech.say("page-undo-when", [("when", when.into())])) } }
+        (back("/import", locale.word("page-import-title")))
+        div.top { h1 { (locale.say("page-undo-title", [("file", (&files_of(locale, &import)).into())])) } p.lead { (locale.say("page-undo-when", [("when", when.into())])) } }
         ul.terms {
-            li { span { (speech.say("page-undo-new", [("count", number(&import["new"]).into())])) } }
-            @if number(&import["changed"]) > 0 { li { span { (speech.word("page-undo-changed")) } } }
-            li { span { (speech.word("page-undo-by-hand")) } }
+            li { span { (locale.say("page-undo-new", [("count", number(&import["new"]).into())])) } }
+            @if number(&import["changed"]) > 0 { li { span { (locale.word("page-undo-changed")) } } }
+            li { span { (locale.word("page-undo-by-hand")) } }
         }
-        p { (speech.word("page-undo-file")) }
-        (guest.confirm(&format!("/import/{id}/undo"), &[], speech.word("page-undo-do"), "/import", "page-undo-leave"))
+        p { (locale.word("page-undo-file")) }
+        (context.confirm(&format!("/import/{id}/undo"), &[], locale.word("page-undo-do"), "/import", "page-undo-leave"))
     };
-    Ok(guest.question(Room::Data, &speech.text("page-undo", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-undo", []), &content))
 }
 
-async fn undo(guest: Guest, id: String, sent: Sent) -> Shown {
+async fn undo(context: PageContext, id: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/imports").part(&id).word("undo");
-    let answer = guest.post(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
-    let (held, speech) = (list(&answer["held_back"]), &guest.speech);
+    let answer = context.post(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
+    let (held, locale) = (list(&answer["held_back"]), &context.locale);
     if held.is_empty() {
-        return Ok(guest.done("/import", speech.word("page-undone-now")));
+        return Ok(context.done("/import", locale.word("page-undone-now")));
     }
     let content = html! {
-        (back("/import", speech.word("page-import-title")))
-        div.top { h1 { (speech.word("page-undo-held")) } p.lead { (speech.word("page-undo-held-how")) } }
+        (back("/import", locale.word("page-import-title")))
+        div.top { h1 { (locale.word("page-undo-held")) } p.lead { (locale.word("page-undo-held-how")) } }
         ul.tight {
             @for each in held { li {
-                (marked(things::selector_label(speech, text(&each["path"])))) " " (speech.about("page-import-held-by", text(&each["peer"])))
+                (marked(things::selector_label(locale, text(&each["path"])))) " " (locale.about("page-import-held-by", text(&each["peer"])))
             } }
         }
-        (guest.confirm(&format!("/import/{id}/undo"), &[("yes", "yes")], speech.word("page-undo-held-do"), "/import", "page-undo-leave"))
+        (context.confirm(&format!("/import/{id}/undo"), &[("yes", "yes")], locale.word("page-undo-held-do"), "/import", "page-undo-leave"))
     };
-    Ok(guest.question(Room::Data, &speech.text("page-undo", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-undo", []), &content))
 }

@@ -17,7 +17,7 @@ use crate::{
         peers::{page::views, untold},
     },
     page::{
-        Guest, Holding, LINES, Lent, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company, company_path,
+        Holding, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, company_path,
         company_places, covers, get, get_post, go, happened, items, marked, mention_own, number, post, search_form,
         take_back_path, tally, text, texts, things,
         things::{gather, of_fields},
@@ -37,57 +37,57 @@ pub fn routes() -> Router<Page> {
         .route("/companies/{peer}/end", get_post(end_first, end))
 }
 
-fn count_things(speech: &Speech, holding: &Holding) -> usize {
-    gather(speech, holding.selectors.iter().map(|selector| (selector.as_str(), None)).collect()).len()
+fn count_things(locale: &Locale, holding: &Holding) -> usize {
+    gather(locale, holding.selectors.iter().map(|selector| (selector.as_str(), None)).collect()).len()
 }
 
 /// A tally, and "4 things until 3 March".
-pub fn things_until(speech: &Speech, holding: &Holding) -> Markup {
-    let count = count_things(speech, holding);
-    html! { (tally(count)) (speech.say("page-things-until", [("count", count.into()), ("until", speech.until(holding.until).into())])) }
+pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
+    let count = count_things(locale, holding);
+    html! { (tally(count)) (locale.say("page-things-until", [("count", count.into()), ("until", locale.until(holding.until).into())])) }
 }
 
 /// `q` is part of a name. `has` is a thing that they have: a word like `address`, or a path.
-async fn all(guest: Guest, wanted: Sent) -> Shown {
+async fn all(context: PageContext, wanted: Sent) -> Shown {
     if let Some(what) = wanted.some("has") {
-        return register::having(&guest, what).await;
+        return register::having(&context, what).await;
     }
-    let (overview, lent) = (guest.overview().await?, Lent::all(&guest).await?);
+    let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
     let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let holdings: BTreeMap<String, Holding> =
         lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
     let mut names: Vec<&str> =
         overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect();
-    let agents = assistants::all(&guest).await?;
+    let agents = assistants::all(&context).await?;
     names.retain(|name| agents.iter().all(|agent| agent.agent != *name));
     let lent_to = holdings.len() - agents.iter().filter(|agent| holdings.contains_key(&agent.agent)).count();
-    let agents = assistants::section(&guest, &agents).await?;
-    let mut others = register::without_allod(&guest).await?;
+    let agents = assistants::section(&context, &agents).await?;
+    let mut others = register::without_allod(&context).await?;
     let known = names.len() + others.len();
     others.retain(|other| key(&other.who.company).contains(&key(&words)));
-    let without_allod = register::section(&guest, &others, wanted.one("q")).await?;
+    let without_allod = register::section(&context, &others, wanted.one("q")).await?;
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
-    let peers = views(&guest, guest.paged(&names)).await?;
+    let peers = views(&context, context.paged(&names)).await?;
     let last_use =
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant["last_use"])).max();
     let title = if !words.is_empty() {
         let count = names.len() + others.len();
-        speech.say("page-companies-found", [("count", count.into()), ("words", wanted.exact("q").into())])
+        locale.say("page-companies-found", [("count", count.into()), ("words", wanted.exact("q").into())])
     } else if names.is_empty() && !others.is_empty() {
-        speech.say("page-register-count", [("count", others.len().into())])
+        locale.say("page-register-count", [("count", others.len().into())])
     } else {
-        speech.say("page-companies-title", [("count", lent_to.into())])
+        locale.say("page-companies-title", [("count", lent_to.into())])
     };
     let content = html! {
         div.top {
             h1 { (title) }
-            (company_places(speech, "/companies"))
-            @if known > LINES || !words.is_empty() { (search_form(speech, "/companies", ["page-companies-search"; 2], wanted.exact("q"))) }
+            (company_places(locale, "/companies"))
+            @if known > LINES || !words.is_empty() { (search_form(locale, "/companies", ["page-companies-search"; 2], wanted.exact("q"))) }
             @else if known == 0 {
-                p.lead { (speech.word("page-companies-empty")) }
-                div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } }
+                p.lead { (locale.word("page-companies-empty")) }
+                div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } }
             }
         }
         @if !peers.is_empty() { ul.ledger {
@@ -96,153 +96,153 @@ async fn all(guest: Guest, wanted: Sent) -> Shown {
                 li {
                     div.row {
                         h2.name { (company(name)) }
-                        p.end.until { (holdings.get(name).map_or_else(|| speech.word("page-has-nothing"), |holding| things_until(speech, holding))) }
+                        p.end.until { (holdings.get(name).map_or_else(|| locale.word("page-has-nothing"), |holding| things_until(locale, holding))) }
                     }
                     @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
-                        p { b { (speech.say("page-company-it-asks", [("count", crate::features::asks::page::things(speech, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (speech.word("page-ask-see")) } }
+                        p { b { (locale.say("page-company-it-asks", [("count", crate::features::asks::page::things(locale, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (locale.word("page-ask-see")) } }
                     }
-                    @if let Some(state) = crate::features::peers::page::first(speech, peer).or_else(|| untold::short(speech, peer)).or_else(|| standing(speech, peer)) { p { (state) } }
-                    @else if let Some(at) = last_use(name) { p { (speech.say("page-company-used", [("when", speech.moment(at).into())])) } }
+                    @if let Some(state) = crate::features::peers::page::first(locale, peer).or_else(|| untold::short(locale, peer)).or_else(|| standing(locale, peer)) { p { (state) } }
+                    @else if let Some(at) = last_use(name) { p { (locale.say("page-company-used", [("when", locale.moment(at).into())])) } }
                 }
             }
         } }
         (without_allod)
-        (guest.pager(names.len().max(others.len())))
-        @if known > 0 { div.actions { a.button href="/connect" { (speech.word("page-connect-title")) } } }
+        (context.pager(names.len().max(others.len())))
+        @if known > 0 { div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } } }
         (agents)
     };
-    Ok(guest.screen(Room::Companies, &speech.text("page-place-companies", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-place-companies", []), &content))
 }
 
 /// What is out of the ordinary with a company; nothing if nothing is.
-fn standing(speech: &Speech, peer: &Value) -> Option<Markup> {
+fn standing(locale: &Locale, peer: &Value) -> Option<Markup> {
     let name = text(&peer["peer"]);
     match text(&peer["state"]) {
         "frozen" if peer["doubts"].is_array() => None,
-        "frozen" => Some(speech.about("page-company-frozen", name)),
-        "restored" => Some(speech.about("page-company-paused", name)),
-        "closed" => Some(speech.about("page-ended", name)),
-        "pending" => Some(speech.word("page-company-pending")),
-        _ if peer["online"] == true => crate::page::concerns::about(speech, peer),
+        "frozen" => Some(locale.about("page-company-frozen", name)),
+        "restored" => Some(locale.about("page-company-paused", name)),
+        "closed" => Some(locale.about("page-ended", name)),
+        "pending" => Some(locale.word("page-company-pending")),
+        _ if peer["online"] == true => crate::page::concerns::about(locale, peer),
         _ => {
-            let since = time(&peer["last_seen"]).or_else(|| time(&peer["since"])).map(|at| speech.since(at));
-            Some(speech.say("page-company-away", [("since", since.unwrap_or_default().into())]))
+            let since = time(&peer["last_seen"]).or_else(|| time(&peer["since"])).map(|at| locale.since(at));
+            Some(locale.say("page-company-away", [("since", since.unwrap_or_default().into())]))
         }
     }
 }
 
-async fn one(guest: Guest, name: String) -> Shown {
-    let guest = guest.about(&name).await;
-    if assistants::all(&guest).await?.iter().any(|agent| agent.agent == name) {
+async fn one(context: PageContext, name: String) -> Shown {
+    let context = context.about(&name).await;
+    if assistants::all(&context).await?.iter().any(|agent| agent.agent == name) {
         return Ok(go(&crate::features::agents::shown::path(&name, "")));
     }
-    let peer = guest.get_or_null(&Url::new("/v1/peers").part(&name)).await?;
+    let peer = context.get_or_null(&Url::new("/v1/peers").part(&name)).await?;
     if peer.is_null() {
-        return register::one(&guest, &name).await;
+        return register::one(&context, &name).await;
     }
     if peer["peer"] != name {
         return Ok(go(&company_path(text(&peer["peer"]))));
     }
-    let entry = register::read(&guest, text(&peer["id"])).await?;
-    let (besides, is_company) = (register::besides_loans(&guest, &entry).await?, peer["kind"] == "vendor");
-    let lent = Lent::to(&guest, &name).await?;
-    let events = happened::of_late(&guest, Some(&name), 8).await?;
-    let asks: Vec<Value> = guest.overview().await?.asks.iter().filter(|ask| ask["peer"] == name).cloned().collect();
-    let mut used = guest.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
+    let entry = register::read(&context, text(&peer["id"])).await?;
+    let (besides, is_company) = (register::besides_loans(&context, &entry).await?, peer["kind"] == "vendor");
+    let lent = Lent::to(&context, &name).await?;
+    let events = happened::of_late(&context, Some(&name), 8).await?;
+    let asks: Vec<Value> = context.overview().await?.asks.iter().filter(|ask| ask["peer"] == name).cloned().collect();
+    let mut used = context.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
     used.retain(|used| used["direction"] == "given");
-    let held = guest.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
-    let told = told_us(&guest, &name, &held).await;
+    let held = context.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
+    let told = told_us(&context, &name, &held).await;
     let holding = lent.by_company().pop();
-    let ended_early = ended_early(&guest, &name, holding.as_ref()).await?;
-    let values = values(&guest, &lent).await?;
-    let speech = &guest.speech;
-    let values = gather(speech, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())).collect());
+    let ended_early = ended_early(&context, &name, holding.as_ref()).await?;
+    let values = values(&context, &lent).await?;
+    let locale = &context.locale;
+    let values = gather(locale, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())).collect());
     let count = values.len();
-    let heard = time(&peer["last_seen"]).map(|at| speech.moment(at)).unwrap_or_default();
-    let since = speech.day(text(&peer["since"]));
+    let heard = time(&peer["last_seen"]).map(|at| locale.moment(at)).unwrap_or_default();
+    let since = locale.day(text(&peer["since"]));
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
+        (back("/companies", locale.word("page-place-companies")))
         div.top {
-            h1 { (speech.say("page-company-title", [("peer", (&name).into()), ("count", count.into())])) }
-            @if let Some(holding) = &holding { p.lead.sentence { (why(speech, &lent, holding)) } }
+            h1 { (locale.say("page-company-title", [("peer", (&name).into()), ("count", count.into())])) }
+            @if let Some(holding) = &holding { p.lead.sentence { (why(locale, &lent, holding)) } }
             p.soft {
-                (speech.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
-                " " (crate::features::domain::page::identity(speech, &peer))
+                (locale.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
+                " " (crate::features::domain::page::identity(locale, &peer))
             }
-            (crate::features::peers::page::notes(&guest, &peer))
-            @if is_company { (register::same::namesakes(&guest, &entry)) }
-            @if let Some(note) = untold::note(speech, &peer) { (note) }
+            (crate::features::peers::page::notes(&context, &peer))
+            @if is_company { (register::same::namesakes(&context, &entry)) }
+            @if let Some(note) = untold::note(locale, &peer) { (note) }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
-            @if let Some(state) = standing(speech, &peer).filter(|_| peer["untold"].is_null() || peer["state"] != "paired") { div.note {
+            @if let Some(state) = standing(locale, &peer).filter(|_| peer["untold"].is_null() || peer["state"] != "paired") { div.note {
                 p { (state) }
-                @if is_company && peer["last_problem"].is_object() && peer["untold"].is_null() { p { a href=(untold::moved_path(&name)) { (speech.about("page-relocated-link", &name)) } } }
-                @if peer["state"] == "restored" { form.actions method="post" action=(guest.to(&format!("{}/resume", company_path(&name)))) { button { (speech.word("page-resume")) } } }
+                @if is_company && peer["last_problem"].is_object() && peer["untold"].is_null() { p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } } }
+                @if peer["state"] == "restored" { form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) { button { (locale.word("page-resume")) } } }
             } }
         }
-        @if !asks.is_empty() { (needs(speech, &asks)) }
+        @if !asks.is_empty() { (needs(locale, &asks)) }
         @if count > 0 {
             section.part {
-                (values_list(speech, &name, &values, &used))
-                div.actions { a.button.second href=(take_back_path(&name, &[])) { (speech.word("page-take-back-all")) } }
+                (values_list(locale, &name, &values, &used))
+                div.actions { a.button.second href=(take_back_path(&name, &[])) { (locale.word("page-take-back-all")) } }
             }
         }
         (besides)
-        (uses(speech, &name, &used))
-        (crate::features::watching::page::why_form(&guest, &name, &used))
+        (uses(locale, &name, &used))
+        (crate::features::watching::page::why_form(&context, &name, &used))
         @if !told.is_empty() {
             // Each look at these values is counted and reported, so the page does not look by itself.
             section.part data-still {
-                h2 { (speech.word("page-company-told")) }
+                h2 { (locale.word("page-company-told")) }
                 ul.ledger {
                     @for thing in told.iter().take(LINES) { li { div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) } } } }
                 }
             }
         }
-        (crate::features::grants::gift_page::held(speech, &held))
+        (crate::features::grants::gift_page::held(locale, &held))
         @if !events.is_empty() {
             section.part {
-                h2 { (speech.word("page-happened-short")) }
+                h2 { (locale.word("page-happened-short")) }
                 (happened::list(&events))
-                p { a href=(Url::new("/happened").with("peer", &name).as_str()) { (speech.word("page-happened-title")) } }
+                p { a href=(Url::new("/happened").with("peer", &name).as_str()) { (locale.word("page-happened-title")) } }
             }
         }
-        @if is_company { (register::same::section(&guest, &entry)) }
-        @let new_name = crate::features::peers::page::name_field(speech, &peer);
-        (guest.drawer(speech.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
+        @if is_company { (register::same::section(&context, &entry)) }
+        @let new_name = crate::features::peers::page::name_field(locale, &peer);
+        (context.drawer(locale.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
         section.note {
-            h2 { (speech.about("page-end-short", &name)) }
-            p { (speech.say("page-end-what", [("peer", (&name).into()), ("count", count.into())])) }
-            p { a href={ (company_path(&name)) "/end" } { (speech.word("page-end-link")) } }
+            h2 { (locale.about("page-end-short", &name)) }
+            p { (locale.say("page-end-what", [("peer", (&name).into()), ("count", count.into())])) }
+            p { a href={ (company_path(&name)) "/end" } { (locale.word("page-end-link")) } }
         }
     };
-    Ok(guest.screen(Room::Companies, &name, &content))
+    Ok(context.screen(Tab::Companies, &name, &content))
 }
 
 /// Says what a clock that ran ahead has ended, unless that is lent again.
-async fn ended_early(guest: &Guest, peer: &str, holding: Option<&Holding>) -> Result<Option<Markup>, Trouble> {
-    let overview = guest.overview().await?;
+async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding>) -> Result<Option<Markup>, Trouble> {
+    let overview = context.overview().await?;
     let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
     let mut ended: Vec<&str> =
         grants.filter(|grant| grant["ended_early"] == true).flat_map(|grant| texts(&grant["selectors"])).collect();
     ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
-    let things = mention_own(&guest.speech, &ended);
+    let things = mention_own(&context.locale, &ended);
     Ok((!ended.is_empty())
-        .then(|| guest.speech.say("page-ended-early", [("peer", peer.into()), ("things", things.into())])))
+        .then(|| context.locale.say("page-ended-early", [("peer", peer.into()), ("things", things.into())])))
 }
 
 /// Until when and for what.
-fn why(speech: &Speech, lent: &Lent, holding: &Holding) -> Markup {
+fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
-    for purpose in lent.grants.iter().map(|grant| things::purpose(speech, grant)) {
+    for purpose in lent.grants.iter().map(|grant| things::purpose(locale, grant)) {
         if !purposes.iter().any(|known| known.0 == purpose.0) {
             purposes.push(purpose);
         }
     }
-    let until = speech.until(holding.until);
-    speech.say("page-company-why", [("until", until.into()), ("purposes", speech.list(&purposes).into())])
+    let until = locale.until(holding.until);
+    locale.say("page-company-why", [("until", until.into()), ("purposes", locale.list(&purposes).into())])
 }
 
-fn values_list(speech: &Speech, peer: &str, things: &[things::Thing], used: &[Value]) -> Markup {
+fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Value]) -> Markup {
     let month = allod_formats::time_text::rfc3339(allod_formats::time_text::now());
     html! {
         dl.record {
@@ -253,11 +253,11 @@ fn values_list(speech: &Speech, peer: &str, things: &[things::Thing], used: &[Va
                     .map(|used| number(&used["count"])).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 div {
                     dt { (bdi(&thing.label)) }
-                    dd.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
+                    dd.value { @if thing.value.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&thing.value)) } }
                     dd.row.small {
-                        span.soft { (speech.say("page-used-month", [("count", times.into())])) }
+                        span.soft { (locale.say("page-used-month", [("count", times.into())])) }
                         a.end href=(take_back_path(peer, &thing.selectors)) {
-                            (speech.word("page-take-back")) span.unseen { " " (thing.label) }
+                            (locale.word("page-take-back")) span.unseen { " " (thing.label) }
                         }
                     }
                 }
@@ -267,7 +267,7 @@ fn values_list(speech: &Speech, peer: &str, things: &[things::Thing], used: &[Va
 }
 
 /// How often it used what it has, month by month, and this month's uses in a table.
-fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
+fn uses(locale: &Locale, peer: &str, used: &[Value]) -> Markup {
     let months = usual::by_month(used);
     let Some((&newest, &times)) = months.last_key_value() else {
         return html! {};
@@ -278,18 +278,18 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
             usual::count(use_of);
     }
     let month_name =
-        |month: &str| crate::letter::month_name(format!("{month}-01").parse().unwrap_or_default(), speech.lang());
+        |month: &str| crate::letter::month_name(format!("{month}-01").parse().unwrap_or_default(), locale.lang());
     let shown: Vec<(&str, u64)> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
     let most = shown.iter().map(|(_, times)| *times).max().unwrap_or(1).max(1);
     let step = 100.0 / 11.0;
-    let title = speech.say("page-used-title", [("count", times.into()), ("month", month_name(newest).into())]);
+    let title = locale.say("page-used-title", [("count", times.into()), ("month", month_name(newest).into())]);
     html! {
         section.part #used {
             h2 { (title) }
-            @if let Some(usual) = usual::exceeded(used) { p { (speech.say("page-used-unusual", [("count", usual.into())])) } }
+            @if let Some(usual) = usual::exceeded(used) { p { (locale.say("page-used-unusual", [("count", usual.into())])) } }
             @if shown.len() > 1 {
                 figure.chart {
-                    svg height="150" role="img" aria-label=(speech.text("page-used-chart", [])) {
+                    svg height="150" role="img" aria-label=(locale.text("page-used-chart", [])) {
                         @for (place, (month, times)) in shown.iter().rev().enumerate() {
                             @let height = (*times * 100).div_ceil(most);
                             @let x = step * (place + 11 - shown.len()) as f64;
@@ -299,20 +299,20 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
                         }
                         line.axis x1="0" x2="100%" y1="126" y2="126" {}
                     }
-                    figcaption.soft.small { (speech.about("page-used-counted", peer)) }
+                    figcaption.soft.small { (locale.about("page-used-counted", peer)) }
                 }
             }
             details {
-                summary { (speech.word("page-used-see")) }
+                summary { (locale.word("page-used-see")) }
                 div.opened.scroll {
                     table {
-                        caption { (speech.say("page-used-caption", [("month", month_name(newest).into())])) }
-                        thead { tr { th scope="col" { (speech.word("page-used-what")) } th scope="col" { (speech.word("page-used-for")) } th.number scope="col" { (speech.word("page-used-times")) } } }
+                        caption { (locale.say("page-used-caption", [("month", month_name(newest).into())])) }
+                        thead { tr { th scope="col" { (locale.word("page-used-what")) } th scope="col" { (locale.word("page-used-for")) } th.number scope="col" { (locale.word("page-used-times")) } } }
                         tbody {
                             @for ((path, purpose, reason), times) in &rows {
                                 tr {
-                                    th scope="row" { (things::selector_label(speech, path)) }
-                                    td { (speech.text(&format!("purpose-{purpose}"), [])) @if !reason.is_empty() { " " q { (bdi(reason)) } } }
+                                    th scope="row" { (things::selector_label(locale, path)) }
+                                    td { (locale.text(&format!("purpose-{purpose}"), [])) @if !reason.is_empty() { " " q { (bdi(reason)) } } }
                                     td.number { (times) }
                                 }
                             }
@@ -325,7 +325,7 @@ fn uses(speech: &Speech, peer: &str, used: &[Value]) -> Markup {
 }
 
 /// What the company lends us.
-async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Vec<things::Thing> {
+async fn told_us(context: &PageContext, peer: &str, held: &[Value]) -> Vec<things::Thing> {
     let active =
         held.iter().filter(|grant| grant["state"] == "active" && matches!(text(&grant["mode"]), "follow" | "once"));
     let records = active.flat_map(|grant| texts(&grant["selectors"])).filter(|selector| !selector.contains("/*/"));
@@ -333,46 +333,46 @@ async fn told_us(guest: &Guest, peer: &str, held: &[Value]) -> Vec<things::Thing
     let mut told = Vec::new();
     for path in paths {
         // A value that has not arrived yet is left out.
-        let answer = guest.try_get(&Url::new("/v1/fields").with("path", path).with("from", peer)).await;
-        told.extend(of_fields(&guest.speech, items(&answer.unwrap_or_default())));
+        let answer = context.try_get(&Url::new("/v1/fields").with("path", path).with("from", peer)).await;
+        told.extend(of_fields(&context.locale, items(&answer.unwrap_or_default())));
     }
     told
 }
 
-async fn rename(guest: Guest, name: String, sent: Sent) -> Shown {
+async fn rename(context: PageContext, name: String, sent: Sent) -> Shown {
     // The field `chosen` starts empty, so even the present name in it was typed. The field `name` starts filled in.
     let to = sent.some("chosen").unwrap_or_else(|| sent.one("name"));
     if to.is_empty() || sent.one("name") == name {
         return Ok(go(&company_path(&name)));
     }
-    guest.post(&Url::new("/v1/peers").part(&name).word("rename"), json!({ "to": to })).await?;
-    Ok(guest.done(&company_path(to), guest.speech.about("page-renamed", to)))
+    context.post(&Url::new("/v1/peers").part(&name).word("rename"), json!({ "to": to })).await?;
+    Ok(context.done(&company_path(to), context.locale.about("page-renamed", to)))
 }
 
-async fn resume(guest: Guest, name: String) -> Shown {
-    guest.post(&Url::new("/v1/peers").part(&name).word("resume"), json!({})).await?;
-    Ok(guest.done(&company_path(&name), guest.speech.about("page-resumed", &name)))
+async fn resume(context: PageContext, name: String) -> Shown {
+    context.post(&Url::new("/v1/peers").part(&name).word("resume"), json!({})).await?;
+    Ok(context.done(&company_path(&name), context.locale.about("page-resumed", &name)))
 }
 
-async fn end_first(guest: Guest, name: String) -> Shown {
-    let guest = guest.about(&name).await;
-    let (lent, speech) = (Lent::to(&guest, &name).await?, &guest.speech);
-    let count = lent.by_company().first().map_or(0, |holding| count_things(speech, holding));
+async fn end_first(context: PageContext, name: String) -> Shown {
+    let context = context.about(&name).await;
+    let (lent, locale) = (Lent::to(&context, &name).await?, &context.locale);
+    let count = lent.by_company().first().map_or(0, |holding| count_things(locale, holding));
     let content = html! {
         (back(&company_path(&name), bdi(&name)))
-        div.top { h1 { (speech.about("page-end-title", &name)) } }
+        div.top { h1 { (locale.about("page-end-title", &name)) } }
         ul.terms {
-            li { span { (speech.say("page-end-takes", [("peer", (&name).into()), ("count", count.into())])) } }
-            li { span { (speech.about("page-end-silence", &name)) } }
-            li { span { (speech.about("page-end-lent-you", &name)) } }
-            li { span { (speech.word("page-may-remember")) } }
+            li { span { (locale.say("page-end-takes", [("peer", (&name).into()), ("count", count.into())])) } }
+            li { span { (locale.about("page-end-silence", &name)) } }
+            li { span { (locale.about("page-end-lent-you", &name)) } }
+            li { span { (locale.word("page-may-remember")) } }
         }
-        (guest.confirm(&format!("{}/end", company_path(&name)), &[], html! { span { (speech.about("page-end-do", &name)) } }, &company_path(&name), "page-end-not"))
+        (context.confirm(&format!("{}/end", company_path(&name)), &[], html! { span { (locale.about("page-end-do", &name)) } }, &company_path(&name), "page-end-not"))
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-end-title", [("peer", (&name).into())]), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-end-title", [("peer", (&name).into())]), &content))
 }
 
-async fn end(guest: Guest, name: String) -> Shown {
-    guest.post(&Url::new("/v1/peers").part(&name).word("forget"), json!({})).await?;
-    Ok(guest.done("/companies", guest.speech.about("page-ended", &name)))
+async fn end(context: PageContext, name: String) -> Shown {
+    context.post(&Url::new("/v1/peers").part(&name).word("forget"), json!({})).await?;
+    Ok(context.done("/companies", context.locale.about("page-ended", &name)))
 }

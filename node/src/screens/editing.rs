@@ -8,8 +8,8 @@ use super::data::{ADDED, title_of};
 use crate::{
     client::{ClientError, Url},
     page::{
-        Field, Guest, Lent, Page, Room, Sent, Shown, Speech, Trouble, back, covers, get_post, go, is_refusal, items,
-        list, post, record_path, text,
+        Field, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, covers, get_post, go, is_refusal,
+        items, list, post, record_path, text,
         things::{self, ME, field_label, parts},
     },
 };
@@ -24,174 +24,176 @@ pub fn routes() -> Router<Page> {
 }
 
 /// Writes fields. If a value is refused, the person gets the form back.
-pub async fn write(guest: &Guest, fields: &[(String, &str)], then: &str) -> Result<Value, Trouble> {
+pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<Value, Trouble> {
     let items: Vec<Value> = fields.iter().map(|(path, value)| json!({ "path": path, "text": value })).collect();
-    guest.try_post(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
-        ClientError::Answered(error) if is_refusal(&error) => not_kept(guest, fields, &error, then).into(),
-        error => guest.trouble(&error),
+    context.try_post(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
+        ClientError::Answered(error) if is_refusal(&error) => not_kept(context, fields, &error, then).into(),
+        error => context.trouble(&error),
     })
 }
 
 /// "Saved. Clairval has the new one."
 #[must_use]
-fn saved(speech: &Speech, answer: &Value) -> Markup {
+fn saved(locale: &Locale, answer: &Value) -> Markup {
     let told = |state: &str| -> Vec<&str> {
         list(&answer["told"]).iter().filter(|told| told["state"] == state).map(|told| text(&told["peer"])).collect()
     };
     let (have, wait) = (told("delivered"), told("queued"));
     html! {
-        span.best { (speech.word("page-saved")) }
-        @if !have.is_empty() { " " (speech.about_all("page-saved-have", &have)) }
-        @if !wait.is_empty() { " " (speech.about_all("page-saved-wait", &wait)) }
+        span.best { (locale.word("page-saved")) }
+        @if !have.is_empty() { " " (locale.about_all("page-saved-have", &have)) }
+        @if !wait.is_empty() { " " (locale.about_all("page-saved-wait", &wait)) }
     }
 }
 
 /// Writes the fields, if there are any, and redirects to a screen that says who got them.
-async fn save(guest: &Guest, fields: &[(String, &str)], then: &str) -> Shown {
+async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> Shown {
     if fields.is_empty() {
         return Ok(go(then));
     }
-    Ok(guest.tell(then, saved(&guest.speech, &write(guest, fields, then).await?)))
+    Ok(context.tell(then, saved(&context.locale, &write(context, fields, then).await?)))
 }
 
-async fn set(guest: Guest, sent: Sent) -> Shown {
+async fn set(context: PageContext, sent: Sent) -> Shown {
     let record = sent.one("record");
     let (path, value) = match sent.some("path") {
         Some(path) => (path.to_owned(), sent.one("value")),
-        None => (format!("{record}/{}", field_named(&guest.speech, parts(record).0, sent.one("what"))), sent.one("is")),
+        None => {
+            (format!("{record}/{}", field_named(&context.locale, parts(record).0, sent.one("what"))), sent.one("is"))
+        }
     };
-    save(&guest, &[(path.clone(), value)], &record_path(&path)).await
+    save(&context, &[(path.clone(), value)], &record_path(&path)).await
 }
 
 /// The form again, with the values that were typed.
-fn not_kept(guest: &Guest, fields: &[(String, &str)], error: &Value, then: &str) -> axum::response::Response {
-    let speech = &guest.speech;
-    let label = |path: &str| field_label(speech, parts(path).0, parts(path).2);
+fn not_kept(context: &PageContext, fields: &[(String, &str)], error: &Value, then: &str) -> axum::response::Response {
+    let locale = &context.locale;
+    let label = |path: &str| field_label(locale, parts(path).0, parts(path).2);
     let wrong = fields.iter().position(|(path, _)| error["facts"]["path"] == *path).unwrap_or(0);
-    let title = speech.text("page-not-kept", [("thing", label(&fields[wrong].0).into())]);
+    let title = locale.text("page-not-kept", [("thing", label(&fields[wrong].0).into())]);
     let example = format!("page-write-{}", text(&error["facts"]["expected"]));
-    let why = if speech.has(&example) { speech.text(&example, []) } else { guest.reason(error) };
+    let why = if locale.has(&example) { locale.text(&example, []) } else { context.reason(error) };
     let content = html! {
-        (back("/data", speech.word("page-place-data")))
+        (back("/data", locale.word("page-place-data")))
         div.top { h1 { (title) } }
-        div.note.bad role="alert" { p { (speech.word("page-trouble-safe")) " " b #said { (why) } } }
-        form.part method="post" action=(guest.to(Url::new("/set/again").with("then", then).as_str())) {
+        div.note.bad role="alert" { p { (locale.word("page-trouble-safe")) " " b #said { (why) } } }
+        form.part method="post" action=(context.to(Url::new("/set/again").with("then", then).as_str())) {
             @for (place, (path, value)) in fields.iter().enumerate() {
                 (Field::text(path, html! { (label(path)) }, value).checked(place == wrong))
             }
-            div.actions { button { (speech.word("page-try-again")) } }
+            div.actions { button { (locale.word("page-try-again")) } }
         }
     };
-    guest.question(Room::Data, &title, &content)
+    context.question(Tab::Data, &title, &content)
 }
 
-async fn set_again(guest: Guest, sent: Sent) -> Shown {
-    save(&guest, &sent.filled(""), &guest.query.then()).await
+async fn set_again(context: PageContext, sent: Sent) -> Shown {
+    save(&context, &sent.filled(""), &context.query.then()).await
 }
 
 /// The field that a person means by these words: that of the schema with this label, else a name made of them.
-fn field_named(speech: &Speech, kind: &str, words: &str) -> String {
+fn field_named(locale: &Locale, kind: &str, words: &str) -> String {
     let wanted = words.to_lowercase();
     let known = things::schema(kind).and_then(|schema| {
-        let is_it = |name: &str| field_label(speech, kind, name).to_lowercase() == wanted;
+        let is_it = |name: &str| field_label(locale, kind, name).to_lowercase() == wanted;
         schema.fields.iter().find(|field| is_it(field.name.as_str()) || field.also.contains(&wanted))
     });
     known.map_or_else(|| allod_formats::import::field_name(words), |field| field.name.as_str().to_owned())
 }
 
-async fn add(guest: Guest, sent: Sent) -> Shown {
+async fn add(context: PageContext, sent: Sent) -> Shown {
     let Some((kind, asked)) = ADDED.into_iter().find(|(kind, _)| *kind == sent.one("kind")) else {
         return Ok(go("/data"));
     };
-    let (speech, schema) = (&guest.speech, things::schema(kind));
+    let (locale, schema) = (&context.locale, things::schema(kind));
     let fields = asked.iter().filter_map(|name| schema?.fields.iter().find(|field| field.name.as_str() == *name));
-    let title = speech.text(&format!("page-add-{kind}"), []);
+    let title = locale.text(&format!("page-add-{kind}"), []);
     let content = html! {
-        (back("/data", speech.word("page-place-data")))
-        form.stack method="post" action=(guest.to("/add")) {
+        (back("/data", locale.word("page-place-data")))
+        form.stack method="post" action=(context.to("/add")) {
             input type="hidden" name="kind" value=(kind);
             div.part {
-                div.top { h1 { (title) } p.lead { (speech.word("page-add-lead")) } }
+                div.top { h1 { (title) } p.lead { (locale.word("page-add-lead")) } }
                 @for field in fields {
                     @let input = if field.value_type.as_str() == "date" { "date" } else { "text" };
-                    (Field { name: field.name.as_str(), label: html! { (field_label(speech, kind, field.name.as_str())) }, kind: input, complete: "off", value: "" })
+                    (Field { name: field.name.as_str(), label: html! { (field_label(locale, kind, field.name.as_str())) }, kind: input, complete: "off", value: "" })
                 }
             }
-            div.actions { button { (speech.word("page-keep")) } a href="/data" { (speech.word("page-not-now")) } }
+            div.actions { button { (locale.word("page-keep")) } a href="/data" { (locale.word("page-not-now")) } }
         }
     };
-    Ok(guest.question(Room::Data, &title, &content))
+    Ok(context.question(Tab::Data, &title, &content))
 }
 
-async fn added(guest: Guest, sent: Sent) -> Shown {
+async fn added(context: PageContext, sent: Sent) -> Shown {
     let kind = sent.one("kind");
     let mut typed = sent.filled("");
     typed.retain(|(name, _)| name != "kind");
     let Some((_, first)) = typed.first() else {
-        return Ok(guest.tell(&format!("/add?kind={kind}"), guest.speech.word("page-add-nothing")));
+        return Ok(context.tell(&format!("/add?kind={kind}"), context.locale.word("page-add-nothing")));
     };
-    let record = format!("{kind}/{}", free_id(&guest, kind, first).await?);
+    let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
     let fields: Vec<_> = typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)).collect();
-    save(&guest, &fields, &record_path(&record)).await
+    save(&context, &fields, &record_path(&record)).await
 }
 
 /// An unused record id, made from this text.
-async fn free_id(guest: &Guest, kind: &str, like: &str) -> Result<String, Trouble> {
+async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String, Trouble> {
     let base = allod_formats::import::record_name(like);
     for number in 1..1_000 {
         let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
         let record = format!("{kind}/{id}");
-        if record != ME && guest.get_or_null(&Url::new("/v1/fields").with("path", &record)).await?.is_null() {
+        if record != ME && context.get_or_null(&Url::new("/v1/fields").with("path", &record)).await?.is_null() {
             return Ok(id);
         }
     }
     Ok(format!("{base}-{}", &crate::page::letters()[..8]))
 }
 
-async fn remove_first(guest: Guest, sent: Sent) -> Shown {
+async fn remove_first(context: PageContext, sent: Sent) -> Shown {
     let Some(path) = sent.some("path").map(str::to_owned) else { return Ok(go("/data")) };
-    let lent = Lent::all(&guest).await?;
-    let speech = &guest.speech;
+    let lent = Lent::all(&context).await?;
+    let locale = &context.locale;
     let (kind, id, name) = parts(&path);
     let what = if name.is_empty() {
-        let fields = guest.get(&Url::new("/v1/fields").with("path", &path)).await?;
-        title_of(speech, &path, items(&fields))
+        let fields = context.get(&Url::new("/v1/fields").with("path", &path)).await?;
+        title_of(locale, &path, items(&fields))
     } else {
-        field_label(speech, kind, name)
+        field_label(locale, kind, name)
     };
     let record = format!("{kind}/{id}/");
     let holders = lent.having(|selector| covers(selector, &path) || (name.is_empty() && selector.starts_with(&record)));
     let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let content = html! {
-        (back(&record_path(&path), speech.word("page-place-data")))
-        div.top { h1 { (speech.say("page-remove-title", [("thing", (&what).into())])) } }
+        (back(&record_path(&path), locale.word("page-place-data")))
+        div.top { h1 { (locale.say("page-remove-title", [("thing", (&what).into())])) } }
         ul.terms {
-            li { span { (speech.word("page-remove-gone")) } }
-            @if !holders.is_empty() { li { span { (speech.about_all("page-remove-told", &holders)) } } }
+            li { span { (locale.word("page-remove-gone")) } }
+            @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
         }
-        (guest.confirm("/remove", &[("path", &path)], speech.word("page-remove-do"), &record_path(&path), "page-remove-not"))
+        (context.confirm("/remove", &[("path", &path)], locale.word("page-remove-do"), &record_path(&path), "page-remove-not"))
     };
-    Ok(guest.question(Room::Data, &what, &content))
+    Ok(context.question(Tab::Data, &what, &content))
 }
 
-async fn remove(guest: Guest, sent: Sent) -> Shown {
+async fn remove(context: PageContext, sent: Sent) -> Shown {
     let path = sent.one("path");
-    guest.post(&Url::new("/v1/remove"), json!({ "path": path })).await?;
-    guest.say_next(html! { span.best { (guest.speech.word("page-removed")) } });
+    context.post(&Url::new("/v1/remove"), json!({ "path": path })).await?;
+    context.say_next(html! { span.best { (context.locale.word("page-removed")) } });
     let (kind, id, name) = parts(path);
-    let is_gone = guest.try_get(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await.is_err();
+    let is_gone = context.try_get(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await.is_err();
     Ok(go(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
 }
 
 /// The person's own details, from whichever form they were written in.
-async fn me(guest: Guest, sent: Sent) -> Shown {
-    let (fields, then) = (sent.filled(&format!("{ME}/")), guest.query.then());
+async fn me(context: PageContext, sent: Sent) -> Shown {
+    let (fields, then) = (sent.filled(&format!("{ME}/")), context.query.then());
     if fields.is_empty() {
         return Ok(go(&then));
     }
-    let answer = write(&guest, &fields, &then).await?;
+    let answer = write(&context, &fields, &then).await?;
     Ok(match list(&answer["told"]) {
-        [] => guest.done(&then, guest.speech.word("page-details-kept")),
-        _ => guest.tell(&then, saved(&guest.speech, &answer)),
+        [] => context.done(&then, context.locale.word("page-details-kept")),
+        _ => context.tell(&then, saved(&context.locale, &answer)),
     })
 }

@@ -13,8 +13,8 @@ use crate::{
     client::{ClientError, Url},
     features::{companies::page as register, imports::batch::send_survey},
     page::{
-        Choice, Field, Guest, Page, Room, Sent, Shown, Upload, back, bdi, company_path, get, get_post, go, items, late,
-        locked, number, text,
+        Choice, Field, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, company_path, get, get_post, go, items,
+        late, locked, number, text,
     },
 };
 
@@ -29,229 +29,232 @@ pub fn routes() -> Router<Page> {
         .route("/companies/add", get_post(add_first, add))
 }
 
-async fn find(guest: Guest) -> Shown {
-    let kinds = guest.get(&Url::new("/v1/kinds")).await?;
+async fn find(context: PageContext) -> Shown {
+    let kinds = context.get(&Url::new("/v1/kinds")).await?;
     let payments =
         items(&kinds).iter().find(|kind| kind["kind"] == "transaction").map_or(0, |kind| number(&kind["records"]));
-    let (speech, title) = (&guest.speech, guest.speech.text("page-find-title", []));
+    let (locale, title) = (&context.locale, context.locale.text("page-find-title", []));
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
-        form.stack method="post" enctype="multipart/form-data" action=(guest.to("/companies/find")) {
+        (back("/companies", locale.word("page-place-companies")))
+        form.stack method="post" enctype="multipart/form-data" action=(context.to("/companies/find")) {
             div.part {
-                div.top { h1 { (title) } p.lead { (speech.word("page-find-lead")) } }
+                div.top { h1 { (title) } p.lead { (locale.word("page-find-lead")) } }
                 div.field {
-                    label for="file" { (speech.word("page-find-mail")) }
+                    label for="file" { (locale.word("page-find-mail")) }
                     input type="file" id="file" name="file" multiple aria-describedby="only";
-                    p.hint #only { (speech.word("page-find-only")) " " a href="/import/how/mail" { (speech.word("page-find-how")) } }
+                    p.hint #only { (locale.word("page-find-only")) " " a href="/import/how/mail" { (locale.word("page-find-how")) } }
                 }
-                p { @if payments > 0 { (speech.say("page-find-payments", [("count", payments.into())])) } @else { a href="/import/how/bank" { (speech.word("page-find-no-payments")) } } }
+                p { @if payments > 0 { (locale.say("page-find-payments", [("count", payments.into())])) } @else { a href="/import/how/bank" { (locale.word("page-find-no-payments")) } } }
             }
-            div.actions { button { (speech.word("page-find-do")) } a href="/companies/search" { (speech.word("page-find-by-name")) } }
+            div.actions { button { (locale.word("page-find-do")) } a href="/companies/search" { (locale.word("page-find-by-name")) } }
         }
     };
-    Ok(guest.question(Room::Companies, &title, &content))
+    Ok(context.question(Tab::Companies, &title, &content))
 }
 
-async fn read_mail(guest: Guest, form: Request) -> Shown {
+async fn read_mail(context: PageContext, form: Request) -> Shown {
     let Upload { files, mail, stopped, .. } = Upload::read(form).await;
     if let Some((name, survey)) = mail {
-        send_survey(guest.page.client(), &name, &survey, None, false).await.map_err(|error| guest.trouble(&error))?;
-        guest.say_next(guest.speech.say("companies-mail-read", [("count", survey.mails.into())]));
-        *locked(&guest.page.kept::<Brought>().people) = survey.people;
+        send_survey(context.page.client(), &name, &survey, None, false)
+            .await
+            .map_err(|error| context.trouble(&error))?;
+        context.say_next(context.locale.say("companies-mail-read", [("count", survey.mails.into())]));
+        *locked(&context.page.kept::<Brought>().people) = survey.people;
     } else if !files.is_empty() && stopped.is_empty() {
-        return Ok(guest.tell("/companies/find", late(guest.speech.word("page-find-no-mail"))));
+        return Ok(context.tell("/companies/find", late(context.locale.word("page-find-no-mail"))));
     }
     if let Some((name, why)) = stopped.first() {
-        return Ok(guest.tell("/companies/find", late(guest.speech.stopped(name, *why).0)));
+        return Ok(context.tell("/companies/find", late(context.locale.stopped(name, *why).0)));
     }
     Ok(go("/companies/found"))
 }
 
-async fn found(guest: Guest) -> Shown {
+async fn found(context: PageContext) -> Shown {
     let all =
-        register::without_allod(&guest).await?.into_iter().filter(|one| one.bank.is_some() || !one.mail.is_empty());
+        register::without_allod(&context).await?.into_iter().filter(|one| one.bank.is_some() || !one.mail.is_empty());
     let (paid, mut writing): (Vec<_>, Vec<_>) = all.filter(|one| !one.shop).partition(|one| one.bank.is_some());
-    let (speech, count) = (&guest.speech, paid.len() + writing.len());
+    let (locale, count) = (&context.locale, paid.len() + writing.len());
     // A company with a note of the person is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == ["mail"]);
     writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
-    let people: Vec<Markup> = locked(&guest.page.kept::<Brought>().people).iter().map(|name| bdi(name)).collect();
-    let title = speech.text("page-found-companies", [("count", count.into())]);
+    let people: Vec<Markup> = locked(&context.page.kept::<Brought>().people).iter().map(|name| bdi(name)).collect();
+    let title = locale.text("page-found-companies", [("count", count.into())]);
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
-        div.top { h1 { (title) } @if count > 0 { p.lead { (speech.word("page-found-companies-lead")) } } @else { p { a href="/companies/find" { (speech.word("page-register-find")) } } } }
-        @if !paid.is_empty() && guest.skipped() == 0 {
+        (back("/companies", locale.word("page-place-companies")))
+        div.top { h1 { (title) } @if count > 0 { p.lead { (locale.word("page-found-companies-lead")) } } @else { p { a href="/companies/find" { (locale.word("page-register-find")) } } } }
+        @if !paid.is_empty() && context.skipped() == 0 {
             section.part {
-                h2 { (speech.word("page-found-paid")) }
-                (register::ledger(speech, &paid[..paid.len().min(PAID_SHOWN)], &[]))
-                @if paid.len() > PAID_SHOWN { p { a href="/companies" { (speech.say("page-all-companies", [("count", count.into())])) } } }
+                h2 { (locale.word("page-found-paid")) }
+                (register::ledger(locale, &paid[..paid.len().min(PAID_SHOWN)], &[]))
+                @if paid.len() > PAID_SHOWN { p { a href="/companies" { (locale.say("page-all-companies", [("count", count.into())])) } } }
             }
         }
-        @if !guest.paged(&writing).is_empty() {
-            form.stack method="post" action=(guest.to("/companies/found")) {
+        @if !context.paged(&writing).is_empty() {
+            form.stack method="post" action=(context.to("/companies/found")) {
                 fieldset.part {
-                    legend { (speech.word("page-found-writing")) }
-                    p { (speech.word("page-found-untick")) }
-                    div.choices { @for (place, one) in guest.paged(&writing).iter().enumerate() {
-                        (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle).checked(true).titled(bdi(&one.who.company), register::summary(speech, one)))
+                    legend { (locale.word("page-found-writing")) }
+                    p { (locale.word("page-found-untick")) }
+                    div.choices { @for (place, one) in context.paged(&writing).iter().enumerate() {
+                        (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle).checked(true).titled(bdi(&one.who.company), register::summary(locale, one)))
                     } }
                 }
-                @for one in guest.paged(&writing) { input type="hidden" name="shown" value=(one.who.handle); }
-                @if guest.skipped() + guest.paged(&writing).len() < writing.len() { input type="hidden" name="skipped" value=(guest.skipped()); }
-                div.actions { button { (speech.word("page-found-keep")) } button.second name="none" value="true" { (speech.word("page-found-keep-none")) } }
+                @for one in context.paged(&writing) { input type="hidden" name="shown" value=(one.who.handle); }
+                @if context.skipped() + context.paged(&writing).len() < writing.len() { input type="hidden" name="skipped" value=(context.skipped()); }
+                div.actions { button { (locale.word("page-found-keep")) } button.second name="none" value="true" { (locale.word("page-found-keep-none")) } }
             }
         }
-        (guest.pager(writing.len()))
+        (context.pager(writing.len()))
         @if !people.is_empty() {
             details {
-                summary { (speech.say("page-found-people", [("count", people.len().into())])) }
+                summary { (locale.say("page-found-people", [("count", people.len().into())])) }
                 div.opened {
-                    p { span.yours { (speech.some_of(&people)) } ". " (speech.word("page-found-people-why")) }
-                    p { a href="/companies/add" { (speech.word("page-found-people-add")) } }
+                    p { span.yours { (locale.some_of(&people)) } ". " (locale.word("page-found-people-why")) }
+                    p { a href="/companies/add" { (locale.word("page-found-people-add")) } }
                 }
             }
         }
     };
-    Ok(guest.screen(Room::Companies, &title, &content))
+    Ok(context.screen(Tab::Companies, &title, &content))
 }
 
-async fn keep(guest: Guest, sent: Sent) -> Shown {
+async fn keep(context: PageContext, sent: Sent) -> Shown {
     let kept = if sent.one("none").is_empty() { sent.all("kept") } else { Vec::new() };
     for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
-        guest.post(&Url::new("/v1/companies").part(name).word("remove"), json!({})).await?;
+        context.post(&Url::new("/v1/companies").part(name).word("remove"), json!({})).await?;
     }
-    guest.say_next(html! { span.best { (guest.speech.say("page-found-kept", [("count", kept.len().into())])) } });
+    context.say_next(html! { span.best { (context.locale.say("page-found-kept", [("count", kept.len().into())])) } });
     let Ok(skipped) = sent.one("skipped").parse::<u32>() else { return Ok(go("/companies")) };
     Ok(go(&format!("/companies/found?skip={}", skipped as usize + kept.len())))
 }
 
 /// Passes on `q`, which is searched in the public list, and `name`, the company of the register whose address is looked for.
-fn with_search(guest: &Guest, path: &str) -> Url {
-    Url::new(path).with("q", guest.query.exact("q")).with("name", guest.query.exact("name"))
+fn with_search(context: &PageContext, path: &str) -> Url {
+    Url::new(path).with("q", context.query.exact("q")).with("name", context.query.exact("name"))
 }
 
-async fn search(guest: Guest, wanted: Sent) -> Shown {
+async fn search(context: PageContext, wanted: Sent) -> Shown {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
-    let list = guest.get(&Url::new("/v1/directory").with("q", words)).await?;
-    let (speech, listed) = (&guest.speech, number(&list["companies"]));
+    let list = context.get(&Url::new("/v1/directory").with("q", words)).await?;
+    let (locale, listed) = (&context.locale, number(&list["companies"]));
     let title = match listed == 0 || words.trim().is_empty() {
-        true => speech.text("page-directory-search", []),
+        true => locale.text("page-directory-search", []),
         false => {
-            speech.text("page-companies-found", [("count", number(&list["found"]).into()), ("words", words.into())])
+            locale.text("page-companies-found", [("count", number(&list["found"]).into()), ("words", words.into())])
         }
     };
-    let day = speech.day(text(&list["date"]));
+    let day = locale.day(text(&list["date"]));
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
+        (back("/companies", locale.word("page-place-companies")))
         div.top { h1 { (title) } }
         @if listed > 0 {
             form.search role="search" {
-                input type="search" name="q" value=(words) aria-label=(speech.text("page-companies-search", []));
-                button { (speech.word("page-search")) }
+                input type="search" name="q" value=(words) aria-label=(locale.text("page-companies-search", []));
+                button { (locale.word("page-search")) }
                 input type="hidden" name="name" value=(name);
             }
         }
-        @if !items(&list).is_empty() { ul.ledger { @for (place, one) in (guest.skipped()..).zip(guest.paged(items(&list))) {
+        @if !items(&list).is_empty() { ul.ledger { @for (place, one) in (context.skipped()..).zip(context.paged(items(&list))) {
             @let known = one["known_as"].as_str();
-            @let pick = with_search(&guest, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
+            @let pick = with_search(&context, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
             li {
                 div.row {
                     a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) { bdi { (hits(text(&one["company"]), words)) } }
-                    p.end.until { (speech.word(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" })) }
+                    p.end.until { (locale.word(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" })) }
                 }
                 p.small.soft { (bdi(&["domain", "email", "address"].iter().filter_map(|part| one[part].as_str()).collect::<Vec<_>>().join(" · ").replace('\n', ", "))) }
             }
         } } }
-        (guest.pager(items(&list).len()))
-        form.part method="post" action=(guest.to(with_search(&guest, "/companies/search").as_str())) {
-            @if listed == 0 { p { (speech.word("page-directory-none")) } } @else { p.soft { (speech.say("companies-updated", [("count", listed.into()), ("day", day.into())])) } }
-            div.actions { button.second[listed > 0] { (speech.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" })) } }
+        (context.pager(items(&list).len()))
+        form.part method="post" action=(context.to(with_search(&context, "/companies/search").as_str())) {
+            @if listed == 0 { p { (locale.word("page-directory-none")) } } @else { p.soft { (locale.say("companies-updated", [("count", listed.into()), ("day", day.into())])) } }
+            div.actions { button.second[listed > 0] { (locale.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" })) } }
         }
-        p { a href=(with_search(&guest, "/companies/add").as_str()) { (speech.word("page-directory-by-hand")) } }
+        p { a href=(with_search(&context, "/companies/add").as_str()) { (locale.word("page-directory-by-hand")) } }
     };
-    Ok(guest.screen(Room::Companies, &title, &content))
+    Ok(context.screen(Tab::Companies, &title, &content))
 }
 
-async fn update(guest: Guest) -> Shown {
-    let back = with_search(&guest, "/companies/search");
-    let fetched = guest.try_post(&Url::new("/v1/directory"), json!({})).await;
-    fetched.map_err(|error| guest.refused(back.as_str(), &error))?;
+async fn update(context: PageContext) -> Shown {
+    let back = with_search(&context, "/companies/search");
+    let fetched = context.try_post(&Url::new("/v1/directory"), json!({})).await;
+    fetched.map_err(|error| context.refused(back.as_str(), &error))?;
     Ok(go(back.as_str()))
 }
 
-async fn add_first(guest: Guest, wanted: Sent) -> Shown {
+async fn add_first(context: PageContext, wanted: Sent) -> Shown {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
     let known = match wanted.one("pick").parse::<usize>().ok() {
-        Some(place) => guest.get(&Url::new("/v1/directory").with("q", words)).await?["items"][place].clone(),
+        Some(place) => context.get(&Url::new("/v1/directory").with("q", words)).await?["items"][place].clone(),
         None if name.is_empty() => json!({ "company": words }),
-        None => json!(register::read(&guest, name).await?.who),
+        None => json!(register::read(&context, name).await?.who),
     };
     let [email, address, web] = ["email", "address", "web"].map(|way| (way, text(&known[way])));
     let shown = if name.is_empty() {
         text(&known["company"]).to_owned()
     } else {
-        register::read(&guest, name).await?.who.company
+        register::read(&context, name).await?.who.company
     };
-    Ok(add_form(&guest, &Sent::of(&[("known", name), ("name", &shown), email, address, web]), ""))
+    Ok(add_form(&context, &Sent::of(&[("known", name), ("name", &shown), email, address, web]), ""))
 }
 
 /// The form for a new company, or for the address of the one in `known`.
-fn add_form(guest: &Guest, sent: &Sent, wrong: &str) -> Response {
-    let (speech, known) = (&guest.speech, sent.one("known"));
+fn add_form(context: &PageContext, sent: &Sent, wrong: &str) -> Response {
+    let (locale, known) = (&context.locale, sent.one("known"));
     let field = |name, id, kind| {
-        Field { name, label: speech.word(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
+        Field { name, label: locale.word(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
     };
     let shown = sent.some("name").unwrap_or(known);
     let (title, up) = match known {
-        "" => (speech.text("page-register-add-title", []), "/companies".to_owned()),
-        name => (speech.text("page-register-write", [("name", shown.into())]), company_path(name)),
+        "" => (locale.text("page-register-add-title", []), "/companies".to_owned()),
+        name => (locale.text("page-register-write", [("name", shown.into())]), company_path(name)),
     };
     let content = html! {
-        (back(&up, if known.is_empty() { speech.word("page-place-companies") } else { bdi(shown) }))
-        form.stack method="post" action=(guest.to("/companies/add")) {
+        (back(&up, if known.is_empty() { locale.word("page-place-companies") } else { bdi(shown) }))
+        form.stack method="post" action=(context.to("/companies/add")) {
             div.part {
                 div.top { h1 { (title) } }
                 @if known.is_empty() {
                     (field("name", "page-register-add-name", "text"))
-                    div.field { label for="has" { (speech.word("page-register-add-has")) " " span.hint { (speech.word("page-register-add-has-how")) } } textarea #has name="has" { (sent.one("has")) } }
+                    div.field { label for="has" { (locale.word("page-register-add-has")) " " span.hint { (locale.word("page-register-add-has-how")) } } textarea #has name="has" { (sent.one("has")) } }
                 }
             }
             fieldset.part {
-                legend { (speech.word("page-register-where")) }
-                p { (speech.word("page-register-where-how")) }
+                legend { (locale.word("page-register-where")) }
+                p { (locale.word("page-register-where-how")) }
                 (field("email", "companies-thing-email", "email"))
-                div.field { label for="address" { (speech.word("companies-thing-address")) } textarea #address name="address" autocomplete="off" { (sent.one("address")) } }
+                div.field { label for="address" { (locale.word("companies-thing-address")) } textarea #address name="address" autocomplete="off" { (sent.one("address")) } }
                 (field("web", "page-register-add-web", "text"))
             }
-            div.actions { button { (speech.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (speech.word("page-not-now")) } }
+            div.actions { button { (locale.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (locale.word("page-not-now")) } }
             input type="hidden" name="known" value=(known);
             @if !known.is_empty() { input type="hidden" name="name" value=(shown); }
         }
     };
-    guest.question(Room::Companies, &title, &content)
+    context.question(Tab::Companies, &title, &content)
 }
 
-async fn add(mut guest: Guest, sent: Sent) -> Shown {
+async fn add(mut context: PageContext, sent: Sent) -> Shown {
     let is_new = sent.one("known").is_empty();
     let name = sent.one(if is_new { "name" } else { "known" });
     // The form for a new company did not show what may be known under that name, so it clears nothing.
     let [email, address, web] =
         ["email", "address", "web"].map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
     let url = Url::new("/v1/companies");
-    let mut added = guest.try_post(&url, json!({ "name": name, "email": email, "address": address, "web": web })).await;
+    let mut added =
+        context.try_post(&url, json!({ "name": name, "email": email, "address": address, "web": web })).await;
     let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
     if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| text(&added["id"]).to_owned()) {
-        added = guest.try_post(&url.part(&id).word("note"), json!({ "what": has })).await;
+        added = context.try_post(&url.part(&id).word("note"), json!({ "what": has })).await;
     }
     match added {
         Ok(added) => {
             let (name, id) = (text(&added["company"]), if is_new { "companies-added" } else { "companies-noted" });
-            Ok(guest.done(&company_path(text(&added["who"])), guest.speech.say(id, [("name", name.into())])))
+            Ok(context.done(&company_path(text(&added["who"])), context.locale.say(id, [("name", name.into())])))
         }
         Err(ClientError::Answered(error)) if error["code"] == "usage" => {
-            guest.said = Some(late(guest.reason(&error)));
-            Ok(add_form(&guest, &sent, text(&error["facts"]["what"])))
+            context.said = Some(late(context.reason(&error)));
+            Ok(add_form(&context, &sent, text(&error["facts"]["what"])))
         }
-        Err(error) => Err(guest.trouble(&error)),
+        Err(error) => Err(context.trouble(&error)),
     }
 }

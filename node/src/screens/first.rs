@@ -28,7 +28,7 @@ use crate::{
     client::Url,
     messages::{Facts, Lang, Messages},
     page::{
-        Field, Guest, Page, Sent, Shown, Speech, back,
+        Field, Locale, Page, PageContext, Sent, Shown, back,
         document::bare,
         first_visit::{FirstVisit, START_WITHIN, Stage},
         get, get_post, go, late,
@@ -49,9 +49,9 @@ pub fn routes() -> Router<Page> {
         .route("/first/restore", get(restore_first).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
 }
 
-impl Guest {
+impl PageContext {
     fn step(&self, title: &str, content: &Markup) -> Response {
-        bare(&self.speech, StatusCode::OK, title, content)
+        bare(&self.locale, StatusCode::OK, title, content)
     }
 
     /// What was said before this screen.
@@ -61,109 +61,111 @@ impl Guest {
 
     fn failed(&self, failure: &Failure) -> Markup {
         let facts: Facts = failure.facts.clone().into();
-        late(Messages::of(self.speech.lang()).two_lines(failure.id, &facts).0)
+        late(Messages::of(self.locale.lang()).two_lines(failure.id, &facts).0)
     }
 }
 
-fn step(speech: &Speech, number: u64) -> Markup {
-    html! { p.soft { (speech.say("page-first-step", [("number", number.into())])) } }
+fn step(locale: &Locale, number: u64) -> Markup {
+    html! { p.soft { (locale.say("page-first-step", [("number", number.into())])) } }
 }
 
-async fn language(guest: Guest) -> Response {
-    if !matches!(*guest.page.first().stage(), Stage::Asking { .. }) {
+async fn language(context: PageContext) -> Response {
+    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
         return go("/first/words");
     }
     let part = |lang: Lang| {
-        let speech = Speech::new(lang);
+        let locale = Locale::new(lang);
         html! {
             div.part lang=(lang.as_str()) {
-                p.lead { (speech.word("page-first-what")) }
-                div.actions { button name="lang" value=(lang.as_str()) { (speech.word("page-first-language")) } }
+                p.lead { (locale.word("page-first-what")) }
+                div.actions { button name="lang" value=(lang.as_str()) { (locale.word("page-first-language")) } }
             }
         }
     };
-    let (english, french) = (Speech::new(Lang::English), Speech::new(Lang::French));
+    let (english, french) = (Locale::new(Lang::English), Locale::new(Lang::French));
     let content = html! {
         div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
-        form.sides.even method="post" action=(guest.to("/first")) { (part(Lang::English)) (part(Lang::French)) }
-        form #before.soft method="post" action=(guest.to("/first")) {
+        form.sides.even method="post" action=(context.to("/first")) { (part(Lang::English)) (part(Lang::French)) }
+        form #before.soft method="post" action=(context.to("/first")) {
             input type="hidden" name="restore" value="yes";
-            @for speech in [english, french] {
-                @let lang = speech.lang().as_str();
-                p lang=(lang) { (speech.word("page-first-before")) " " button.plain form="before" name="lang" value=(lang) { (speech.word("page-first-use-words")) } }
+            @for locale in [english, french] {
+                @let lang = locale.lang().as_str();
+                p lang=(lang) { (locale.word("page-first-before")) " " button.plain form="before" name="lang" value=(lang) { (locale.word("page-first-use-words")) } }
             }
         }
     };
-    guest.step("Allod", &content)
+    context.step("Allod", &content)
 }
 
-async fn speak(guest: Guest, sent: Sent) -> Response {
-    guest.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
+async fn speak(context: PageContext, sent: Sent) -> Response {
+    context.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
     go(if sent.one("restore").is_empty() { "/first/name" } else { "/first/restore" })
 }
 
-async fn name(guest: Guest) -> Response {
-    let known = match &*guest.page.first().stage() {
+async fn name(context: PageContext) -> Response {
+    let known = match &*context.page.first().stage() {
         Stage::Asking { name, .. } => name.clone(),
         Stage::Words { .. } => return go("/first/words"),
         Stage::Over => return go("/"),
     };
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let content = html! {
-        (back("/first", speech.word("page-first-language-word")))
-        (guest.said_first())
-        form.stack method="post" action=(guest.to("/first/name")) {
+        (back("/first", locale.word("page-first-language-word")))
+        (context.said_first())
+        form.stack method="post" action=(context.to("/first/name")) {
             div.part {
-                div.top { (step(speech, 1)) h1 { label for="name" { (speech.word("page-first-name")) } } }
-                div.field { input #name name="name" autocomplete="name" required aria-describedby=(if guest.said.is_some() { "said where" } else { "where" }) autofocus[guest.said.is_some()] value=(known); span.hint #where { (speech.word("page-first-name-where")) } }
+                div.top { (step(locale, 1)) h1 { label for="name" { (locale.word("page-first-name")) } } }
+                div.field { input #name name="name" autocomplete="name" required aria-describedby=(if context.said.is_some() { "said where" } else { "where" }) autofocus[context.said.is_some()] value=(known); span.hint #where { (locale.word("page-first-name-where")) } }
             }
-            div.actions { button { (speech.word("page-go-on")) } }
+            div.actions { button { (locale.word("page-go-on")) } }
         }
     };
-    guest.step(&speech.text("page-first-name", []), &content)
+    context.step(&locale.text("page-first-name", []), &content)
 }
 
-async fn named(guest: Guest, sent: Sent) -> Response {
+async fn named(context: PageContext, sent: Sent) -> Response {
     let typed =
         allod_core::config::own_name(sent.one("name")).filter(|name| allod_protocol::peer::petname::is_own_name(name));
-    match (&mut *guest.page.first().stage(), typed) {
+    match (&mut *context.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
-        (Stage::Asking { .. }, None) => return guest.tell("/first/name", guest.speech.word("page-first-name-none")),
+        (Stage::Asking { .. }, None) => {
+            return context.tell("/first/name", context.locale.word("page-first-name-none"));
+        }
         _ => {}
     }
     go("/first/passphrase")
 }
 
-async fn passphrase(guest: Guest) -> Response {
-    if !matches!(*guest.page.first().stage(), Stage::Asking { .. }) {
+async fn passphrase(context: PageContext) -> Response {
+    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
         return go("/first/words");
     }
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let content = html! {
-        (back("/first/name", speech.word("page-first-your-name")))
-        (guest.said_first())
-        form.stack method="post" action=(guest.to("/first/passphrase")) {
+        (back("/first/name", locale.word("page-first-your-name")))
+        (context.said_first())
+        form.stack method="post" action=(context.to("/first/passphrase")) {
             div.part {
-                div.top { (step(speech, 2)) h1 { (speech.word("page-first-passphrase")) } p.lead { (speech.word("page-first-passphrase-how")) } }
-                (Field::new_passphrase(speech, "page-passphrase", guest.said.is_some()))
+                div.top { (step(locale, 2)) h1 { (locale.word("page-first-passphrase")) } p.lead { (locale.word("page-first-passphrase-how")) } }
+                (Field::new_passphrase(locale, "page-passphrase", context.said.is_some()))
             }
-            section.part { h2 { (speech.word("page-restart-title")) } p { (speech.word("page-restart-what")) } (crate::screens::restart::choice(speech, false)) }
-            div.actions { button { (speech.word("page-go-on")) } }
+            section.part { h2 { (locale.word("page-restart-title")) } p { (locale.word("page-restart-what")) } (crate::screens::restart::choice(locale, false)) }
+            div.actions { button { (locale.word("page-go-on")) } }
         }
     };
-    guest.step(&speech.text("page-first-passphrase", []), &content)
+    context.step(&locale.text("page-first-passphrase", []), &content)
 }
 
-async fn chosen(guest: Guest, sent: Sent) -> Response {
+async fn chosen(context: PageContext, sent: Sent) -> Response {
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return guest.tell("/first/passphrase", guest.speech.word(wrong)),
+        Err(wrong) => return context.tell("/first/passphrase", context.locale.word(wrong)),
     };
-    let (home, visit) = (guest.page.home().to_owned(), guest.page.first().clone());
+    let (home, visit) = (context.page.home().to_owned(), context.page.first().clone());
     let made = tokio::task::spawn_blocking(move || make(&visit, &home, typed, sent.one("auto") == "yes")).await;
     match made {
         Ok(Ok(())) => go("/first/words"),
-        Ok(Err(failure)) => guest.tell("/first/passphrase", guest.failed(&failure)),
+        Ok(Err(failure)) => context.tell("/first/passphrase", context.failed(&failure)),
         Err(_) => go("/first/passphrase"),
     }
 }
@@ -191,126 +193,130 @@ fn three_of_24() -> [usize; 3] {
     places
 }
 
-async fn words(guest: Guest) -> Response {
-    let words: Zeroizing<String> = match &*guest.page.first().stage() {
+async fn words(context: PageContext) -> Response {
+    let words: Zeroizing<String> = match &*context.page.first().stage() {
         Stage::Words { shown, .. } => shown.phrase.clone(),
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
     };
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let content = html! {
-        div.top { (step(speech, 3)) h1 { (speech.word("page-first-words")) } p.lead { (speech.word("page-first-words-why")) } }
+        div.top { (step(locale, 3)) h1 { (locale.word("page-first-words")) } p.lead { (locale.word("page-first-words-why")) } }
         ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
-        section.note { h2 { (speech.word("page-first-words-once")) } p { (speech.word("page-first-words-care")) } }
-        form.actions action="/first/check" { button { (speech.word("page-first-words-done")) } }
+        section.note { h2 { (locale.word("page-first-words-once")) } p { (locale.word("page-first-words-care")) } }
+        form.actions action="/first/check" { button { (locale.word("page-first-words-done")) } }
     };
-    guest.step(&speech.text("page-first-words", []), &content)
+    context.step(&locale.text("page-first-words", []), &content)
 }
 
-async fn check(guest: Guest) -> Response {
-    let asked = match &*guest.page.first().stage() {
+async fn check(context: PageContext) -> Response {
+    let asked = match &*context.page.first().stage() {
         Stage::Words { asked, .. } => *asked,
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
     };
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let [one, two, three] = asked.map(|place| (place as u64 + 1).into());
     let content = html! {
-        (back("/first/words", speech.word("page-first-words-again")))
-        (guest.said_first())
-        form.stack method="post" action=(guest.to("/first/check")) {
+        (back("/first/words", locale.word("page-first-words-again")))
+        (context.said_first())
+        form.stack method="post" action=(context.to("/first/check")) {
             div.part {
-                div.top { (step(speech, 4)) h1 { (speech.say("page-first-check", [("one", one), ("two", two), ("three", three)])) } p.lead { (speech.word("page-first-check-why")) } }
+                div.top { (step(locale, 4)) h1 { (locale.say("page-first-check", [("one", one), ("two", two), ("three", three)])) } p.lead { (locale.word("page-first-check-why")) } }
                 @for place in asked {
                     @let name = format!("w{}", place + 1);
-                    div.field { label for=(name) { (speech.say("page-first-word", [("number", (place as u64 + 1).into())])) } input id=(name) name=(name) autofocus[guest.said.is_some() && place == asked[0]] aria-describedby=[guest.said.as_ref().map(|_| "said")] autocomplete="off" autocapitalize="none" spellcheck="false"; }
+                    div.field { label for=(name) { (locale.say("page-first-word", [("number", (place as u64 + 1).into())])) } input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]] aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off" autocapitalize="none" spellcheck="false"; }
                 }
             }
-            div.actions { button { (speech.word("page-check")) } }
+            div.actions { button { (locale.word("page-check")) } }
         }
     };
-    guest.step(&speech.text("page-words-word", []), &content)
+    context.step(&locale.text("page-words-word", []), &content)
 }
 
-async fn checked(guest: Guest, sent: Sent) -> Response {
+async fn checked(context: PageContext, sent: Sent) -> Response {
     let passed = {
-        let mut stage = guest.page.first().stage();
+        let mut stage = context.page.first().stage();
         let Stage::Words { asked, shown, .. } = &*stage else { return go("/") };
         let words: Vec<&str> = shown.phrase.split(' ').collect();
         let right = asked.iter().all(|place| sent.one(&format!("w{}", place + 1)).eq_ignore_ascii_case(words[*place]));
         right.then(|| std::mem::take(&mut *stage))
     };
     let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
-        return guest.tell("/first/check", guest.speech.word("page-first-check-wrong"));
+        return context.tell("/first/check", context.locale.word("page-first-check-wrong"));
     };
     if let Err(failure) = home.finish() {
-        return guest.step("Allod", &guest.failed(&failure));
+        return context.step("Allod", &context.failed(&failure));
     }
-    start(&guest, made, Some(passphrase.clone())).await;
-    let failed = keyring && !guest.page.set_keyring(Some(passphrase)).await;
-    guest.say_next(html! { (guest.speech.word("page-first-check-right")) @if failed { " " span.late { (guest.speech.word("page-keyring-failed")) } } });
+    start(&context, made, Some(passphrase.clone())).await;
+    let failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
+    context.say_next(html! { (context.locale.word("page-first-check-right")) @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } } });
     go("/first/details")
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.
-async fn start(guest: &Guest, made: oneshot::Sender<Option<Zeroizing<String>>>, passphrase: Option<Zeroizing<String>>) {
-    guest.page.settle();
-    guest.page.start_at_login().await;
+async fn start(
+    context: &PageContext,
+    made: oneshot::Sender<Option<Zeroizing<String>>>,
+    passphrase: Option<Zeroizing<String>>,
+) {
+    context.page.settle();
+    context.page.start_at_login().await;
     let _ = made.send(passphrase);
     let begun = std::time::Instant::now();
-    while begun.elapsed() < START_WITHIN && guest.try_get(&Url::new("/v1/status")).await.is_err() {
+    while begun.elapsed() < START_WITHIN && context.try_get(&Url::new("/v1/status")).await.is_err() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
 
-async fn details(guest: Guest) -> Shown {
-    let name = guest.get(&Url::new("/v1/status")).await?["name"].as_str().unwrap_or_default().to_owned();
-    let speech = &guest.speech;
-    let field = |name, id, kind, complete, value| Field { name, label: speech.word(id), kind, complete, value };
+async fn details(context: PageContext) -> Shown {
+    let name = context.get(&Url::new("/v1/status")).await?["name"].as_str().unwrap_or_default().to_owned();
+    let locale = &context.locale;
+    let field = |name, id, kind, complete, value| Field { name, label: locale.word(id), kind, complete, value };
     let content = html! {
-        (guest.said_first())
-        form.stack method="post" action=(guest.to("/me")) {
+        (context.said_first())
+        form.stack method="post" action=(context.to("/me")) {
             div.part {
-                div.top { (step(speech, 5)) h1 { (speech.word("page-first-details")) } p.lead { (speech.word("page-first-details-why")) } }
+                div.top { (step(locale, 5)) h1 { (locale.word("page-first-details")) } p.lead { (locale.word("page-first-details-why")) } }
                 (field("name", "page-field-name", "text", "name", &name))
-                (crate::screens::today::address_fields(speech, ["", "", ""]))
+                (crate::screens::today::address_fields(locale, ["", "", ""]))
                 (field("phone", "page-field-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
             }
-            div.actions { button { (speech.word("page-first-details-keep")) } a href="/" { (speech.word("page-later")) } }
+            div.actions { button { (locale.word("page-first-details-keep")) } a href="/" { (locale.word("page-later")) } }
         }
     };
-    Ok(guest.step(&speech.text("page-first-details", []), &content))
+    Ok(context.step(&locale.text("page-first-details", []), &content))
 }
 
-async fn restore_first(guest: Guest) -> Response {
-    if !guest.page.first().is_under_way() {
+async fn restore_first(context: PageContext) -> Response {
+    if !context.page.first().is_under_way() {
         return go("/");
     }
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let content = html! {
-        (back("/first", speech.word("page-first-language-word")))
-        (guest.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(guest.to("/first/restore")) {
+        (back("/first", locale.word("page-first-language-word")))
+        (context.said_first())
+        form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
             div.part {
-                div.top { h1 { (speech.word("page-restore-title")) } p.lead { (speech.word("page-restore-lead")) } }
-                div.field { label for="file" { (speech.word("page-restore-file")) } input #file type="file" name="file" required; }
-                div.field { label for="words" { (speech.word("page-restore-words")) } textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" required {} }
-                (Field::new_passphrase(speech, "page-restore-passphrase", false))
+                div.top { h1 { (locale.word("page-restore-title")) } p.lead { (locale.word("page-restore-lead")) } }
+                div.field { label for="file" { (locale.word("page-restore-file")) } input #file type="file" name="file" required; }
+                div.field { label for="words" { (locale.word("page-restore-words")) } textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" required {} }
+                (Field::new_passphrase(locale, "page-restore-passphrase", false))
             }
-            div.actions { button { (speech.word("page-restore-do")) } }
+            div.actions { button { (locale.word("page-restore-do")) } }
         }
     };
-    guest.step(&speech.text("page-restore-title", []), &content)
+    context.step(&locale.text("page-restore-title", []), &content)
 }
 
-async fn restore(guest: Guest, form: Multipart) -> Response {
+async fn restore(context: PageContext, form: Multipart) -> Response {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return guest.tell("/first/restore", guest.speech.word(wrong)),
+        Err(wrong) => return context.tell("/first/restore", context.locale.word(wrong)),
     };
-    let (home, passphrase) = (guest.page.home().to_owned(), Some(typed.clone()));
+    let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
         let ((path, file), phrase) = (files.pop().unwrap_or_default(), Zeroizing::new(sent.exact("words").to_owned()));
         let backup = read_backup(std::io::Cursor::new(file), &path)?;
@@ -318,13 +324,13 @@ async fn restore(guest: Guest, form: Multipart) -> Response {
     };
     match tokio::task::spawn_blocking(work).await {
         Ok(Ok(_)) => {
-            let stage = std::mem::take(&mut *guest.page.first().stage());
+            let stage = std::mem::take(&mut *context.page.first().stage());
             if let Stage::Asking { made, .. } = stage {
-                start(&guest, made, Some(typed)).await;
+                start(&context, made, Some(typed)).await;
             }
-            guest.tell("/", guest.speech.word("page-restored"))
+            context.tell("/", context.locale.word("page-restored"))
         }
-        Ok(Err(failure)) => guest.tell("/first/restore", guest.failed(&failure)),
+        Ok(Err(failure)) => context.tell("/first/restore", context.failed(&failure)),
         Err(_) => go("/first/restore"),
     }
 }

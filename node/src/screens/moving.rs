@@ -9,7 +9,7 @@ use crate::{
     client::Url,
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
-        Guest, Holding, Lent, Page, Room, Sent, Shown, back, bdi, company, covers, get, get_post, go, items,
+        Holding, Lent, Page, PageContext, Sent, Shown, Tab, back, bdi, company, covers, get, get_post, go, items,
         own_details, take_back_path, text, things,
         things::{ME, of_fields},
         time,
@@ -28,8 +28,8 @@ fn paths() -> [String; 3] {
 }
 
 /// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
-async fn moved(guest: &Guest, mine: &[Value]) -> Vec<String> {
-    let home = guest.try_get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
+async fn moved(context: &PageContext, mine: &[Value]) -> Vec<String> {
+    let home = context.try_get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
     let name = |field: &Value| things::parts(text(&field["path"])).2.to_owned();
     let lines = items(&home).iter().filter(|line| FIELDS.contains(&name(line).as_str()));
     let is_same =
@@ -38,9 +38,9 @@ async fn moved(guest: &Guest, mine: &[Value]) -> Vec<String> {
 }
 
 /// The address as one line.
-fn address(guest: &Guest, mine: &[Value]) -> String {
+fn address(context: &PageContext, mine: &[Value]) -> String {
     let fields = mine.iter().filter(|field| paths().iter().any(|path| path == text(&field["path"])));
-    of_fields(&guest.speech, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
+    of_fields(&context.locale, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
 /// The companies that have some of the address.
@@ -49,101 +49,101 @@ fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
 }
 
 /// Says which companies have the address and are not kept up to date.
-fn keep_the_old(guest: &Guest, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
+fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
     let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
     let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
-    html! { @if !left.is_empty() { p { (guest.speech.say("page-move-old", [("peers", guest.speech.some_of(&left).into()), ("count", left.len().into())])) } } }
+    html! { @if !left.is_empty() { p { (context.locale.say("page-move-old", [("peers", context.locale.some_of(&left).into()), ("count", left.len().into())])) } } }
 }
 
-async fn first(guest: Guest) -> Shown {
-    form(&guest, ["", "", ""]).await
+async fn first(context: PageContext) -> Shown {
+    form(&context, ["", "", ""]).await
 }
 
-async fn form(guest: &Guest, typed: [&str; 3]) -> Shown {
-    let (mine, lent) = (own_details(guest).await?, Lent::all(guest).await?);
-    let speech = &guest.speech;
-    let paths = moved(guest, &mine).await;
-    let (now, holders) = (address(guest, &mine), holders(&lent.following(), &paths));
+async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
+    let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
+    let locale = &context.locale;
+    let paths = moved(context, &mine).await;
+    let (now, holders) = (address(context, &mine), holders(&lent.following(), &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let by_letter = letters::choices(guest, &following).await?;
+    let by_letter = letters::choices(context, &following).await?;
     let content = html! {
-        (back("/", speech.word("page-place-today")))
-        div.top { h1 { (speech.word("page-move-title")) } p.lead hidden[now.is_empty()] { (speech.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
-        form.stack method="post" action=(guest.to("/move")) {
-            div.part { (address_fields(speech, typed)) }
+        (back("/", locale.word("page-place-today")))
+        div.top { h1 { (locale.word("page-move-title")) } p.lead hidden[now.is_empty()] { (locale.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
+        form.stack method="post" action=(context.to("/move")) {
+            div.part { (address_fields(locale, typed)) }
             section.part hidden[holders.is_empty() && !by_letter.0.is_empty()] {
-                h2 { (speech.say("page-move-who", [("count", holders.len().into())])) }
-                ul.ledger { @for holding in guest.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (speech.until(holding.until)) } } } } }
-                (guest.pager(holders.len()))
-                (keep_the_old(guest, &lent, &paths, &holders))
+                h2 { (locale.say("page-move-who", [("count", holders.len().into())])) }
+                ul.ledger { @for holding in context.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } } } } }
+                (context.pager(holders.len()))
+                (keep_the_old(context, &lent, &paths, &holders))
                 @if let Some(holding) = holders.first() {
                     @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths) } else { "/companies".to_owned() };
-                    p { (speech.word("page-move-not-know")) " " a href=(path) { (speech.word("page-move-take-back")) } }
+                    p { (locale.word("page-move-not-know")) " " a href=(path) { (locale.word("page-move-take-back")) } }
                 }
             }
             (by_letter)
-            div.actions { button { (speech.word("page-move-do")) } a href="/" { (speech.word("page-not-now")) } }
+            div.actions { button { (locale.word("page-move-do")) } a href="/" { (locale.word("page-not-now")) } }
         }
     };
-    Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
+    Ok(context.question(Tab::Today, &locale.text("page-move-title", []), &content))
 }
 
-async fn change(mut guest: Guest, sent: Sent) -> Shown {
-    let paths = moved(&guest, &own_details(&guest).await?).await;
+async fn change(mut context: PageContext, sent: Sent) -> Shown {
+    let paths = moved(&context, &own_details(&context).await?).await;
     let fields: Vec<(String, &str)> =
         paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
     // Half an address would send somebody's parcel to a street in another city.
     if fields.iter().any(|(_, value)| value.is_empty()) {
-        guest.said = Some(guest.speech.word("page-move-whole"));
-        return form(&guest, FIELDS.map(|name| sent.one(name))).await;
+        context.said = Some(context.locale.word("page-move-whole"));
+        return form(&context, FIELDS.map(|name| sent.one(name))).await;
     }
-    write(&guest, &fields, "/move/sent").await?;
-    letters::write(&guest, &sent.all("letter")).await?;
+    write(&context, &fields, "/move/sent").await?;
+    letters::write(&context, &sent.all("letter")).await?;
     Ok(go("/move/sent"))
 }
 
-async fn sent(guest: Guest) -> Shown {
-    let (mine, lent) = (own_details(&guest).await?, Lent::all(&guest).await?);
+async fn sent(context: PageContext) -> Shown {
+    let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
 
-    let speech = &guest.speech;
-    let paths = moved(&guest, &mine).await;
+    let locale = &context.locale;
+    let paths = moved(&context, &mine).await;
     let holders = holders(&lent.following(), &paths);
-    let names: Vec<&str> = guest.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
-    let peers = crate::features::peers::page::views(&guest, &names).await?;
+    let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
+    let peers = crate::features::peers::page::views(&context, &names).await?;
     let view = |name: &str| peers.iter().find(|peer| peer["peer"] == name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
-    let old = keep_the_old(&guest, &lent, &paths, &holders);
+    let old = keep_the_old(&context, &lent, &paths, &holders);
     let changed =
         mine.iter().filter(|field| paths.iter().any(|path| field["path"] == *path)).map(|field| text(&field["at"]));
-    let (by_letter, unaddressed) = letters::rows(&guest, changed.max().unwrap_or_default()).await?;
+    let (by_letter, unaddressed) = letters::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event tells that a company has taken a value.
     let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer["online"] == true));
     let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {
         div.top {
-            @if holders.is_empty() && !by_letter.is_empty() { h1 { (speech.say("letter-move-title", [("count", by_letter.len().into())])) } }
-            @else if holders.is_empty() && !unaddressed.is_empty() { h1 { (speech.word("letter-move-saved")) } }
-            @else { h1 { (speech.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
-            p.lead { @if holders.is_empty() { span.yours { (address(&guest, &mine)) } } @else { mark.yours { (address(&guest, &mine)) } } }
+            @if holders.is_empty() && !by_letter.is_empty() { h1 { (locale.say("letter-move-title", [("count", by_letter.len().into())])) } }
+            @else if holders.is_empty() && !unaddressed.is_empty() { h1 { (locale.word("letter-move-saved")) } }
+            @else { h1 { (locale.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
+            p.lead { @if holders.is_empty() { span.yours { (address(&context, &mine)) } } @else { mark.yours { (address(&context, &mine)) } } }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
-            @for holding in guest.paged(&holders) {
+            @for holding in context.paged(&holders) {
                 li {
-                    div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (speech.word("page-moved-has")) } } @else { (speech.word("page-moved-waits")) } } }
+                    div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (locale.word("page-moved-has")) } } @else { (locale.word("page-moved-waits")) } } }
                     @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] != true) {
-                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| speech.since(at)).unwrap_or_default();
-                        p { (speech.say("page-moved-away", [("since", since.into())])) }
+                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| locale.since(at)).unwrap_or_default();
+                        p { (locale.say("page-moved-away", [("since", since.into())])) }
                     }
                 }
             }
             @for row in unaddressed.iter().chain(&by_letter) { (row) }
         }
-        (guest.pager(holders.len())) (old)
+        (context.pager(holders.len())) (old)
         @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {
-            p { a href=(correct_path(peer, ME)) { (speech.about("letter-send-details", peer)) } }
+            p { a href=(correct_path(peer, ME)) { (locale.about("letter-send-details", peer)) } }
         }
-        div.actions { a.button href="/" { (speech.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (speech.word("page-look-again")) } } }
+        div.actions { a.button href="/" { (locale.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } } }
     };
-    Ok(guest.question(Room::Today, &speech.text("page-move-title", []), &content))
+    Ok(context.question(Tab::Today, &locale.text("page-move-title", []), &content))
 }

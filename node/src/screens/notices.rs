@@ -19,7 +19,7 @@ use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 use super::news::sources;
 use crate::{
     client::{ClientError, Url},
-    page::{Item, NEAR, Page, Rank, Reader, Speech, company_path, text, time},
+    page::{Item, Locale, NEAR, Page, Rank, Reader, company_path, text, time},
 };
 
 /// A company that asks again within this time gets no second notification.
@@ -38,7 +38,7 @@ static OPEN: Semaphore = Semaphore::const_new(32);
 impl Page {
     fn notify(&self, title: String, line: String, screen: String) {
         let Ok(seat) = OPEN.try_acquire() else { return };
-        let (page, runtime, action) = (self.clone(), Handle::current(), Speech::new(self.lang()).text("page-open", []));
+        let (page, runtime, action) = (self.clone(), Handle::current(), Locale::new(self.lang()).text("page-open", []));
         // Not a task of the runtime, which would wait for it when the node stops.
         let _ = std::thread::Builder::new().name("notification".to_owned()).spawn(move || {
             let shown = (0..TRIES).find_map(|tried| {
@@ -62,8 +62,8 @@ impl Page {
         let start = async {
             let status = self.client().get(&Url::new("/v1/status")).await.unwrap_or_default();
             if status["vault"] == "sealed" && !self.open_by_keyring().await && unattended {
-                let speech = Speech::new(self.lang());
-                let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| speech.text(id, []));
+                let locale = Locale::new(self.lang());
+                let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| locale.text(id, []));
                 self.notify(title, line, "/".to_owned());
             }
             self.tell_of_news().await;
@@ -115,7 +115,7 @@ impl Page {
                 let peer = std::hash::BuildHasher::hash_one(&names, text(&event["peer"]));
                 told.retain(|_, at| at.elapsed() < QUIET);
                 // The person waits for an assistant's next question, so a yes ends the quiet time.
-                if event["event"] == "answered" && self.door().is_guarded() {
+                if event["event"] == "answered" && self.auth().is_guarded() {
                     told.remove(&peer);
                 }
                 if event["event"] != "asked" || told.contains_key(&peer) {
@@ -125,11 +125,11 @@ impl Page {
                 let ask = self.client().get(&Url::new("/v1/asks").part(id)).await.unwrap_or_default();
                 if ask["state"] == "open" && ask["direction"] == "in" {
                     told.insert(peer, Instant::now());
-                    let speech = Speech::new(self.lang());
-                    let count = crate::features::asks::page::things(&speech, &ask, &[]).len();
-                    let title = speech
+                    let locale = Locale::new(self.lang());
+                    let count = crate::features::asks::page::things(&locale, &ask, &[]).len();
+                    let title = locale
                         .text("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())]);
-                    self.notify(title, speech.text("page-notice-asks", []), format!("/asks/{id}"));
+                    self.notify(title, locale.text("page-notice-asks", []), format!("/asks/{id}"));
                 }
             }
             sleep(PAUSE).await;
@@ -139,14 +139,14 @@ impl Page {
 
 /// The loan that ends next, if that is soon. Today shows the ends of loans elsewhere, so this is only a notification.
 async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
-    let (speech, now) = (&reader.speech, time_text::now());
+    let (locale, now) = (&reader.locale, time_text::now());
     let grants = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
     let active = grants.iter().filter(|grant| grant["state"] == "active");
     let ends = active.filter_map(|grant| Some((time(&grant["until"])?, text(&grant["peer"]))));
     Ok(ends.filter(|(end, _)| (now..now.after(NEAR)).contains(end)).min().map(|(end, peer)| {
-        let title = speech.text("page-notice-ends", [("peer", peer.into()), ("day", speech.date(end).into())]);
+        let title = locale.text("page-notice-ends", [("peer", peer.into()), ("day", locale.date(end).into())]);
         Item::new(Rank::Ends, Markup::default(), company_path(peer), Markup::default())
-            .notice(title, speech.text("page-notice-ends-then", []))
+            .notice(title, locale.text("page-notice-ends-then", []))
     }))
 }
 

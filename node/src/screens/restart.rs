@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 
 use crate::{
     client::{ClientError, Url},
-    page::{Choice, Field, Guest, Page, Sent, Shown, Speech, post},
+    page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, post},
 };
 
 pub fn routes() -> Router<Page> {
@@ -15,45 +15,45 @@ pub fn routes() -> Router<Page> {
 }
 
 /// The box, with what it means beside it.
-pub fn choice(speech: &Speech, ticked: bool) -> Markup {
-    let hint = html! { (speech.word("page-keyring-means")) " " (speech.word("agent-keyring-means")) };
-    Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(speech.word("page-keyring"), hint)
+pub fn choice(locale: &Locale, ticked: bool) -> Markup {
+    let hint = html! { (locale.word("page-keyring-means")) " " (locale.word("agent-keyring-means")) };
+    Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(locale.word("page-keyring"), hint)
 }
 
 /// Its line in Settings.
-pub fn setting(guest: &Guest) -> Markup {
-    let (speech, chosen) = (&guest.speech, guest.page.uses_keyring());
+pub fn setting(context: &PageContext) -> Markup {
+    let (locale, chosen) = (&context.locale, context.page.uses_keyring());
     html! {
         li {
-            h3 { (speech.word("page-restart-title")) } p { (speech.word(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
+            h3 { (locale.word("page-restart-title")) } p { (locale.word(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
             details {
-                summary { (speech.word("page-change-it")) }
-                form.opened method="post" action=(guest.to("/settings/restart")) {
-                    (choice(speech, chosen))
-                    @if !chosen { (Field { name: "pass", label: speech.word("page-passphrase"), kind: "password", complete: "current-password", value: "" }) }
-                    div.actions { button { (speech.word("page-save")) } }
+                summary { (locale.word("page-change-it")) }
+                form.opened method="post" action=(context.to("/settings/restart")) {
+                    (choice(locale, chosen))
+                    @if !chosen { (Field { name: "pass", label: locale.word("page-passphrase"), kind: "password", complete: "current-password", value: "" }) }
+                    div.actions { button { (locale.word("page-save")) } }
                 }
             }
         }
     }
 }
 
-async fn change(guest: Guest, sent: Sent) -> Shown {
-    let (page, wanted, pass) = (&guest.page, sent.one("auto") == "yes", sent.exact("pass"));
+async fn change(context: PageContext, sent: Sent) -> Shown {
+    let (page, wanted, pass) = (&context.page, sent.one("auto") == "yes", sent.exact("pass"));
     let wrong = if wanted == page.uses_keyring() {
         None
     } else if wanted {
-        match guest.try_post(&Url::new("/v1/unlock"), json!({ "passphrase": pass })).await {
+        match context.try_post(&Url::new("/v1/unlock"), json!({ "passphrase": pass })).await {
             Ok(_) if page.set_keyring(Some(Zeroizing::new(pass.to_owned()))).await => {
                 page.start_at_login().await;
                 None
             }
             Ok(_) => Some("page-keyring-failed"),
             Err(ClientError::Answered(_)) => Some("page-locked-wrong"),
-            Err(error) => return Err(guest.trouble(&error)),
+            Err(error) => return Err(context.trouble(&error)),
         }
     } else {
         (!page.set_keyring(None).await).then_some("page-keyring-stays")
     };
-    Ok(guest.tell("/settings", html! { span.late[wrong.is_some()].best[wrong.is_none()] { (guest.speech.word(wrong.unwrap_or("page-saved"))) } }))
+    Ok(context.tell("/settings", html! { span.late[wrong.is_some()].best[wrong.is_none()] { (context.locale.word(wrong.unwrap_or("page-saved"))) } }))
 }

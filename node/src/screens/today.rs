@@ -10,8 +10,8 @@ use crate::{
     client::Url,
     features::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
     page::{
-        Field, Guest, Item, Lent, Page, Reader, Room, Shown, Speech, bdi, company, frame, get, happened, own_details,
-        text, things::ME,
+        Field, Item, Lent, Locale, Page, PageContext, Reader, Shown, Tab, bdi, company, frame, get, happened,
+        own_details, text, things::ME,
     },
 };
 
@@ -28,28 +28,28 @@ pub fn routes() -> Router<Page> {
         .route("/icon.svg", routing::get(frame::asset))
 }
 
-async fn today(guest: Guest) -> Shown {
-    let mine = own_details(&guest).await?;
+async fn today(context: PageContext) -> Shown {
+    let mine = own_details(&context).await?;
     let find = |name: &str| mine.iter().find(|field| text(&field["path"]) == format!("{ME}/{name}"));
     let name = find("given_name").or_else(|| find("name")).map(|field| text(&field["value"])).unwrap_or_default();
-    let status = if name.is_empty() { guest.get(&Url::new("/v1/status")).await? } else { Value::Null };
+    let status = if name.is_empty() { context.get(&Url::new("/v1/status")).await? } else { Value::Null };
     let first_name = status["name"].as_str().unwrap_or(name).split_whitespace().next().unwrap_or_default().to_owned();
-    let asks = guest.overview().await?.asks.clone();
-    let lent = Lent::all(&guest).await?;
-    let events = happened::of_late(&guest, None, HAPPENED_SHOWN).await?;
-    let doubts = crate::features::peers::page::of_all(&guest).await?;
+    let asks = context.overview().await?.asks.clone();
+    let lent = Lent::all(&context).await?;
+    let events = happened::of_late(&context, None, HAPPENED_SHOWN).await?;
+    let doubts = crate::features::peers::page::of_all(&context).await?;
     let has_address = find("street").is_some();
-    let (mut news, is_complete) = gather(&guest).await;
+    let (mut news, is_complete) = gather(&context).await;
     let pressing = asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
-    news.extend(ask_items(&guest.speech, &asks));
+    news.extend(ask_items(&context.locale, &asks));
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
-        return Ok(if has_address { what_now(&guest, &first_name) } else { begin(&guest, &first_name) });
+        return Ok(if has_address { what_now(&context, &first_name) } else { begin(&context, &first_name) });
     }
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let greeting = [
-        ("part", speech.part_of_day().to_owned().into()),
+        ("part", locale.part_of_day().to_owned().into()),
         ("name", bdi(&first_name).into()),
         ("named", u64::from(!first_name.is_empty()).into()),
         ("count", pressing.into()),
@@ -61,46 +61,46 @@ async fn today(guest: Guest) -> Shown {
         (doubts)
         @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
         @if !rest.is_empty() {
-            details { summary { (speech.say("page-today-more", [("count", rest.len().into())])) } ul.needs { @for item in rest { (item) } } }
+            details { summary { (locale.say("page-today-more", [("count", rest.len().into())])) } ul.needs { @for item in rest { (item) } } }
         }
-        (all_asks(speech, &asks))
-        @if !is_complete { p.soft { (speech.word("page-today-incomplete")) " " a href="/" { (speech.word("page-look-again")) } } }
+        (all_asks(locale, &asks))
+        @if !is_complete { p.soft { (locale.word("page-today-incomplete")) " " a href="/" { (locale.word("page-look-again")) } } }
     };
     let content = html! {
-        div.top { p.soft { (speech.today()) } h1 { (speech.say("page-today-title", greeting)) } }
+        div.top { p.soft { (locale.today()) } h1 { (locale.say("page-today-title", greeting)) } }
         @if is_alone {
             (first)
-            @if is_complete { p.soft { (speech.word("page-today-nothing-else")) } }
-            (ways(speech))
+            @if is_complete { p.soft { (locale.word("page-today-nothing-else")) } }
+            (ways(locale))
         } @else { div.sides {
             div.stack {
                 (first)
                 section.part {
-                    h2 { (speech.word("page-happened-short")) }
-                    @if events.is_empty() { p { (speech.word("page-happened-nothing")) } }
+                    h2 { (locale.word("page-happened-short")) }
+                    @if events.is_empty() { p { (locale.word("page-happened-nothing")) } }
                     (happened::list(&events))
-                    p { a href="/happened" { (speech.word("page-happened-title")) } }
+                    p { a href="/happened" { (locale.word("page-happened-title")) } }
                 }
             }
             aside.part aria-labelledby="now" {
-                h2 #now { (speech.word("page-who-has-what")) }
-                @if holdings.is_empty() { p { (speech.word("page-companies-none")) } }
+                h2 #now { (locale.word("page-who-has-what")) }
+                @if holdings.is_empty() { p { (locale.word("page-companies-none")) } }
                 ul.ledger {
                     @for holding in holdings.iter().take(HOLDERS_SHOWN) {
-                        li { (company(&holding.peer)) span.small.soft { (things_until(speech, holding)) } }
+                        li { (company(&holding.peer)) span.small.soft { (things_until(locale, holding)) } }
                     }
                 }
-                @if holdings.len() > HOLDERS_SHOWN { p { a href="/companies" { (speech.say("page-all-companies", [("count", holdings.len().into())])) } } }
-                @if has_address && !holdings.is_empty() { p.small.soft { (speech.word("page-moving")) } }
+                @if holdings.len() > HOLDERS_SHOWN { p { a href="/companies" { (locale.say("page-all-companies", [("count", holdings.len().into())])) } } }
+                @if has_address && !holdings.is_empty() { p.small.soft { (locale.word("page-moving")) } }
             }
         } }
     };
-    Ok(guest.screen(Room::Today, &speech.text("page-place-today", []), &content))
+    Ok(context.screen(Tab::Today, &locale.text("page-place-today", []), &content))
 }
 
 /// The news of all sources that answer in time, and whether all did.
-async fn gather(guest: &Guest) -> (Vec<Item>, bool) {
-    let reader = Reader::of(guest);
+async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
+    let reader = Reader::of(context);
     let mut awaited = Vec::new();
     for source in sources(&reader) {
         awaited.push(tokio::time::timeout(NEWS_AWAITED, source));
@@ -111,30 +111,30 @@ async fn gather(guest: &Guest) -> (Vec<Item>, bool) {
 }
 
 /// The first day without details: an address is what companies ask for most.
-fn begin(guest: &Guest, name: &str) -> Response {
-    let speech = &guest.speech;
+fn begin(context: &PageContext, name: &str) -> Response {
+    let locale = &context.locale;
     let content = html! {
         div.top {
-            p.soft { (speech.today()) }
-            h1 { (speech.say("page-begin-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) }
-            p.lead { (speech.word("page-begin-lead")) }
+            p.soft { (locale.today()) }
+            h1 { (locale.say("page-begin-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) }
+            p.lead { (locale.word("page-begin-lead")) }
         }
-        form.part method="post" action=(guest.to("/me")) {
-            (address_fields(speech, ["", "", ""]))
-            div.actions { button { (speech.word("page-begin-keep")) } }
+        form.part method="post" action=(context.to("/me")) {
+            (address_fields(locale, ["", "", ""]))
+            div.actions { button { (locale.word("page-begin-keep")) } }
         }
-        section.part { h2 { (speech.word("page-begin-other")) } (ways(speech)) }
+        section.part { h2 { (locale.word("page-begin-other")) } (ways(locale)) }
     };
-    guest.screen(Room::Today, &speech.text("page-place-today", []), &content)
+    context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
 }
 
 /// Street, postcode and city.
 #[must_use]
-pub fn address_fields(speech: &Speech, [street, postcode, city]: [&str; 3]) -> Markup {
+pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> Markup {
     // Values are only given when a form comes back with something left out.
     let is_back = [street, postcode, city] != [""; 3];
     let field = |name, id, complete, value| {
-        Field { name, label: speech.word(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+        Field { name, label: locale.word(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
     };
     html! {
         (field("street", "page-field-street", "address-line1", street))
@@ -145,21 +145,21 @@ pub fn address_fields(speech: &Speech, [street, postcode, city]: [&str; 3]) -> M
     }
 }
 
-fn what_now(guest: &Guest, name: &str) -> Response {
-    let speech = &guest.speech;
+fn what_now(context: &PageContext, name: &str) -> Response {
+    let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (speech.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) } }
-        (ways(speech))
-        p.soft { (speech.word("page-now-no-hurry")) }
+        div.top { h1 { (locale.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) } }
+        (ways(locale))
+        p.soft { (locale.word("page-now-no-hurry")) }
     };
-    guest.screen(Room::Today, &speech.text("page-place-today", []), &content)
+    context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
 }
 
-fn ways(speech: &Speech) -> Markup {
+fn ways(locale: &Locale) -> Markup {
     html! {
         ul.ledger {
-            li { h2.name { a href="/import" { (speech.word("page-now-import")) } } p { (speech.word("page-now-import-how")) } }
-            li { h2.name { a href="/connect" { (speech.word("page-now-connect")) } } p { (speech.word("page-now-connect-how")) } }
+            li { h2.name { a href="/import" { (locale.word("page-now-import")) } } p { (locale.word("page-now-import-how")) } }
+            li { h2.name { a href="/connect" { (locale.word("page-now-connect")) } } p { (locale.word("page-now-connect-how")) } }
         }
     }
 }

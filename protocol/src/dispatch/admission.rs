@@ -12,7 +12,7 @@ use crate::{
     },
     step::{
         command::PeerState,
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::{Closed, Profile, Revoked},
@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// Acts on a new entry, or puts it into the backlog.
-pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> Result<Verdict, Stop> {
+pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> Result<Verdict, StepError> {
     let (kind, sequence) = (entry.wire().kind, entry.sequence());
     let verdict = kinds::hear(tx, peer, &mut entry)?;
     if verdict != Verdict::Applied && peer.state == PeerState::Pending {
@@ -54,7 +54,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> R
 }
 
 /// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose revocation still waits.
-pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
     let mut backlog = Backlog::of(tx, id)?;
     let (mut done, mut is_behind) = (Vec::new(), false);
     for entry in &backlog.entries {
@@ -68,7 +68,7 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
         match verdict {
             Ok(Verdict::Applied) => {}
             Ok(_) if is_behind => continue,
-            Err(Stop::Fault(fault)) => return Err(fault.into()),
+            Err(StepError::Fault(fault)) => return Err(fault.into()),
             // It was acknowledged long ago, so there is no message left to refuse.
             Ok(_) | Err(_) => tell_dropped(tx, &Relationship::load(tx, id)?, entry)?,
         }
@@ -78,12 +78,12 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
     Ok(())
 }
 
-fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> Result<(), Stop> {
+fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> Result<(), StepError> {
     notify(tx, peer, entry, Notice::Dropped { sequence: entry.sequence, kind: entry.kind })
 }
 
 /// No notice answers a notice, or two nodes could go on for ever.
-fn notify(tx: &mut Tx<'_>, peer: &Relationship, about: &Deferred, notice: Notice) -> Result<(), Stop> {
+fn notify(tx: &mut Tx<'_>, peer: &Relationship, about: &Deferred, notice: Notice) -> Result<(), StepError> {
     if about.is_unreadable && about.kind != Notice::KIND && peer.may_be_told() {
         log::append(tx, peer, &notice, None)?;
     }

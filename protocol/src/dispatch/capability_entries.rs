@@ -8,7 +8,7 @@ use crate::{
         capabilities,
         capabilities::Vocabulary,
         domain,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
         watch_event,
@@ -16,7 +16,7 @@ use crate::{
     sharing::clauses::sets,
     step::{
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Paired,
@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we accept.
-pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), Stop> {
+pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), StepError> {
     let (told, first) = (Body::spoken(), first.into());
     let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
     let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };
@@ -37,7 +37,7 @@ pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) 
 }
 
 /// Appends our list if the peer was last told another one.
-pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     let (row, told) = (Vocabulary::of(tx, peer.id)?, Body::spoken());
     if row.told != told && peer.may_be_told() {
         log::append(tx, peer, &told, None)?;
@@ -46,7 +46,7 @@ pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<()
     Ok(())
 }
 
-impl Said for Speaks {
+impl EntryHandler for Speaks {
     type Row = ();
     const LINES: Lines = &[("log-speaks", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -55,7 +55,7 @@ impl Said for Speaks {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         Ok(capabilities::heard(tx, peer.id, said.body().clone())?)
     }
 
@@ -64,7 +64,7 @@ impl Said for Speaks {
     }
 }
 
-impl Said for Notice {
+impl EntryHandler for Notice {
     type Row = ();
     const LINES: Lines =
         &[("log-too-old", &["seq"]), ("log-dropped", &["seq"]), ("log-breach", &["selectors", "text"])];
@@ -74,7 +74,7 @@ impl Said for Notice {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if matches!(said.body(), Self::TooOld { .. }) {
             Vocabulary { too_old: Some(tx.wall()), ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
         }

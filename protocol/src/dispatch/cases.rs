@@ -10,7 +10,7 @@ use crate::{
         deadline::Deadline,
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Resumed,
@@ -47,7 +47,7 @@ const AT_ONCE: usize = 64;
 pub type OneSide<'a, 'tx> = (&'a Tx<'tx>, RelationshipId);
 
 /// Acts on the deadlines that have come. Returns the next one.
-pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, Stop> {
+pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, StepError> {
     let time = |key: &Key| Timestamp::from_millis(key.number(1));
     for (key, row) in tx.scan::<Deadline>(&Key::table(Table::Ends), None, AT_ONCE)? {
         if time(&key) > tx.wall() {
@@ -85,7 +85,7 @@ pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> Result<Resumed, St
 }
 
 /// Reconciles each case with the peer's statement.
-pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), Stop> {
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError> {
     CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))?;
     crate::exchanges::rights::repeat_undone(tx, peer)
 }
@@ -103,15 +103,15 @@ pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> Result<V
 
 /// A type of case as a value, so that it can stand in a list.
 trait CaseType {
-    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), Stop>;
+    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), StepError>;
     fn open(&self, side: OneSide<'_, '_>) -> Result<Vec<Open>, StoreFault>;
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), Stop>;
+    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError>;
     fn remains(&self, side: OneSide<'_, '_>) -> Result<bool, StoreFault>;
     fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> Result<Vec<String>, StoreFault>;
 }
 
 impl<C: Case> CaseType for PhantomData<C> {
-    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), Stop> {
+    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), StepError> {
         match C::find(tx, peer.id, id.into())? {
             Some(case) if !case.is_over() && case.due().is_some_and(|due| due <= tx.wall()) => case.overdue(peer, tx),
             Some(case) if case.is_over() => case.expire(peer, tx),
@@ -128,7 +128,7 @@ impl<C: Case> CaseType for PhantomData<C> {
         Ok(open)
     }
 
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), Stop> {
+    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError> {
         for case in C::with(tx, peer.id)? {
             let theirs = said.find(C::TYPE, &case.key().1.into(), !case.is_ours());
             if theirs.is_some() || !case.is_settled() {

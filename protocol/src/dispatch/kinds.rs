@@ -1,4 +1,4 @@
-//! The table of all kinds of entries. A new kind is one line here and an implementation of [`Said`] in its own module.
+//! The table of all kinds of entries. A new kind is one line here and an implementation of [`EntryHandler`] in its own module.
 
 use crate::{
     model::{
@@ -8,14 +8,14 @@ use crate::{
     },
     peer::{
         entry_handler,
-        entry_handler::{Lines, LogLine, Names, Said, Verdict},
+        entry_handler::{EntryHandler, Lines, LogLine, Names, Verdict},
         log,
         log::Verified,
         relationship::Relationship,
     },
     step::{
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body,
@@ -116,7 +116,7 @@ struct Known {
     lines: Lines,
     newest_version: fn() -> u16,
     read: fn(&[u8]) -> Decoded,
-    hear: fn(&mut Tx<'_>, &mut Relationship, &mut Verified) -> Result<Verdict, Stop>,
+    hear: fn(&mut Tx<'_>, &mut Relationship, &mut Verified) -> Result<Verdict, StepError>,
 }
 
 fn known(kind: u16) -> Option<&'static Known> {
@@ -174,7 +174,7 @@ impl Body {
 }
 
 /// Hands a verified entry to its kind.
-pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, Stop> {
+pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, StepError> {
     known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| (known.hear)(tx, peer, entry))
 }
 

@@ -4,13 +4,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     peer::{
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         relationship::Relationship,
         watch_event,
     },
     step::{
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::extras::{WithinLimits, made_up::RELEASE},
 };
@@ -23,7 +23,7 @@ pub enum Greeted {
     Bowed,
 }
 
-impl Said for Greeted {
+impl EntryHandler for Greeted {
     type Row = ();
     const LINES: Lines = &[];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -32,7 +32,7 @@ impl Said for Greeted {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         watch_event::of_peer(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" });
         Ok(())
     }

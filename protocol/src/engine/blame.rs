@@ -22,8 +22,8 @@ impl Blame {
         match event {
             Event::Command { ticket, .. } => Self::Caller(*ticket),
             Event::Request { link, exchange, .. } => Self::Request { link: *link, exchange: *exchange },
-            Event::Answered { errand, .. } => {
-                sessions.link_of(*errand).map_or(Self::Nobody, |link| Self::Answer { link })
+            Event::Answered { outbound_id, .. } => {
+                sessions.link_of(*outbound_id).map_or(Self::Nobody, |link| Self::Answer { link })
             }
             _ => Self::Nobody,
         }

@@ -40,7 +40,7 @@ use crate::{
         },
         effect::Effect,
         task::AnyTask,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::AskEnd,
 };
@@ -63,7 +63,7 @@ fn needs_room(command: &Command) -> bool {
 }
 
 impl Live {
-    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: Command) -> Result<(), Stop> {
+    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: Command) -> Result<(), StepError> {
         if self.is_disk_full && needs_room(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
@@ -238,7 +238,7 @@ impl Live {
     }
 
     /// Runs a task, and answers once the peers that it wrote to have received that, or cannot now.
-    fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), Stop> {
+    fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), StepError> {
         let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
         let output = task.run_boxed(tx)?;
         if !may_write && tx.written() != before {
@@ -274,7 +274,7 @@ impl Live {
         if self.sessions.is_live(id) { Hindrance::Unanswered } else { Hindrance::Offline }
     }
 
-    fn status(&self, tx: &Tx<'_>) -> Result<Answer, Stop> {
+    fn status(&self, tx: &Tx<'_>) -> Result<Answer, StepError> {
         let counts = record::counts(tx)?;
         let grants = Grant::all_open(tx)?;
         let active = |way| grants.iter().filter(|one| one.direction == way && one.is_active(tx.wall())).count() as u64;
@@ -294,7 +294,13 @@ impl Live {
         })))
     }
 
-    fn accept(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, petname: Option<String>) -> Result<(), Stop> {
+    fn accept(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        text: &str,
+        petname: Option<String>,
+    ) -> Result<(), StepError> {
         if let Some(name) = petname.as_ref().filter(|name| !crate::peer::petname::is_petname(name)) {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
@@ -312,14 +318,14 @@ impl Live {
             Ok(None)
         };
         let (id, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
-        let errand = self.errand();
-        self.pairings.on_errand(errand, id);
-        tx.effect(Effect::Dial { errand, addresses });
+        let outbound_id = self.outbound_id();
+        self.pairings.on_errand(outbound_id, id);
+        tx.effect(Effect::Dial { outbound_id, addresses });
         self.next_pairing = Some(tx.now.running);
         self.pairings.watch(tx, id, PairingStage::Open, ticket)
     }
 
-    fn confirm(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: InvitationId, words: WordsAre) -> Result<(), Stop> {
+    fn confirm(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: InvitationId, words: WordsAre) -> Result<(), StepError> {
         match words {
             WordsAre::TheSame => {
                 if let Some((relationship, link)) = self.pairings.confirmed(tx, id)? {
@@ -344,7 +350,7 @@ impl Live {
         Ok(())
     }
 
-    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Answer, Stop> {
+    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Answer, StepError> {
         let relationships = Relationship::named_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
@@ -360,7 +366,7 @@ impl Live {
     }
 
     /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its meaning.
-    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Answer, Stop> {
+    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Answer, StepError> {
         let mut relationship = Relationship::named(tx, peer)?;
         let restored = relationship.state == PeerState::Restored;
         if restored && incarnation::waits(tx, &relationship)? {
@@ -399,7 +405,7 @@ impl Live {
         ask: &mut Ask,
         end: AskEnd,
         reason: Option<&str>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let sequence = ask::end(tx, &relationship, ask, end, reason)?;
         let answer = Answer::Asked { ask: ask.shown.to_string(), state: Delivery::Queued };
@@ -414,7 +420,7 @@ impl Live {
         ticket: Ticket,
         relationship: &Relationship,
         terms: Terms,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let row = self.lend(tx, relationship, terms)?;
         let sequence = log::own(tx, relationship)?.next - 1;
         let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
@@ -435,7 +441,12 @@ impl Live {
     }
 
     /// Makes a grant, and delivers as much as possible now.
-    pub(super) fn lend(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
+    pub(super) fn lend(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        terms: Terms,
+    ) -> Result<Grant, StepError> {
         if relationship.doubts.paused_until.is_some() {
             return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
         }
@@ -460,7 +471,7 @@ impl Live {
     }
 }
 
-fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> Result<Vec<FieldView>, Stop> {
+fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> Result<Vec<FieldView>, StepError> {
     let mut views = Vec::new();
     for path in paths {
         match path {
@@ -482,7 +493,7 @@ fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     }
 }
 
-fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<Answer, Stop> {
+fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<Answer, StepError> {
     let grant = Grant::named(tx, id)?;
     let relationship = Relationship::load(tx, grant.relationship)?;
     let shown = view::grant(tx, &grant)?.ok_or_else(|| Refusal::NoSuchGrant { id: id.to_owned() })?;
@@ -491,7 +502,7 @@ fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<Answer, Stop> {
     Ok(Answer::Grant { grant: Box::new(shown), entries, used })
 }
 
-fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Answer, Stop> {
+fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Answer, StepError> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let mut items = Vec::new();
     for relationship in &relationships {

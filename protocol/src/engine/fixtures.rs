@@ -14,7 +14,7 @@ use crate::{
     exchanges::rekey,
     model::{
         codec::Coded,
-        id::{Errand, Exchange, Link, LogId, RelationshipId, RouteId},
+        id::{Exchange, Link, LogId, OutboundId, RelationshipId, RouteId},
         refusal::Refusal,
         time::{Now, Timestamp},
     },
@@ -276,16 +276,16 @@ impl Ours {
     }
 
     /// Puts together the requests that a step sends. Returns their errands.
-    pub fn sends(&mut self, step: Step) -> Vec<Errand> {
+    pub fn sends(&mut self, step: Step) -> Vec<OutboundId> {
         let now = self.now();
-        let mut errands = Vec::new();
+        let mut outbound_ids = Vec::new();
         for effect in step.effects {
-            if let Effect::Send { errand, message, .. } = effect {
+            if let Effect::Send { outbound_id, message, .. } = effect {
                 self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
-                errands.push(errand);
+                outbound_ids.push(outbound_id);
             }
         }
-        errands
+        outbound_ids
     }
 
     /// A command of our person, answered at once.
@@ -357,22 +357,22 @@ impl Ours {
     }
 
     /// It calls a peer that can be dialled: over which link, and what it says.
-    pub fn calls(&mut self) -> (Link, Errand, SessionRequest) {
+    pub fn calls(&mut self) -> (Link, OutboundId, SessionRequest) {
         // However long it waits after a failure.
         self.late += Duration::from_secs(600);
         let dialled = self.takes(Event::Tick).effects.into_iter().find_map(|effect| match effect {
-            Effect::Dial { errand, .. } => Some(errand),
+            Effect::Dial { outbound_id, .. } => Some(outbound_id),
             _ => None,
         });
         self.links += 1;
         let link = Link(self.links);
-        let step = self.takes(Event::LinkUp { link, errand: Some(dialled.expect("it dials")) });
+        let step = self.takes(Event::LinkUp { link, outbound_id: Some(dialled.expect("it dials")) });
         let said = step.effects.into_iter().find_map(|effect| match effect {
-            Effect::Send { errand, message: Message::Bytes(bytes), .. } => Some((errand, bytes)),
+            Effect::Send { outbound_id, message: Message::Bytes(bytes), .. } => Some((outbound_id, bytes)),
             _ => None,
         });
-        let (errand, bytes) = said.expect("it says hello");
-        (link, errand, SessionRequest::decode(&bytes).unwrap())
+        let (outbound_id, bytes) = said.expect("it says hello");
+        (link, outbound_id, SessionRequest::decode(&bytes).unwrap())
     }
 
     /// The line to a peer breaks.
@@ -395,7 +395,7 @@ impl Ours {
         self.links += 1;
         peer.link = Link(self.links);
         self.lines.insert(peer.link, false);
-        self.takes(Event::LinkUp { link: peer.link, errand: None });
+        self.takes(Event::LinkUp { link: peer.link, outbound_id: None });
         self.greeted(peer, session)
     }
 
@@ -534,7 +534,7 @@ impl Peer {
     pub fn answers(&mut self, ours: &mut Ours, step: Step) -> Vec<Link> {
         let mut links = Vec::new();
         for effect in step.effects {
-            let Effect::Send { errand, link, message, .. } = effect else { continue };
+            let Effect::Send { outbound_id, link, message, .. } = effect else { continue };
             let now = ours.now();
             let bytes = ours.engine.message_bytes(message, now, &mut ours.rng, &ours.memory).unwrap().unwrap();
             let Ok(SessionRequest::Sealed { counter, sealed, .. }) = SessionRequest::decode(&bytes) else {
@@ -545,7 +545,7 @@ impl Peer {
             let sealed =
                 keys.seal_message(counter, MessageKind::Answer, &self.message(Vec::new()).encode(), &mut self.rng);
             self.keys = Some(keys);
-            ours.takes(Event::Answered { errand, bytes: SessionAnswer::Sealed { sealed }.encode() });
+            ours.takes(Event::Answered { outbound_id, bytes: SessionAnswer::Sealed { sealed }.encode() });
             links.push(link);
         }
         links

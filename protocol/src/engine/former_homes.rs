@@ -8,7 +8,7 @@ use super::Live;
 use crate::{
     model::{
         codec::Coded,
-        id::{Errand, Link, RelationshipId, RouteId},
+        id::{Link, OutboundId, RelationshipId, RouteId},
         time::Timestamp,
     },
     operations::restore::{claim, former_keys::FormerKeys},
@@ -16,7 +16,7 @@ use crate::{
     step::{
         effect::{Channel, Effect, Message, SessionRef},
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{doubt::Objection, session::SessionAnswer},
 };
@@ -27,7 +27,7 @@ const PROBE_EVERY: Duration = Duration::from_secs(3_600);
 #[derive(Default)]
 pub(super) struct Probes {
     /// By the errand of the dial, and then by that of the hello.
-    under_way: BTreeMap<Errand, (RelationshipId, KeySet)>,
+    under_way: BTreeMap<OutboundId, (RelationshipId, KeySet)>,
     /// In running time; none while no former keys are kept.
     pub(super) next_at: Option<Duration>,
     /// When the first pause ends.
@@ -35,8 +35,8 @@ pub(super) struct Probes {
 }
 
 impl Probes {
-    pub(super) fn has(&self, errand: Errand) -> bool {
-        self.under_way.contains_key(&errand)
+    pub(super) fn has(&self, outbound_id: OutboundId) -> bool {
+        self.under_way.contains_key(&outbound_id)
     }
 
     fn is_probing(&self, id: RelationshipId) -> bool {
@@ -46,7 +46,7 @@ impl Probes {
 
 impl Live {
     /// Probes for every peer that is paused, and deletes former keys whose time is over.
-    pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let (now, probes) = (tx.now, &mut self.probes);
         let rows = tx.scan::<FormerKeys>(&Key::table(Table::FormerKeys), None, usize::MAX)?;
         probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
@@ -63,9 +63,9 @@ impl Live {
             }
             if !self.probes.is_probing(id) {
                 for mut home in former.homes.into_iter().filter(|home| !home.addresses.is_empty()) {
-                    let errand = self.errand();
-                    self.probes.under_way.insert(errand, (id, home.sets.swap_remove(0)));
-                    tx.effect(Effect::Dial { errand, addresses: home.addresses });
+                    let outbound_id = self.outbound_id();
+                    self.probes.under_way.insert(outbound_id, (id, home.sets.swap_remove(0)));
+                    tx.effect(Effect::Dial { outbound_id, addresses: home.addresses });
                 }
                 self.lift_if_due(tx, id)?;
             }
@@ -73,21 +73,26 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: Errand) -> Result<(), Stop> {
+    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> Result<(), StepError> {
         self.link_up(tx, link, Some(dial))?;
         let Some((id, keys)) = self.probes.under_way.remove(&dial) else { return Ok(()) };
-        let (errand, relationship) = (self.errand(), Relationship::load(tx, id)?);
-        if let Some(bytes) = self.sessions.hello(tx, &relationship, &keys, link, errand) {
-            self.probes.under_way.insert(errand, (id, keys));
-            tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Bytes(bytes) });
+        let (outbound_id, relationship) = (self.outbound_id(), Relationship::load(tx, id)?);
+        if let Some(bytes) = self.sessions.hello(tx, &relationship, &keys, link, outbound_id) {
+            self.probes.under_way.insert(outbound_id, (id, keys));
+            tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message: Message::Bytes(bytes) });
         }
         Ok(())
     }
 
     /// A probe's dial or hello failed, or the hello got this answer.
-    pub(super) fn probe_ended(&mut self, tx: &mut Tx<'_>, errand: Errand, answer: Option<&[u8]>) -> Result<(), Stop> {
-        let Some((id, _)) = self.probes.under_way.remove(&errand) else { return Ok(()) };
-        if let Some(hello) = self.sessions.take_hello(errand) {
+    pub(super) fn probe_ended(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        answer: Option<&[u8]>,
+    ) -> Result<(), StepError> {
+        let Some((id, _)) = self.probes.under_way.remove(&outbound_id) else { return Ok(()) };
+        if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let link = hello.link;
             if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
                 && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
@@ -110,7 +115,7 @@ impl Live {
         session: SessionRef,
         (route, generation): (RouteId, u32),
         noise: &[u8],
-    ) -> Result<Option<Vec<u8>>, Stop> {
+    ) -> Result<Option<Vec<u8>>, StepError> {
         let former = FormerKeys::of(tx, relationship.id)?;
         let mut sets = former.named(route, generation, tx.wall());
         let answer = sets.find_map(|set| self.sessions.answer_hello(tx, relationship, session, set, noise));
@@ -121,7 +126,7 @@ impl Live {
     }
 
     /// A pause ends when its time is over and the last probes have found nobody.
-    fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+    fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         let mut relationship = Relationship::load(tx, id)?;
         let is_due = relationship.doubts.paused_until.is_some_and(|until| until <= tx.wall());
         if is_due && !self.probes.is_probing(id) && claim::lift(tx, &mut relationship)? && self.sessions.is_live(id) {

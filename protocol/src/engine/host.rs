@@ -17,7 +17,7 @@ use rand_core::CryptoRng;
 use crate::{
     engine::{Engine, Settings, Step},
     model::{
-        id::{Errand, Exchange, Link, RelationshipId},
+        id::{Exchange, Link, OutboundId, RelationshipId},
         limits::{INVITATION_LIFETIME, STEP_WRITES_MAX},
         refusal::Refusal,
         time::Now,
@@ -30,7 +30,7 @@ use crate::{
         event::Event,
         store::{Overlay, Row, StoreFault, View},
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -74,7 +74,7 @@ struct Turn<'a> {
     step: Step,
     queue: VecDeque<(Side, Event)>,
     /// Who waits for the answer to each request.
-    requests: BTreeMap<u64, (Side, Errand)>,
+    requests: BTreeMap<u64, (Side, OutboundId)>,
     reply: Option<Outcome>,
 }
 
@@ -185,7 +185,7 @@ impl<'a> Turn<'a> {
             AgentCommand::As(id, _) => Err(Refusal::NoAgent { name: id.to_string() }),
             AgentCommand::Add { name, company } => match self.add(name, company) {
                 Ok(()) => Ok(Answer::Done),
-                Err(Stop::Refused(refusal)) => Err(refusal),
+                Err(StepError::Refused(refusal)) => Err(refusal),
                 Err(stop) => return Err(stop.into_fault()),
             },
         };
@@ -193,7 +193,7 @@ impl<'a> Turn<'a> {
         Ok(())
     }
 
-    fn add(&mut self, name: String, company: Option<String>) -> Result<(), Stop> {
+    fn add(&mut self, name: String, company: Option<String>) -> Result<(), StepError> {
         self.ask(Side::Person, Command::Task(Box::new(Change::MakeRoom(name.clone()))))?;
         let (id, mut space) = (AgentId::of(&name), [0; 16]);
         self.rng.fill_bytes(&mut space);
@@ -206,8 +206,8 @@ impl<'a> Turn<'a> {
     }
 
     /// Nobody compares words: the invitation never leaves this step.
-    fn pair(&mut self, id: AgentId, name: &str) -> Result<RelationshipId, Stop> {
-        let (agent, failed) = (Side::Agent(id), || Stop::from(Refusal::PairingFailed {}));
+    fn pair(&mut self, id: AgentId, name: &str) -> Result<RelationshipId, StepError> {
+        let (agent, failed) = (Side::Agent(id), || StepError::from(Refusal::PairingFailed {}));
         let confirm = |id| Command::Confirm { id, words: WordsAre::TheSame };
         let invite = Command::Invite { lifetime: INVITATION_LIFETIME, account: None };
         let Answer::Invited { id: invitation, text, .. } = self.ask(agent, invite)? else { return Err(failed()) };
@@ -301,7 +301,7 @@ impl<'a> Turn<'a> {
         Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
     }
 
-    fn ask(&mut self, side: Side, command: Command) -> Result<Answer, Stop> {
+    fn ask(&mut self, side: Side, command: Command) -> Result<Answer, StepError> {
         self.run(side, Event::Command { ticket: AWAITED, command })?;
         Ok(self.reply.take().ok_or(Refusal::PairingFailed {})??)
     }
@@ -319,7 +319,7 @@ impl<'a> Turn<'a> {
             // An engine answers at once or never.
             if self.queue.is_empty() {
                 let unanswered = std::mem::take(&mut self.requests).into_values();
-                self.queue.extend(unanswered.map(|(side, errand)| (side, Event::Failed { errand })));
+                self.queue.extend(unanswered.map(|(side, outbound_id)| (side, Event::Failed { outbound_id })));
             }
         }
         Ok(())
@@ -365,10 +365,10 @@ impl<'a> Turn<'a> {
                     self.cut(id);
                 }
             }
-            (_, Effect::Send { errand, link: link @ Link(INSIDE..), channel, message }) => {
+            (_, Effect::Send { outbound_id, link: link @ Link(INSIDE..), channel, message }) => {
                 let Some(bytes) = self.bytes(side, message)? else { return Ok(()) };
                 let exchange = Exchange(self.host.number());
-                self.requests.insert(exchange.0, (side, errand));
+                self.requests.insert(exchange.0, (side, outbound_id));
                 if let Some(id) = self.host.at(link) {
                     let other = if side == Side::Person { Side::Agent(id) } else { Side::Person };
                     self.queue.push_back((other, Event::Request { link, exchange, channel, bytes }));
@@ -376,14 +376,16 @@ impl<'a> Turn<'a> {
             }
             (_, Effect::Answer { exchange: Exchange(number @ INSIDE..), message }) => {
                 if let Some(bytes) = self.bytes(side, message)?
-                    && let Some((asker, errand)) = self.requests.remove(&number)
+                    && let Some((asker, outbound_id)) = self.requests.remove(&number)
                 {
-                    self.queue.push_back((asker, Event::Answered { errand, bytes }));
+                    self.queue.push_back((asker, Event::Answered { outbound_id, bytes }));
                 }
             }
-            (Side::Person, Effect::Dial { errand, addresses }) => self.dial(errand, addresses),
+            (Side::Person, Effect::Dial { outbound_id, addresses }) => self.dial(outbound_id, addresses),
             (Side::Person, effect) | (_, effect @ Effect::Reply { .. }) => self.step.effects.push(effect),
-            (Side::Agent(_), Effect::Dial { errand, .. }) => self.queue.push_back((side, Event::DialFailed { errand })),
+            (Side::Agent(_), Effect::Dial { outbound_id, .. }) => {
+                self.queue.push_back((side, Event::DialFailed { outbound_id }))
+            }
             (Side::Agent(id), Effect::ReplaceVault) => {
                 self.save_vault(id);
                 self.queue.push_back((side, Event::VaultReplaced));
@@ -398,15 +400,15 @@ impl<'a> Turn<'a> {
         self.with(side, |engine, now, rng, view| engine.message_bytes(message, now, rng, view))
     }
 
-    fn dial(&mut self, errand: Errand, addresses: Vec<String>) {
+    fn dial(&mut self, outbound_id: OutboundId, addresses: Vec<String>) {
         let Some((&id, _)) = self.host.holders.iter().find(|(_, holder)| addresses == [address(holder.space)]) else {
-            return self.step.effects.push(Effect::Dial { errand, addresses });
+            return self.step.effects.push(Effect::Dial { outbound_id, addresses });
         };
         self.cut(id);
         let link = Link(self.host.number());
         self.host.holder(id).link = Some(link);
-        self.queue.push_back((Side::Agent(id), Event::LinkUp { link, errand: None }));
-        self.queue.push_back((Side::Person, Event::LinkUp { link, errand: Some(errand) }));
+        self.queue.push_back((Side::Agent(id), Event::LinkUp { link, outbound_id: None }));
+        self.queue.push_back((Side::Person, Event::LinkUp { link, outbound_id: Some(outbound_id) }));
     }
 
     fn cut(&mut self, id: AgentId) {

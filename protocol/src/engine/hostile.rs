@@ -40,7 +40,7 @@ use crate::{
         event::Event,
         secret::StoredKey,
         table::{Key, Table},
-        tx::Stop,
+        tx::StepError,
     },
     wire::{
         body::{
@@ -267,7 +267,7 @@ fn what_nobody_could_read_is_refused_and_never_written() {
             let met = log::append(tx, &relationship, &body, payload);
             (met, log::own(tx, &relationship).unwrap().next)
         });
-        assert_eq!((met, next), (Err(Stop::Refused(Refusal::TooMuchToSay {})), 2), "{}", body.name());
+        assert_eq!((met, next), (Err(StepError::Refused(Refusal::TooMuchToSay {})), 2), "{}", body.name());
     }
 }
 

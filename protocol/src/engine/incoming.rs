@@ -4,13 +4,13 @@ use super::{Live, resuming::Asking};
 use crate::{
     model::{
         codec::Coded,
-        id::{Errand, Exchange, InvitationId, Link},
+        id::{Exchange, InvitationId, Link, OutboundId},
     },
     operations::restore,
     peer::relationship::Relationship,
     step::{
         effect::{Channel, Effect, Message, SessionRef},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         pair::{PairAnswer, PairRequest},
@@ -25,7 +25,7 @@ impl Live {
         link: Link,
         exchange: Exchange,
         bytes: &[u8],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let Ok(request) = PairRequest::decode(bytes) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());
@@ -41,26 +41,26 @@ impl Live {
 
     pub(super) fn pairing_work(&mut self, tx: &mut Tx<'_>, id: InvitationId, work: Option<(Link, PairRequest)>) {
         if let Some((link, request)) = work {
-            let errand = self.errand();
-            self.pairings.on_errand(errand, id);
+            let outbound_id = self.outbound_id();
+            self.pairings.on_errand(outbound_id, id);
             let message = Message::Bytes(request.encode());
-            tx.effect(Effect::Send { errand, link, channel: Channel::Pair, message });
+            tx.effect(Effect::Send { outbound_id, link, channel: Channel::Pair, message });
         }
         self.next_pairing = Some(tx.now.running);
     }
 
-    pub(super) fn answered(&mut self, tx: &mut Tx<'_>, errand: Errand, bytes: &[u8]) -> Result<(), Stop> {
-        if self.take_decline(tx, errand) {
+    pub(super) fn answered(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, bytes: &[u8]) -> Result<(), StepError> {
+        if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
-        if let Some(id) = self.pairings.take_errand(errand) {
+        if let Some(id) = self.pairings.take_errand(outbound_id) {
             let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
             let profile = self.first_profile(tx);
             let work = self.pairings.answered(tx, id, answer, &profile)?;
             self.pairing_work(tx, id, work);
             return Ok(());
         }
-        if let Some(hello) = self.sessions.take_hello(errand) {
+        if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let (id, link) = (hello.relationship, hello.link);
             let welcomed = match SessionAnswer::decode(bytes) {
                 Ok(SessionAnswer::Welcome { noise }) => self.sessions.welcomed(hello, &noise, tx.now.running).ok(),
@@ -72,7 +72,7 @@ impl Live {
             }
             return Ok(());
         }
-        if let Some((session, counter)) = self.sessions.take_request(errand) {
+        if let Some((session, counter)) = self.sessions.take_request(outbound_id) {
             match SessionAnswer::decode(bytes) {
                 Ok(SessionAnswer::Sealed { sealed }) => match self.sessions.open_answer(session, counter, &sealed) {
                     Ok(said) => {
@@ -90,15 +90,15 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn failed(&mut self, tx: &mut Tx<'_>, errand: Errand) -> Result<(), Stop> {
-        if self.take_decline(tx, errand) {
+    pub(super) fn failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
+        if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
-        if let Some(id) = self.pairings.take_errand(errand) {
+        if let Some(id) = self.pairings.take_errand(outbound_id) {
             self.pairings.unanswered(tx, id);
-        } else if let Some(hello) = self.sessions.take_hello(errand) {
+        } else if let Some(hello) = self.sessions.take_hello(outbound_id) {
             self.not_welcome(tx, hello.relationship, hello.link)?;
-        } else if let Some((session, _)) = self.sessions.take_request(errand) {
+        } else if let Some((session, _)) = self.sessions.take_request(outbound_id) {
             self.drop_session(tx, session);
         }
         Ok(())
@@ -110,7 +110,7 @@ impl Live {
         link: Link,
         exchange: Exchange,
         bytes: &[u8],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let Ok(request) = SessionRequest::decode(bytes) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());

@@ -9,7 +9,7 @@ use crate::{
     step::{
         job::{Announce, Job, ResealStage},
         table::{Key, Sealing, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::Purged,
 };
@@ -18,7 +18,12 @@ use crate::{
 const ROWS_PER_STEP: usize = 900;
 
 /// Reseals across tables until the step is full, since most tables are empty in one bucket and each step costs a commit.
-fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec<u8>>) -> Result<ResealStage, Stop> {
+fn reseal_rows(
+    tx: &mut Tx<'_>,
+    bucket: u8,
+    mut table: u8,
+    mut after: Option<Vec<u8>>,
+) -> Result<ResealStage, StepError> {
     const ROWS_AT_ONCE: usize = ROWS_PER_STEP / 4;
     let mut left = ROWS_AT_ONCE;
     while let Some(present) = Table::ALL.get(usize::from(table)).copied() {
@@ -41,7 +46,7 @@ fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec
 
 impl Job {
     /// Does one step's worth.
-    pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), Stop> {
+    pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), StepError> {
         match self {
             Self::Reread { after } => match Backlog::next(tx, after)? {
                 Some(id) => {
@@ -126,7 +131,7 @@ impl Job {
 
 impl Live {
     /// One step of the job whose turn it is.
-    pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,
             Some((key, job)) => {

@@ -10,7 +10,7 @@ use crate::{
     dispatch::cases,
     model::{
         codec::Coded,
-        id::{Errand, Link, RelationshipId},
+        id::{Link, OutboundId, RelationshipId},
     },
     operations::restore,
     peer::{
@@ -22,7 +22,7 @@ use crate::{
         command::{NodeKind, PeerState},
         effect::{Channel, Effect, Message, SessionRef},
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::pair::PairRequest,
 };
@@ -34,17 +34,22 @@ const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
-    pub(super) fn link_up(&mut self, tx: &mut Tx<'_>, link: Link, errand: Option<Errand>) -> Result<(), Stop> {
+    pub(super) fn link_up(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        outbound_id: Option<OutboundId>,
+    ) -> Result<(), StepError> {
         let is_new = self.links.insert(link);
-        let Some(errand) = errand else { return Ok(()) };
+        let Some(outbound_id) = outbound_id else { return Ok(()) };
         if is_new {
             self.dialled.entry(link).or_default();
         }
-        if let Some(id) = self.dialler.dialled(errand) {
+        if let Some(id) = self.dialler.dialled(outbound_id) {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.hello(tx, &relationship, link)?;
             }
-        } else if let Some(id) = self.pairings.take_errand(errand) {
+        } else if let Some(id) = self.pairings.take_errand(outbound_id) {
             let work = self.pairings.dialled(tx, id, link)?;
             self.pairing_work(tx, id, work);
         }
@@ -60,14 +65,20 @@ impl Live {
     }
 
     /// Sends a hello under these keys, and returns its errand.
-    pub(super) fn greet(&mut self, tx: &mut Tx<'_>, peer: &Relationship, keys: &KeySet, link: Link) -> Option<Errand> {
-        let errand = self.errand();
+    pub(super) fn greet(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        keys: &KeySet,
+        link: Link,
+    ) -> Option<OutboundId> {
+        let outbound_id = self.outbound_id();
         if let Some(greeted) = self.dialled.get_mut(&link) {
             greeted.insert(peer.id);
         }
-        let bytes = self.sessions.hello(tx, peer, keys, link, errand)?;
-        tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Bytes(bytes) });
-        Some(errand)
+        let bytes = self.sessions.hello(tx, peer, keys, link, outbound_id)?;
+        tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message: Message::Bytes(bytes) });
+        Some(outbound_id)
     }
 
     /// Whether a hello of this relationship is answered over this link. A company that we dialled could otherwise pass on the hello of another
@@ -78,7 +89,7 @@ impl Live {
             || self.pairings.began_over(link, id)
     }
 
-    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), Stop> {
+    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
         self.links.remove(&link);
         self.dialled.remove(&link);
         self.pairings.link_down(link);
@@ -90,7 +101,7 @@ impl Live {
     }
 
     /// Handles a hello that was refused or not answered.
-    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), Stop> {
+    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), StepError> {
         self.dialler.refused(id, tx.now, &mut *tx.rng);
         self.unreached(tx, id)?;
         self.let_go(tx, link, Some(id));
@@ -123,15 +134,15 @@ impl Live {
 
     /// Tells the other side that the pairing is over. The link stays open until that request ends.
     pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: Link, request: &PairRequest) {
-        let errand = self.errand();
-        self.declines.insert(errand, link);
+        let outbound_id = self.outbound_id();
+        self.declines.insert(outbound_id, link);
         let message = Message::Bytes(request.encode());
-        tx.effect(Effect::Send { errand, link, channel: Channel::Pair, message });
+        tx.effect(Effect::Send { outbound_id, link, channel: Channel::Pair, message });
     }
 
     /// Ends the errand if it declined a pairing, and returns whether it did.
-    pub(super) fn take_decline(&mut self, tx: &mut Tx<'_>, errand: Errand) -> bool {
-        let link = self.declines.remove(&errand);
+    pub(super) fn take_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
+        let link = self.declines.remove(&outbound_id);
         if let Some(link) = link {
             self.let_go(tx, link, None);
         }
@@ -139,7 +150,7 @@ impl Live {
     }
 
     /// Closes the links of ended sessions and pairings, and marks their peers offline.
-    pub(super) fn follow_ended(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn follow_ended(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for link in self.pairings.take_compared() {
             self.let_go(tx, link, None);
         }
@@ -152,7 +163,7 @@ impl Live {
         Ok(())
     }
 
-    fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+    fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         self.waits.gone(tx, id);
         self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         if let Some(relationship) = Relationship::find(tx, id)? {
@@ -172,7 +183,7 @@ impl Live {
     }
 
     /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no longer sees when and where we are online.
-    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> Result<(), Stop> {
+    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> Result<(), StepError> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
         if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {

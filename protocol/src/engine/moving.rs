@@ -10,7 +10,7 @@ use crate::{
     model::{
         address::multiaddr,
         codec::Coded,
-        id::{Errand, Link, RelationshipId},
+        id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
         refusal::Refusal,
     },
@@ -19,7 +19,7 @@ use crate::{
     step::{
         command::{Answer, PeerState, Ticket},
         effect::Effect,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::session::SessionAnswer,
 };
@@ -42,7 +42,7 @@ pub(super) struct Search {
 
 impl Live {
     /// Dials an invitation's addresses for a peer that we know. Its secret is not used, so it may have expired.
-    pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> Result<(), Stop> {
+    pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> Result<(), StepError> {
         let relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
             return Err(Refusal::PeerPending { peer: relationship.petname }.into());
@@ -55,33 +55,38 @@ impl Live {
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());
         }
-        let errand = self.errand();
-        tx.effect(Effect::Dial { errand, addresses: addresses.clone() });
+        let outbound_id = self.outbound_id();
+        tx.effect(Effect::Dial { outbound_id, addresses: addresses.clone() });
         self.searches
-            .insert(errand, Search { ticket, peer: relationship.id, addresses, greeted: None, is_second: false });
+            .insert(outbound_id, Search { ticket, peer: relationship.id, addresses, greeted: None, is_second: false });
         Ok(())
     }
 
-    pub(super) fn search_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: Errand) -> Result<(), Stop> {
+    pub(super) fn search_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> Result<(), StepError> {
         self.link_up(tx, link, Some(dial))?;
         self.searches.remove(&dial).map_or(Ok(()), |search| self.search_greets(tx, search, link))
     }
 
-    fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> Result<(), Stop> {
+    fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> Result<(), StepError> {
         let Some(relationship) = Relationship::find(tx, search.peer)? else { return self.give_up(tx, &search, false) };
         let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
         let search = Search { greeted: Some((link, tx.now.running)), ..search };
         match self.greet(tx, &relationship, &keys, link) {
-            Some(errand) => drop(self.searches.insert(errand, search)),
+            Some(outbound_id) => drop(self.searches.insert(outbound_id, search)),
             None => self.give_up(tx, &search, false)?,
         }
         Ok(())
     }
 
     /// A search's dial or hello failed, or the hello got this answer.
-    pub(super) fn search_ended(&mut self, tx: &mut Tx<'_>, errand: Errand, answer: Option<&[u8]>) -> Result<(), Stop> {
-        let Some(search) = self.searches.remove(&errand) else { return Ok(()) };
-        let (Some((link, at)), Some(hello)) = (search.greeted, self.sessions.take_hello(errand)) else {
+    pub(super) fn search_ended(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        answer: Option<&[u8]>,
+    ) -> Result<(), StepError> {
+        let Some(search) = self.searches.remove(&outbound_id) else { return Ok(()) };
+        let (Some((link, at)), Some(hello)) = (search.greeted, self.sessions.take_hello(outbound_id)) else {
             return self.give_up(tx, &search, false);
         };
         if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
@@ -107,12 +112,12 @@ impl Live {
     }
 
     /// Ends the searches whose hello went over a link that is gone.
-    pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), Stop> {
+    pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
         let cut = self.searches.extract_if(.., |_, search| search.greeted.is_some_and(|(its, _)| its == link));
         cut.collect::<Vec<_>>().iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
     }
 
-    fn give_up(&mut self, tx: &mut Tx<'_>, search: &Search, is_refused: bool) -> Result<(), Stop> {
+    fn give_up(&mut self, tx: &mut Tx<'_>, search: &Search, is_refused: bool) -> Result<(), StepError> {
         if let Some((link, _)) = search.greeted {
             self.let_go(tx, link, None);
             self.dial_again_later(tx, search.peer);
@@ -124,7 +129,7 @@ impl Live {
     }
 
     /// A dial did not lead to a peer. Its domain's file is read again, and both are repeated sooner while an end of a grant waits.
-    pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+    pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         let untold = view::untold(tx, &relationship)?;
         if untold.is_some() {

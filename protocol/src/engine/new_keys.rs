@@ -51,10 +51,10 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
     let finish = peer.entries(start + 1..=start + 1);
     peer.tells(&mut ours, finish).unwrap();
     ours.loses(&peer);
-    let (link, errand, hello) = ours.calls();
+    let (link, outbound_id, hello) = ours.calls();
     assert!(matches!(hello, SessionRequest::Hello { generation: 1, .. }));
     let welcome = peer.welcomes(&hello);
-    ours.takes(Event::Answered { errand, bytes: welcome });
+    ours.takes(Event::Answered { outbound_id, bytes: welcome });
     ours.takes(Event::LinkDown { link });
     // It has moved, so that we do not find it, and calls by the keys that it knows to be in use.
     ours.greeted_by(&mut peer);
@@ -74,9 +74,9 @@ fn is_heard(ours: &mut Ours, key: &SecretKey) -> bool {
 fn nobody_answers(ours: &mut Ours, effects: Vec<Effect>) -> bool {
     let mut called = false;
     for effect in effects {
-        if let Effect::Dial { errand, .. } = effect {
+        if let Effect::Dial { outbound_id, .. } = effect {
             called = true;
-            ours.takes(Event::DialFailed { errand });
+            ours.takes(Event::DialFailed { outbound_id });
         }
     }
     called

@@ -8,7 +8,7 @@ use crate::{
     peer::relationship::Relationship,
     step::{
         command::{NodeKind, PeerState},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{body::Profile, hint::MAILBOXES},
 };
@@ -36,7 +36,7 @@ impl Live {
         }
     }
 
-    pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for id in self.sessions.relationships() {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.tell_profile(tx, relationship)?;
@@ -50,7 +50,7 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         after: Option<RelationshipId>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         self.looked_through = None;
         if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
             return Ok(());

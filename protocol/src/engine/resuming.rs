@@ -11,7 +11,7 @@ use crate::{
     peer::{incarnation, log, relationship::Relationship},
     step::{
         effect::{Channel, Effect, Message, SessionRef},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         doubt::{Doubt, Objection},
@@ -34,7 +34,7 @@ impl Live {
         session: SessionRef,
         said: Resumption,
         asking: Asking,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let Resumption { offer, sync, objection } = said;
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, link, generation, resuming) = (known.relationship, known.link, known.generation, known.resuming);
@@ -144,8 +144,13 @@ impl Live {
     }
 
     pub(super) fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
-        let (errand, link) = (self.errand(), session.link);
-        tx.effect(Effect::Send { errand, link, channel: Channel::Session, message: Message::Sync { session, errand } });
+        let (outbound_id, link) = (self.outbound_id(), session.link);
+        tx.effect(Effect::Send {
+            outbound_id,
+            link,
+            channel: Channel::Session,
+            message: Message::Sync { session, outbound_id },
+        });
     }
 
     /// A handshake stopped our dials to a peer, and has not led to a session with it.
@@ -156,7 +161,7 @@ impl Live {
     }
 
     /// Notes that two nodes claim to be one peer, if this answer shows it.
-    pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> Result<(), Stop> {
+    pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> Result<(), StepError> {
         if self.sessions.meets_challenge(session, counter)
             && let Some(known) = self.sessions.get_mut(session)
         {
@@ -166,7 +171,7 @@ impl Live {
     }
 
     /// Forgets our log's first chain value once the peer has acknowledged the first entry.
-    fn beginning_arrived(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+    fn beginning_arrived(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         match Relationship::find(tx, id)? {
             Some(relationship) if log::own(tx, &relationship)?.acknowledged > 0 => {
                 Ok(restore::arrived(tx, &relationship)?)

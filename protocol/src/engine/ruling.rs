@@ -6,13 +6,13 @@ use crate::{
     model::id::{AskId, RelationshipId},
     peer::{case::Case, relationship::Relationship, watch_event},
     sharing::{ask, ask::Ask},
-    step::tx::{Stop, Tx},
+    step::tx::{StepError, Tx},
     wire::body::AskEnd,
 };
 
 impl Live {
     /// This runs once the whole message is read, since a later entry may withdraw the ask or report a breach.
-    pub(super) fn apply_rules(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, ask: AskId) -> Result<(), Stop> {
+    pub(super) fn apply_rules(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, ask: AskId) -> Result<(), StepError> {
         let Some(mut ask) = Ask::find(tx, peer, ask)?.filter(|ask| !ask.is_over() && !self.is_short_of_room) else {
             return Ok(());
         };
@@ -31,7 +31,7 @@ impl Live {
                 self.read_notes(tx)
             }
             // The ask waits for the person. Failing here would block the peer's log.
-            Err(Stop::Refused(_)) => Ok(()),
+            Err(StepError::Refused(_)) => Ok(()),
             Err(stop) => Err(stop),
         }
     }

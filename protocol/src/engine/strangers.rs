@@ -15,7 +15,7 @@ use crate::{
     model::{
         address::dial_address,
         codec::Coded,
-        id::{Errand, Exchange, InvitationId, Link, LogId},
+        id::{Exchange, InvitationId, Link, LogId, OutboundId},
     },
     peer::{
         log,
@@ -89,13 +89,13 @@ fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
 }
 
 /// What we say on the pairing channel.
-fn said(step: Step) -> (Errand, PairRequest) {
+fn said(step: Step) -> (OutboundId, PairRequest) {
     let sent = step.effects.into_iter().find_map(|effect| match effect {
-        Effect::Send { errand, message: Message::Bytes(bytes), .. } => Some((errand, bytes)),
+        Effect::Send { outbound_id, message: Message::Bytes(bytes), .. } => Some((outbound_id, bytes)),
         _ => None,
     });
-    let (errand, bytes) = sent.expect("something is said");
-    (errand, PairRequest::decode(&bytes).unwrap())
+    let (outbound_id, bytes) = sent.expect("something is said");
+    (outbound_id, PairRequest::decode(&bytes).unwrap())
 }
 
 fn nobody() -> Ours {
@@ -194,23 +194,23 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let invitation = Invitation::new(secrets.bundle().hash(), vec![address], expires, &mut rng).unwrap();
         let accept = Command::Accept { text: invitation.to_text().to_string(), petname: None };
         let dialled = ours.takes(Event::Command { ticket: Ticket(1), command: accept }).effects;
-        let errand = dialled.iter().find_map(|effect| match effect {
-            Effect::Dial { errand, .. } => Some(*errand),
+        let outbound_id = dialled.iter().find_map(|effect| match effect {
+            Effect::Dial { outbound_id, .. } => Some(*outbound_id),
             _ => None,
         });
-        let (errand, first) = said(ours.takes(Event::LinkUp { link: Link(77), errand }));
+        let (outbound_id, first) = said(ours.takes(Event::LinkUp { link: Link(77), outbound_id }));
         let PairRequest::First { noise } = first else { panic!("the first message") };
         let (state, noise) = Inviter::begin(&invitation, secrets, &mut rng).unwrap().on_first(&noise).unwrap();
         let bytes = PairAnswer::Second { attempt: [1; 16], noise }.encode();
-        let (errand, third) = said(ours.takes(Event::Answered { errand, bytes }));
+        let (outbound_id, third) = said(ours.takes(Event::Answered { outbound_id, bytes }));
         let PairRequest::Third { noise, .. } = third else { panic!("the third message") };
         let (state, noise) = state.on_third(&noise, &mut rng).unwrap();
-        let (errand, fifth) =
-            said(ours.takes(Event::Answered { errand, bytes: PairAnswer::Fourth { noise }.encode() }));
+        let (outbound_id, fifth) =
+            said(ours.takes(Event::Answered { outbound_id, bytes: PairAnswer::Fourth { noise }.encode() }));
         let PairRequest::Fifth { noise, .. } = fifth else { panic!("the fifth message") };
         let paired = state.on_fifth(&noise).unwrap();
         let bytes = PairAnswer::Done { profile: told(paired, Role::Inviter, &mut rng) }.encode();
-        ours.takes(Event::Answered { errand, bytes });
+        ours.takes(Event::Answered { outbound_id, bytes });
         assert_eq!(peers(&mut ours), 2);
     }
 }
@@ -234,7 +234,7 @@ fn the_line_is_kept_while_two_people_compare_and_goes_with_the_pairing() {
     let mut ours = nobody();
     let (_, invitation) = invites(&mut ours);
     ours.lines.insert(Link(77), false);
-    ours.takes(Event::LinkUp { link: Link(77), errand: None });
+    ours.takes(Event::LinkUp { link: Link(77), outbound_id: None });
     let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
     assert_eq!(ours.lines.get(&Link(77)), Some(&false));
     asks(&mut ours, Link(77), &last.fifth);

@@ -24,7 +24,7 @@ use crate::{
         effect::{Effect, SessionRef},
         store::StoreFault,
         table::Key,
-        tx::{Misbehaviour, Note, Stop, Tx},
+        tx::{Misbehaviour, Note, StepError, Tx},
     },
     wire::{
         body::{Paired, Served, ServedOutcome},
@@ -52,7 +52,7 @@ pub(super) enum Heard {
 
 impl Live {
     /// The other side showed that it holds the session's keys.
-    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), Stop> {
+    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StepError> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         if known.proved || known.objection.is_some() {
             return Ok(());
@@ -82,7 +82,7 @@ impl Live {
         relationship: Relationship,
         link: Link,
         was_live: bool,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let id = relationship.id;
         tx.effect(Effect::Protect { link });
         self.dialler.connected(id);
@@ -113,7 +113,7 @@ impl Live {
     }
 
     /// Cuts all cells that are due to a connected peer.
-    pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+    pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         for mut grant in Grant::open_with(tx, relationship.id)? {
             let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
             if follows && grant.ended.is_none() && delivery::is_due(tx, &grant)? {
@@ -124,7 +124,7 @@ impl Live {
     }
 
     /// How often this session must renew its head: half of the shortest lease that is lent.
-    pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+    pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         let Some(session) = self.sessions.of(relationship.id) else { return Ok(()) };
         let grants = Grant::open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
@@ -137,7 +137,7 @@ impl Live {
     }
 
     /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for it.
-    fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), Stop> {
+    fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), StepError> {
         let is_leased = |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
         let lacks_head = head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
         if let Some(session) = self.sessions.of(id).and_then(|session| self.sessions.get_mut(session))
@@ -149,7 +149,7 @@ impl Live {
     }
 
     /// Sends our profile if it changed since this peer last got it.
-    pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), Stop> {
+    pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
         let mut profile = self.profile(&relationship);
         if let Some(told) = relationship.told_profile.as_ref().filter(|told| self.is_cut_off_from(told)) {
             // The old addresses may work again once the network is back.
@@ -173,7 +173,7 @@ impl Live {
     }
 
     /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our entries.
-    pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+    pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         let waits = Key::waiting(relationship.id);
         let by_itself = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
         if by_itself && !tx.has(&waits)? {
@@ -200,7 +200,7 @@ impl Live {
     }
 
     /// Notes whether the disk is nearly full.
-    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> Result<(), Stop> {
+    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> Result<(), StepError> {
         self.is_short_of_room = is_short;
         if is_short {
             return Ok(());
@@ -213,7 +213,7 @@ impl Live {
 
     /// Whether this peer is held to its quota, so that it cannot fill the disk and block our revocations. A pending peer is exempt, since it
     /// writes one entry at most.
-    pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, Stop> {
+    pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StepError> {
         if !self.is_short_of_room {
             return Ok(false);
         }
@@ -221,7 +221,7 @@ impl Live {
     }
 
     /// One message of the other side: whether its `have` is true, then its entries, then that `have`, then its heads.
-    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionRef, sync: Sync) -> Result<(), Stop> {
+    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionRef, sync: Sync) -> Result<(), StepError> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let id = known.relationship;
         let mut wanted = false;
@@ -320,7 +320,7 @@ impl Live {
         id: RelationshipId,
         sync: &Sync,
         noted: &mut Noted,
-    ) -> Result<Vec<(u64, Claim)>, Stop> {
+    ) -> Result<Vec<(u64, Claim)>, StepError> {
         let mut claims = Vec::new();
         for have in &sync.have {
             let Some(mut relationship) = Relationship::find(tx, id)? else { break };
@@ -338,7 +338,7 @@ impl Live {
     }
 
     /// The peer has our log up to here.
-    fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<(), Stop> {
+    fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<(), StepError> {
         let at = tx.wall();
         let grants = delivery::arrived(tx, relationship, through, at)?;
         self.heard.push(Heard::Arrived { relationship: relationship.id, through });
@@ -362,7 +362,7 @@ impl Live {
     }
 
     /// Freezes the relationship, or erases it if the pairing was never confirmed.
-    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), Stop> {
+    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), StepError> {
         if relationship.state == PeerState::Pending {
             self.sessions.drop_peer(relationship.id);
             return Ok(relationship.erase(tx)?);
@@ -380,7 +380,12 @@ impl Live {
     }
 
     /// Notes that an answer came from an older copy of the peer's home: its head is below what we had when we asked.
-    pub(super) fn note_older_copy(&mut self, tx: &mut Tx<'_>, session: SessionRef, height: u64) -> Result<(), Stop> {
+    pub(super) fn note_older_copy(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        height: u64,
+    ) -> Result<(), StepError> {
         let Some(id) =
             self.sessions.get_mut(session).filter(|known| height < known.floor).map(|known| known.relationship)
         else {
@@ -397,7 +402,7 @@ impl Live {
     }
 
     /// The newer of two copies was heard after the older one. The older knows from our `have`, and the newer is told here.
-    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
         relationship.met_older_copy = false;
         relationship.save(tx);
         let before = log::own(tx, relationship)?.next;
@@ -411,7 +416,7 @@ impl Live {
     }
 
     /// Brings what is kept in memory in line with what the step did so far.
-    pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for note in tx.take_notes() {
             match note {
                 Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
@@ -429,7 +434,7 @@ impl Live {
     }
 
     /// Our person said that the words are the same.
-    pub(super) fn confirm_here(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), Stop> {
+    pub(super) fn confirm_here(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
         if relationship.confirmed_here {
             return Ok(());
         }
@@ -440,7 +445,7 @@ impl Live {
         self.pair_if_both(tx, relationship)
     }
 
-    fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), Stop> {
+    fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
         if !relationship.confirmed_here || !relationship.confirmed_there || relationship.state != PeerState::Pending {
             return Ok(());
         }
@@ -466,8 +471,8 @@ impl Live {
         tx: &Tx<'_>,
         relationship: &Relationship,
         body: &Served,
-        value: Option<Result<FieldView, Stop>>,
-    ) -> Result<(), Stop> {
+        value: Option<Result<FieldView, StepError>>,
+    ) -> Result<(), StepError> {
         let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else { return Ok(()) };
         let asked = (read.grant, read.selector, read.record);
         if asked != (body.grant, body.selector, body.record) {
@@ -492,7 +497,7 @@ impl Live {
     }
 
     /// Passes the step's news to waiting commands, once the whole message was accepted.
-    pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for heard in std::mem::take(&mut self.heard) {
             match heard {
                 Heard::Word(id) => self.release_reads_of(tx, id)?,

@@ -187,9 +187,9 @@ fn calls_in_vain(ours: &mut Ours) -> BTreeSet<String> {
     for _ in 0..400 {
         ours.late += Duration::from_secs(1);
         for effect in ours.works().effects {
-            if let Effect::Dial { errand, addresses } = effect {
+            if let Effect::Dial { outbound_id, addresses } = effect {
                 called.extend(addresses);
-                ours.takes(Event::DialFailed { errand });
+                ours.takes(Event::DialFailed { outbound_id });
             }
         }
     }
@@ -252,9 +252,9 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
     for _ in 0..5 {
         ours.late += Duration::from_secs(600);
         for effect in ours.takes(Event::Tick).effects {
-            if let Effect::Dial { errand, addresses } = effect {
+            if let Effect::Dial { outbound_id, addresses } = effect {
                 tried.extend(addresses.into_iter().next());
-                ours.takes(Event::DialFailed { errand });
+                ours.takes(Event::DialFailed { outbound_id });
             }
         }
     }
@@ -270,9 +270,9 @@ fn a_change_of_the_network_ends_the_wait_for_the_next_call() {
     ours.loses(&peer);
     let calls_after = |ours: &mut Ours, seconds| {
         ours.late += Duration::from_secs(seconds);
-        let dial = |effect| if let Effect::Dial { errand, .. } = effect { Some(errand) } else { None };
-        let errand = ours.takes(Event::Tick).effects.into_iter().find_map(dial);
-        errand.map(|errand| ours.takes(Event::DialFailed { errand })).is_some()
+        let dial = |effect| if let Effect::Dial { outbound_id, .. } = effect { Some(outbound_id) } else { None };
+        let outbound_id = ours.takes(Event::Tick).effects.into_iter().find_map(dial);
+        outbound_id.map(|outbound_id| ours.takes(Event::DialFailed { outbound_id })).is_some()
     };
     assert!((0..10).all(|_| calls_after(&mut ours, 600)));
     assert!(!calls_after(&mut ours, 1));

@@ -11,13 +11,13 @@ use crate::{
     sharing::usage,
     step::{
         command::PeerState,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
 /// How long it is until a timer is due; none while it is not set.
 type Left = fn(&Live, Now) -> Option<Duration>;
-type Work = fn(&mut Live, &mut Tx<'_>) -> Result<(), Stop>;
+type Work = fn(&mut Live, &mut Tx<'_>) -> Result<(), StepError>;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Runs {
@@ -65,7 +65,7 @@ impl Live {
         TIMERS.iter().filter_map(|(_, left, _)| left(self, now)).min()
     }
 
-    pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for (runs, left, work) in TIMERS {
             if *runs == Runs::EveryTick || left(self, tx.now) == Some(Duration::ZERO) {
                 work(self, tx)?;
@@ -74,41 +74,41 @@ impl Live {
         Ok(())
     }
 
-    fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.next_pairing = self.pairings.tick(tx)?;
         Ok(())
     }
 
-    fn expire_waits(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn expire_waits(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.waits.tick(tx);
         Ok(())
     }
 
     /// Answers the reads that have waited long enough for news from their lender.
-    fn release_reads(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn release_reads(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for id in self.first_word.late(tx.now.running) {
             self.release_reads_of(tx, id)?;
         }
         Ok(())
     }
 
-    fn renew_heads(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn renew_heads(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.next_renewal = self.sessions.renew(tx.now.running);
         Ok(())
     }
 
-    fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.ends_at = cases::meet_deadlines(tx)?;
         Ok(())
     }
 
-    fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.hints_stale = self.hints.refresh(tx)?;
         Ok(())
     }
 
     /// For each connected peer, changes keys if that is due and sends the reports of use that were held back.
-    fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
         for id in self.sessions.relationships() {
             if let Some(mut relationship) = Relationship::find(tx, id)? {
@@ -124,7 +124,7 @@ impl Live {
     }
 
     /// Tells peers our addresses once these have settled, a page of peers at a time.
-    fn announce(&mut self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn announce(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if self.settles_at.is_some_and(|at| at <= tx.now.running) {
             self.settles_at = None;
             self.tell_where_we_are(tx)?;

@@ -10,7 +10,7 @@ use crate::{
         refusal::Refusal,
     },
     step::{
-        command::{Answer, Delivery, FieldView, Hindrance, Ticket, Told},
+        command::{Answer, Delivery, DeliveryStatus, FieldView, Hindrance, Ticket},
         tx::Tx,
     },
 };
@@ -208,9 +208,9 @@ impl Wait {
     fn reply(self, tx: &mut Tx<'_>) {
         let told = self.told.into_iter().map(|(telling, state)| {
             let because = (state == Delivery::Queued).then_some(telling.because);
-            Told { peer: telling.peer, state, because }
+            DeliveryStatus { peer: telling.peer, state, because }
         });
-        let told: Vec<Told> = told.collect();
+        let told: Vec<DeliveryStatus> = told.collect();
         let mut answer = self.answer;
         match &mut answer {
             Answer::Written { told: place, .. }

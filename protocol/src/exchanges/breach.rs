@@ -18,7 +18,7 @@ use crate::{
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::notice::Notice,
 };
@@ -42,7 +42,7 @@ pub struct Tell {
 impl Task for Tell {
     type Output = (Vec<String>, Option<RelationshipId>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         if self.selectors.is_empty() || self.text.trim().is_empty() || self.since > Some(tx.wall()) {
             return Err(Refusal::BadBreach {}.into());
         }
@@ -149,7 +149,7 @@ pub struct List;
 impl Task for List {
     type Output = Vec<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<View>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<View>, StepError> {
         let mut views = Vec::new();
         for (key, breach) in tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
@@ -170,7 +170,7 @@ pub struct Done(pub String);
 impl Task for Done {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let all = tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)?;
         let found = all.into_iter().find(|(key, _)| shown(key.last_id()) == self.0);
         let (key, breach) = found.ok_or(Refusal::NoSuchCase { id: self.0, verb: "breaches".to_owned() })?;

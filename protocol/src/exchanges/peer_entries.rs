@@ -6,7 +6,7 @@ use crate::{
         capabilities,
         case::Case,
         domain,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         relationship::Relationship,
         watch_event,
     },
@@ -20,12 +20,12 @@ use crate::{
         command::{Direction, PeerState},
         job::Announce,
         store::StoreFault,
-        tx::{Note, Stop, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::body::{Closed, Paired, Profile},
 };
 
-impl Said for Paired {
+impl EntryHandler for Paired {
     type Row = ();
     const LINES: Lines = &[("log-paired", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -34,7 +34,7 @@ impl Said for Paired {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         peer.confirmed_there = true;
         peer.describe(said.body().profile.clone(), said.extras());
         domain::plan_check(tx, peer)?;
@@ -49,7 +49,7 @@ impl Said for Paired {
     }
 }
 
-impl Said for Profile {
+impl EntryHandler for Profile {
     type Row = ();
     const LINES: Lines = &[("log-profile", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -58,7 +58,7 @@ impl Said for Profile {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         peer.describe(said.body().clone(), said.extras());
         domain::plan_check(tx, peer)?;
         peer.save(tx);
@@ -70,7 +70,7 @@ impl Said for Profile {
     }
 }
 
-impl Said for Closed {
+impl EntryHandler for Closed {
     type Row = ();
     const LINES: Lines = &[("log-closed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -79,7 +79,7 @@ impl Said for Closed {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         closed_there(tx, peer, said.at())
     }
 
@@ -89,7 +89,7 @@ impl Said for Closed {
 }
 
 /// The other side ended the relationship: what we hold of it goes, and what we lent is taken back.
-fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> Result<(), Stop> {
+fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> Result<(), StepError> {
     if relationship.state == PeerState::Pending {
         relationship.erase(tx)?;
         return Ok(());

@@ -23,7 +23,7 @@ use crate::{
     },
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         incarnation, log,
         relationship::{KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side, terms_since_pairing},
     },
@@ -33,7 +33,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::Key,
-        tx::{Misbehaviour, Note, Stop, Tx},
+        tx::{Misbehaviour, Note, StepError, Tx},
     },
     wire::{body, body::RekeyStep, kind::Draft},
 };
@@ -49,7 +49,7 @@ pub(crate) enum Progress {
 }
 
 /// Starts a change of keys if it is ours to start and time for it.
-pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     let due = relationship.side == Side::Inviter
         && relationship.state == PeerState::Paired
         && relationship.rekey.is_none()
@@ -72,7 +72,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
-fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> Result<Vec<u8>, Stop> {
+fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> Result<Vec<u8>, StepError> {
     let body = body::Rekey { generation, step };
     log::append(tx, relationship, &body, None)?;
     Ok(Draft::from(&body).bytes)
@@ -81,12 +81,12 @@ fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: Reke
 /// A step of the other side.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if it is not the step that comes next.
+/// [`StepError::Misbehaved`] if it is not the step that comes next.
 pub(crate) fn received(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     heard: &body::Rekey,
-) -> Result<Progress, Stop> {
+) -> Result<Progress, StepError> {
     let bytes = Draft::from(heard).bytes;
     let from_inviter = relationship.side == Side::Scanner;
     match (&heard.step, relationship.rekey.take(), from_inviter) {
@@ -135,7 +135,7 @@ fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
 }
 
 /// Replies to a change of keys that came too early, if its time has come.
-pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
     let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
     if !due || relationship.state != PeerState::Paired {
@@ -149,13 +149,13 @@ pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
-fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> Result<(Vec<u8>, SecretKey), Stop> {
+fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> Result<(Vec<u8>, SecretKey), StepError> {
     let public = public.try_into().map_err(|_| Misbehaviour::Malformed)?;
     let (ciphertext, secret) = xwing::encapsulate(public, &mut *tx.rng).map_err(|_| Misbehaviour::Malformed)?;
     Ok((ciphertext.to_vec(), secret))
 }
 
-fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> Result<SecretKey, Stop> {
+fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> Result<SecretKey, StepError> {
     let ciphertext = ciphertext.try_into().map_err(|_| Misbehaviour::Malformed)?;
     let opened = XWingSecret::from_bytes(secret.bytes()).decapsulate(ciphertext);
     Ok(opened.map_err(|_| Misbehaviour::Malformed)?)
@@ -169,7 +169,7 @@ fn reply(
     public: &[u8],
     (my_route, their_route): (RouteId, RouteId),
     heard: Vec<u8>,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let (ciphertext, for_inviter) = encapsulate(tx, public)?;
     let secret = XWingSecret::generate(&mut *tx.rng);
     let step = RekeyStep::Reply { ciphertext, public: secret.public().to_vec(), route: my_route };
@@ -197,7 +197,7 @@ fn finish(
     public: &[u8],
     their_route: RouteId,
     heard: &[u8],
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let RekeyStage::Started { secret } = &rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
@@ -223,7 +223,7 @@ fn done(
     rekey: Rekey,
     ciphertext: &[u8],
     heard: &[u8],
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let RekeyStage::Replied { secret, for_inviter, their_route } = &rekey.stage else {
         return Err(Misbehaviour::NotAllowed.into());
     };
@@ -289,7 +289,7 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
 }
 
 /// Each follow grant of ours begins its next epoch: fresh random keys, sent in one entry a grant.
-pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
     for mut grant in Grant::open_with(tx, relationship.id)? {
         let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());
         if !follows {
@@ -301,7 +301,7 @@ pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Resul
     Ok(())
 }
 
-impl Said for body::Rekey {
+impl EntryHandler for body::Rekey {
     type Row = ();
     const LINES: Lines = &[("log-rekey", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -315,7 +315,7 @@ impl Said for body::Rekey {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let progress = received(tx, peer, said.body())?;
         // The other side may hint under new keys as soon as it has our answer.
         tx.note(Note::Rekeyed(peer.id));

@@ -44,7 +44,7 @@ use crate::{
     step::{
         deadline::Deadline,
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{extras::Extras, kind::Draft, statement::Open},
 };
@@ -181,7 +181,7 @@ impl Request {
         self.end.as_ref().map(|end| end.at.max(self.body.received.unwrap_or(end.at)).after(PROOF_KEPT))
     }
 
-    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, StepError> {
         log::append_with(tx, peer, &self.body, &Extras::of(self.answer_key.as_ref()), None)
     }
 
@@ -211,7 +211,7 @@ fn offer(
     peer: &Relationship,
     body: impl Into<Draft>,
     payload: Option<&[u8]>,
-) -> Result<Option<u64>, Stop> {
+) -> Result<Option<u64>, StepError> {
     if peer.frozen == Some(Freeze::WeAreOlder) {
         return Ok(None);
     }
@@ -219,7 +219,7 @@ fn offer(
 }
 
 /// After a restore, repeats the requests for which a company erased or corrected records. One that still knows them ignores that.
-pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
     all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
 }
@@ -261,7 +261,7 @@ impl Case for Request {
         }
     }
 
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if self.alarm == Alarm::AnswerDue {
             watch_event::of_case(tx, peer, "right_overdue", self.shown);
             self.alarm = Alarm::StopCalling;
@@ -274,7 +274,7 @@ impl Case for Request {
         Ok(())
     }
 
-    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if self.proof_until().is_some_and(|until| until <= tx.wall()) {
             for ended in [Self::prefix(Shelf::Ended), Parcel::prefix(Shelf::Ended)] {
                 tx.delete(&ended.and(self.relationship.as_bytes()).and(self.body.request.as_bytes()));
@@ -290,7 +290,7 @@ impl Case for Request {
     }
 
     /// Each side resends what the other may have lost. A restore alone never ends a request.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),
             // The company has the old records again, so the request stays in its queue.

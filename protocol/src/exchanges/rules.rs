@@ -28,7 +28,7 @@ use crate::{
         command::{NodeKind, PeerState},
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -46,7 +46,7 @@ pub struct Rule {
 
 impl Rule {
     /// All rules with their ids. A record that is no whole rule is left out.
-    fn all(tx: &Tx<'_>) -> Result<Vec<(String, Self)>, Stop> {
+    fn all(tx: &Tx<'_>) -> Result<Vec<(String, Self)>, StepError> {
         let mut rules = Vec::new();
         for row in record::chunk(tx, &Kind::parse("rule").expect("it is a kind"), None, usize::MAX)? {
             let action = words(tx, &row, "action")?.concat();
@@ -110,7 +110,11 @@ fn is_about(thing: &str, selector: &Selector) -> bool {
 }
 
 /// The rule that answers an ask, with what it lends unless it refuses. A refusal wins.
-pub(crate) fn decide(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> Result<Option<(String, Option<Terms>)>, Stop> {
+pub(crate) fn decide(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    ask: &Ask,
+) -> Result<Option<(String, Option<Terms>)>, StepError> {
     if peer.their_profile.kind == NodeKind::Agent || peer.state != PeerState::Paired {
         return Ok(None);
     }

@@ -13,7 +13,7 @@ use rand_core::CryptoRng;
 
 use crate::{
     model::{
-        id::{Errand, RelationshipId},
+        id::{OutboundId, RelationshipId},
         time::{Now, Timestamp},
     },
     step::command::NodeKind,
@@ -60,7 +60,7 @@ struct Wanted {
 #[derive(Debug, Default)]
 pub struct Dialler {
     wanted: BTreeMap<RelationshipId, Wanted>,
-    dials: BTreeMap<Errand, RelationshipId>,
+    dials: BTreeMap<OutboundId, RelationshipId>,
     /// Whether peers make room for others: a vendor's do. A person has few, and keeps them.
     takes_turns: bool,
     /// When to read the next waiting peers from the store; none if all are in memory.
@@ -172,8 +172,8 @@ impl Dialler {
     }
 
     /// A dial is under way.
-    pub fn dialling(&mut self, errand: Errand, peer: RelationshipId) {
-        self.dials.insert(errand, peer);
+    pub fn dialling(&mut self, outbound_id: OutboundId, peer: RelationshipId) {
+        self.dials.insert(outbound_id, peer);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.calls = contact.calls.saturating_add(1);
         }
@@ -206,8 +206,8 @@ impl Dialler {
     }
 
     /// Ends a dial, and returns its peer.
-    pub fn dialled(&mut self, errand: Errand) -> Option<RelationshipId> {
-        self.dials.remove(&errand)
+    pub fn dialled(&mut self, outbound_id: OutboundId) -> Option<RelationshipId> {
+        self.dials.remove(&outbound_id)
     }
 
     /// Records a failed dial. `why` is a message id.
@@ -418,8 +418,8 @@ mod tests {
         let mut dialler = Dialler::default();
         dialler.want(peer, now.running);
         for call in 0..10 {
-            dialler.dialling(Errand(call), peer);
-            dialler.dialled(Errand(call));
+            dialler.dialling(OutboundId(call), peer);
+            dialler.dialled(OutboundId(call));
             dialler.failed(peer, "peer-unreachable", now, &mut rng);
         }
         assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (None, 1));
@@ -465,11 +465,11 @@ mod tests {
         let mut calls = 0;
         while let Some(peer) = dialler.take_due(Duration::ZERO) {
             calls += 1;
-            dialler.dialling(Errand(calls), peer);
+            dialler.dialling(OutboundId(calls), peer);
         }
         assert_eq!(calls, DIALS_MAX as u64);
         assert_eq!(dialler.next_at(), None);
-        dialler.dialled(Errand(1));
+        dialler.dialled(OutboundId(1));
         assert!(dialler.take_due(Duration::ZERO).is_some());
     }
 

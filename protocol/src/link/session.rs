@@ -14,7 +14,7 @@ use crate::{
     link::invariants,
     model::{
         codec::Coded,
-        id::{Errand, Link, RelationshipId},
+        id::{Link, OutboundId, RelationshipId},
         limits::{ENTRIES_PER_SYNC_MAX, HEAD_ASKED_EVERY, LEASE_MAX, MESSAGE_MAX_BYTES, USED_REPORTS_AT_ONCE},
         time::Timestamp,
     },
@@ -102,8 +102,8 @@ pub struct Session {
 pub struct Sessions {
     live: BTreeMap<SessionRef, Session>,
     newest: BTreeMap<RelationshipId, SessionRef>,
-    hellos: BTreeMap<Errand, Hello>,
-    requests: BTreeMap<Errand, (SessionRef, u64)>,
+    hellos: BTreeMap<OutboundId, Hello>,
+    requests: BTreeMap<OutboundId, (SessionRef, u64)>,
     /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that a clock that is
     /// turned back lengthens no lease by dropping a connection.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
@@ -351,8 +351,8 @@ impl Sessions {
     }
 
     /// Takes out the session and counter of an errand, if it was a sync request.
-    pub fn take_request(&mut self, errand: Errand) -> Option<(SessionRef, u64)> {
-        let (id, counter) = self.requests.remove(&errand)?;
+    pub fn take_request(&mut self, outbound_id: OutboundId) -> Option<(SessionRef, u64)> {
+        let (id, counter) = self.requests.remove(&outbound_id)?;
         if let Some(session) = self.live.get_mut(&id) {
             session.under_way = false;
             self.stirred.push(id);
@@ -369,8 +369,8 @@ impl Sessions {
 
     /// The link over which this errand's request went.
     #[must_use]
-    pub fn link_of(&self, errand: Errand) -> Option<Link> {
-        let (id, _) = self.requests.get(&errand)?;
+    pub fn link_of(&self, outbound_id: OutboundId) -> Option<Link> {
+        let (id, _) = self.requests.get(&outbound_id)?;
         self.live.get(id).map(|session| session.link)
     }
 
@@ -421,7 +421,7 @@ impl Sessions {
         tx: &mut Tx<'_>,
         id: SessionRef,
         answers: Option<u64>,
-        errand: Option<Errand>,
+        outbound_id: Option<OutboundId>,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
         let Some(session) = self.live.get_mut(&id) else { return Ok(None) };
         let Some(relationship) = Relationship::find(tx, session.relationship)? else { return Ok(None) };
@@ -490,8 +490,8 @@ impl Sessions {
                 session.counter += 1;
                 session.had = session.have;
                 session.floor = if restore { 0 } else { their.next - 1 };
-                if let Some(errand) = errand {
-                    self.requests.insert(errand, (id, counter));
+                if let Some(outbound_id) = outbound_id {
+                    self.requests.insert(outbound_id, (id, counter));
                 }
                 let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, &mut *tx.rng);
                 SessionRequest::Sealed { session: id.id, counter, sealed }.encode()

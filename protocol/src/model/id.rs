@@ -143,7 +143,7 @@ number!(
     Exchange);
 number!(
     /// A request or a dial of ours. The engine numbers them.
-    Errand);
+    OutboundId);
 
 /// An id within one relationship, as keys of the store hold it.
 ///

@@ -21,7 +21,7 @@ use crate::{
     step::{
         command::{Gone, Whose},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::extras::Extras,
 };
@@ -48,7 +48,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    fn of(tx: &Tx<'_>, peer: &Relationship, request: &Request, step: Step, keep: &[String]) -> Result<Self, Stop> {
+    fn of(tx: &Tx<'_>, peer: &Relationship, request: &Request, step: Step, keep: &[String]) -> Result<Self, StepError> {
         let (own, loans) = (holdings::own(tx, peer)?, holdings::lent(tx, peer)?);
         // A typing mistake must not erase what was to be kept.
         for path in keep {
@@ -169,7 +169,7 @@ impl Plan {
         }
     }
 
-    fn carry_out(self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> Result<Outcome, Stop> {
+    fn carry_out(self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> Result<Outcome, StepError> {
         for (record, only) in self.erase {
             let mut fields = if only.is_none() { record::remove(tx, &record, None)? } else { Vec::new() };
             for field in only.iter().flatten() {
@@ -203,7 +203,7 @@ pub struct Preview(pub String);
 impl Task for Preview {
     type Output = Option<Plan>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Plan>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Plan>, StepError> {
         let request = Request::named(tx, &self.0)?;
         if request.is_ours || request.is_over() || !request.body.right.is_about_records() {
             return Ok(None);
@@ -224,7 +224,7 @@ pub struct Fulfil {
 impl Task for Fulfil {
     type Output = (View, Vec<RecordPath>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let Self { reply, keep, until } = self;
         let mut request = reply.checked(tx)?;
         let (right, step, id) = (request.body.right, reply.step, request.shown.to_string());

@@ -36,8 +36,8 @@ use crate::{
     record,
     record::{
         Counts, RecordRow, SOURCE_TYPED,
-        import_digests::Brought,
-        writing::{Graves, Writing, add},
+        import_digests::ImportDigests,
+        writing::{Tombstones, Writing, add},
     },
     step::{
         command::{
@@ -46,7 +46,7 @@ use crate::{
         },
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -89,7 +89,7 @@ pub struct StoreOrder(pub Vec<RecordPath>);
 impl crate::step::task::Task for StoreOrder {
     type Output = Vec<u64>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<u64>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<u64>, StepError> {
         Ok(self.0.iter().map(|record| short(tx.record_tag(record))).collect())
     }
 }
@@ -103,7 +103,7 @@ pub struct Import {
     me: RecordPath,
     me_tag: [u8; 16],
     is_me: bool,
-    graves: Graves,
+    tombstones: Tombstones,
     holders: Holders,
     added: Counts,
     wrote: Vec<Wrote>,
@@ -115,8 +115,8 @@ pub struct Import {
 impl Import {
     /// Begins a page. Its items are passed to [`Import::take`] one by one.
     pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> Result<Self, StoreFault> {
-        let none = tx.scan_raw(&Key::table(Table::Graves), None, 1)?.is_empty();
-        let graves = if none { Graves::None } else { Graves::Some };
+        let none = tx.scan_raw(&Key::table(Table::Tombstones), None, 1)?.is_empty();
+        let tombstones = if none { Tombstones::None } else { Tombstones::Some };
         let ImportPage { mut source, dry_run, consent, is_me, so_far, .. } = page;
         // The source is stored with every field, so it is cut short.
         let end = (0..=SOURCE_MAX_BYTES.min(source.len())).rev().find(|end| source.is_char_boundary(*end));
@@ -140,7 +140,7 @@ impl Import {
             me,
             me_tag,
             is_me,
-            graves,
+            tombstones,
             holders,
             added,
             wrote,
@@ -152,8 +152,8 @@ impl Import {
     /// Takes in one record as an importer read it. Fields that it does not name stay as they are, unless it is a newer card of somebody.
     ///
     /// # Errors
-    /// [`Stop::Refused`] if a value or the number of fields is beyond the limits.
-    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, Stop> {
+    /// [`StepError::Refused`] if a value or the number of fields is beyond the limits.
+    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, StepError> {
         let said = item.about.as_ref().map(|word| about::read(tx, word, about::Origin::File)).transpose()?;
         let unsaid = if about::is_companys(tx)? { Whose::Nobody } else { Whose::Ours };
         let taken = &self.done.view.so_far.taken;
@@ -164,7 +164,7 @@ impl Import {
             said,
             assigned: &self.assigned,
             is_taken: &|record| taken.contains(&short(record)),
-            some_were_removed: self.graves == Graves::Some,
+            some_were_removed: self.tombstones == Tombstones::Some,
         };
         let mut who = Who::of(tx, &item, &around)?;
         let before = if who.row.is_some() { around.whose(tx, &who.record)? } else { unsaid };
@@ -195,10 +195,10 @@ impl Import {
             return Ok(Taken { record, outcome: ImportOutcome::Unchanged, name });
         }
 
-        let mut writing = Writing::of(tx, &record, who.row.take(), self.graves)?;
-        let mut brought = match (writing.is_new, self.graves) {
-            (true, Graves::None) => Brought::none(who.tag),
-            _ => Brought::load(tx, who.tag)?,
+        let mut writing = Writing::of(tx, &record, who.row.take(), self.tombstones)?;
+        let mut brought = match (writing.is_new, self.tombstones) {
+            (true, Tombstones::None) => ImportDigests::none(who.tag),
+            _ => ImportDigests::load(tx, who.tag)?,
         };
         if writing.is_new {
             // What was removed comes back whole.
@@ -267,12 +267,12 @@ impl Import {
         news: Vec<(FieldName, Value)>,
         gone: Vec<FieldName>,
         changes: &mut FieldChanges,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         if news.is_empty() && gone.is_empty() {
             return Ok(());
         }
         // A record that never existed cannot be lent.
-        if self.consent == Consent::Missing && (!writing.is_new || self.graves == Graves::Some) {
+        if self.consent == Consent::Missing && (!writing.is_new || self.tombstones == Tombstones::Some) {
             let mut held = Vec::new();
             let all = news.iter().map(|(name, value)| (name, Some(value))).chain(gone.iter().map(|name| (name, None)));
             for (name, then) in all {

@@ -39,7 +39,7 @@ use crate::{
         secret::StoredKey,
         store::{Batch, StoreFault, View},
         table::{EntryPart, Key, Table},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::Closed,
@@ -135,13 +135,13 @@ pub fn begin(
     let page = Relationship::page(&tx, after, AT_ONCE)?;
     let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };
     for relationship in page {
-        begin_one(&mut tx, relationship, kind).map_err(Stop::into_fault)?;
+        begin_one(&mut tx, relationship, kind).map_err(StepError::into_fault)?;
     }
     let (writes, _) = tx.finish();
     Ok((writes, next))
 }
 
-fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> Result<(), Stop> {
+fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> Result<(), StepError> {
     let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced));
     match relationship.state {
         PeerState::Pending => return Ok(relationship.erase(tx)?),
@@ -188,8 +188,8 @@ fn forget_what_was_told(relationship: &mut Relationship) {
 /// The other side's log begins anew, and ours too unless it did already.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if the log is no new one.
-pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> Result<Taken, Stop> {
+/// [`StepError::Misbehaved`] if the log is no new one.
+pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> Result<Taken, StepError> {
     let known = log::theirs(tx, relationship)?.log == offer.log;
     if known && !waits(tx, relationship)? {
         return Ok(Taken::Known);

@@ -41,7 +41,7 @@ use crate::{
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::{Paired, Profile},
 };
@@ -165,7 +165,7 @@ pub struct AllUntold;
 impl Task for AllUntold {
     type Output = BTreeMap<String, Untold>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let logs = tx.scan::<log::OwnLog>(&Key::table(Table::OwnLogs), None, usize::MAX)?;
         let behind = logs.into_iter().filter(|(_, own)| own.acknowledged + 1 < own.next).map(|(key, _)| key);
         let overdue = tx.scan_raw(&Key::table(Table::Overdue), None, usize::MAX)?.into_iter().map(|(key, _)| key);
@@ -331,7 +331,7 @@ pub fn preview(
     peer: Option<RelationshipId>,
     selectors: &[Selector],
     missing: Missing,
-) -> Result<Vec<FieldView>, Stop> {
+) -> Result<Vec<FieldView>, StepError> {
     let mut views = Vec::new();
     let mut columns: BTreeMap<(&Kind, &FieldName), Vec<FieldView>> = BTreeMap::new();
     for selector in selectors {
@@ -342,7 +342,7 @@ pub fn preview(
                     view.selector = Some(selector.clone());
                     views.push(view);
                 }
-                Err(Stop::Refused(_)) if missing == Missing::Skipped => {}
+                Err(StepError::Refused(_)) if missing == Missing::Skipped => {}
                 Err(stop) => return Err(stop),
             },
             Selector::Column { kind, field } => {
@@ -368,7 +368,7 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
 }
 
 /// The entries of the logs, oldest first.
-pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, Stop> {
+pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, StepError> {
     let relationships = Relationship::named_or_all(tx, query.peer.as_deref())?;
     let mut views = Vec::new();
     for relationship in &relationships {

@@ -25,7 +25,7 @@ use crate::{
         store::StoreFault,
         table::Key,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -92,7 +92,7 @@ pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<String, Stor
 }
 
 /// Refuses a field whose record is about another peer.
-pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), Stop> {
+pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), StepError> {
     match whose(tx, &path.record)? {
         Whose::Peer(about) if Some(about) != peer => {
             let about = Relationship::load(tx, about)?.petname;
@@ -116,7 +116,7 @@ pub enum Origin {
 /// # Errors
 /// [`Refusal::AboutUs`] in a person's home, [`Refusal::AboutUnknown`], [`Refusal::AboutNotChosen`],
 /// [`Refusal::AboutSeveral`] or [`Refusal::PeerPending`].
-pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, Stop> {
+pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, StepError> {
     if !is_companys(tx)? {
         return Err(Refusal::AboutUs {}.into());
     }
@@ -161,7 +161,7 @@ pub struct NoOthers(pub Vec<(RecordPath, String)>);
 impl Task for NoOthers {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for (record, name) in self.0 {
             if let (Whose::Peer(peer), now) = (whose(tx, &record)?, read(tx, &name, Origin::Typed)?)
                 && now != Whose::Peer(peer)
@@ -180,11 +180,11 @@ pub struct Unusable(pub Vec<String>);
 impl Task for Unusable {
     type Output = Vec<(String, Refusal)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut unusable = Vec::new();
         for word in self.0 {
             match read(tx, &word, Origin::File) {
-                Err(Stop::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => unusable.push((word, why)),
+                Err(StepError::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => unusable.push((word, why)),
                 other => drop(other?),
             }
         }

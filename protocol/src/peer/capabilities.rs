@@ -10,7 +10,7 @@ use crate::{
     step::{
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::extras::{Extras, Speaks},
 };
@@ -66,9 +66,9 @@ pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> Resu
 }
 
 /// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of their step.
-pub(crate) fn unless_too_old<T>(sent: Result<T, Stop>) -> Result<Option<T>, Stop> {
+pub(crate) fn unless_too_old<T>(sent: Result<T, StepError>) -> Result<Option<T>, StepError> {
     match sent {
-        Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
+        Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
         other => other.map(Some),
     }
 }

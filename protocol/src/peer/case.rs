@@ -18,7 +18,7 @@ use crate::{
         short_id::ShownRow,
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::statement::Open,
 };
@@ -61,10 +61,10 @@ pub trait Case: Coded + Listed {
     fn due(&self) -> Option<Timestamp>;
 
     /// The deadline has come. This should end the case, or save it with a later deadline or none.
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError>;
 
     /// A deadline has come after the case ended. A case that is kept only for a time deletes itself here.
-    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> Result<(), StepError> {
         Ok(())
     }
 
@@ -77,7 +77,7 @@ pub trait Case: Coded + Listed {
     }
 
     /// One side was restored, and `theirs` is what the peer states of this case. It is called unless the case is settled and not stated.
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError>;
 
     /// Whether our case and the peer's row of it agree, as they must once each side has all entries of the other.
     fn agrees_with(&self, theirs: &Self) -> bool;
@@ -126,12 +126,12 @@ pub trait Case: Coded + Listed {
     }
 
     /// The one case whose shown id begins like this.
-    fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
+    fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
         Self::named_among(tx, beginning, |_| true)
     }
 
     /// The same, among the cases that a filter lets through.
-    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, Stop> {
+    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, StepError> {
         let bytes = beginning
             .strip_prefix(Self::Id::LETTER)
             .and_then(id::whole_bytes)

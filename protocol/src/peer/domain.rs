@@ -25,7 +25,7 @@ use crate::{
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{Note, Stop, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::{extras::DomainProof, header::Hash},
 };
@@ -130,7 +130,7 @@ pub enum Ours {
 impl Task for Ours {
     type Output = Option<Claim>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Claim>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Claim>, StepError> {
         match self {
             Self::Show => {}
             Self::Prove(_) if !about::is_companys(tx)? => return Err(Refusal::OnlyCompaniesProve {}.into()),
@@ -277,7 +277,7 @@ pub struct Due(pub Option<String>);
 impl Task for Due {
     type Output = Option<Check>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Check>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Check>, StepError> {
         let check = |peer: Relationship, wait| claim_of(tx, &peer).map(|claim| Check { peer: peer.id, claim, wait });
         if let Some(name) = self.0 {
             return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
@@ -314,7 +314,7 @@ impl Task for Checked {
 
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let Self(Check { peer, claim, .. }, mut found, listed) = self;
         let Some(mut peer) = Relationship::find(tx, peer)? else { return Ok(()) };
         let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
@@ -369,7 +369,7 @@ pub struct Lost;
 impl Task for Lost {
     type Output = Vec<(String, Standing)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut lost = Vec::new();
         for (key, _) in tx.scan_raw(&Checks::all(), None, usize::MAX)? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;

@@ -1,7 +1,7 @@
 //! What one side can say to the other: who may say it, what it changes, and how the log shows it.
 //!
 //! [`crate::peer::log::receive`] settles that the peer signed an entry. Whether it may say that is settled here, from the relationship's state and
-//! from [`Said::allowed`]. An entry that is signed and not allowed stays in the log, and is not acted upon.
+//! from [`EntryHandler::allowed`]. An entry that is signed and not allowed stays in the log, and is not acted upon.
 
 use allod_crypto::Zeroizing;
 
@@ -11,7 +11,7 @@ use crate::{
     step::{
         command::PeerState,
         store::StoreFault,
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::{Closed, Paired, Resumed},
@@ -24,15 +24,15 @@ use crate::{
 pub type Lines = &'static [(&'static str, &'static [&'static str])];
 
 /// One kind of entry.
-pub trait Said: EntryKind {
+pub trait EntryHandler: EntryKind {
     /// The stored row that allows it: a grant, an ask, or `()`.
     type Row;
-    /// Every line that [`Said::line`] can return. A test holds both catalogues to it.
+    /// Every line that [`EntryHandler::line`] can return. A test holds both catalogues to it.
     const LINES: Lines;
     /// Whether it still counts once the relationship is frozen or closed.
     const AFTER_END: AfterEnd;
 
-    /// Overrides [`Said::AFTER_END`] where that depends on the body.
+    /// Overrides [`EntryHandler::AFTER_END`] where that depends on the body.
     fn after_end(&self) -> AfterEnd {
         Self::AFTER_END
     }
@@ -41,7 +41,12 @@ pub trait Said: EntryKind {
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault>;
 
     /// Acts on it. An error drops the whole message that brought it.
-    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop>;
+    fn apply(
+        said: &Authorized<Self>,
+        row: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError>;
 
     /// How the log shows it, whichever side wrote it.
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault>;
@@ -116,7 +121,11 @@ impl<T> Authorized<T> {
 }
 
 /// Reads an entry as a `T`, and acts on it if the peer may say it.
-pub(crate) fn hear<T: Said>(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, Stop> {
+pub(crate) fn hear<T: EntryHandler>(
+    tx: &mut Tx<'_>,
+    peer: &mut Relationship,
+    entry: &mut Verified,
+) -> Result<Verdict, StepError> {
     let (body, extras) = match T::read(&entry.wire().bytes) {
         Ok(read) => read,
         Err(DecodeError::Unknown | DecodeError::Newer(_)) => return Ok(Verdict::Unreadable),
@@ -132,7 +141,12 @@ pub(crate) fn hear<T: Said>(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mu
     Ok(Verdict::Applied)
 }
 
-fn state_allows<T: Said>(tx: &Tx<'_>, peer: &Relationship, sequence: u64, body: &T) -> Result<bool, StoreFault> {
+fn state_allows<T: EntryHandler>(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    sequence: u64,
+    body: &T,
+) -> Result<bool, StoreFault> {
     let first = [Paired::KIND, Resumed::KIND].contains(&T::KIND);
     if first != (sequence == 1) || first && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)? {
         return Ok(false);

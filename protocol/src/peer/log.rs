@@ -22,7 +22,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::{EntryPart, Key},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::{Acknowledged, WireBody, entry_aad},
@@ -203,7 +203,7 @@ pub fn append(
     relationship: &Relationship,
     body: impl Into<Draft>,
     payload: Option<&[u8]>,
-) -> Result<u64, Stop> {
+) -> Result<u64, StepError> {
     append_with(tx, relationship, body, &Extras::default(), payload)
 }
 
@@ -217,7 +217,7 @@ pub fn append_with(
     body: impl Into<Draft>,
     extras: &Extras,
     payload: Option<&[u8]>,
-) -> Result<u64, Stop> {
+) -> Result<u64, StepError> {
     let body = body.into();
     if !body.is_within_limits || !extras.are_within_limits(body.kind) {
         return Err(Refusal::TooMuchToSay {}.into());
@@ -317,8 +317,8 @@ pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
 /// Takes in one entry of the other side.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if it does not verify: nothing is kept of it.
-pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> Result<Received, Stop> {
+/// [`StepError::Misbehaved`] if it does not verify: nothing is kept of it.
+pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> Result<Received, StepError> {
     let header = entry.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let their = theirs(tx, relationship)?;
     if header.log != their.log {
@@ -374,7 +374,7 @@ pub(crate) fn reread(
     relationship: &Relationship,
     sequence: u64,
     payload: Option<Zeroizing<Vec<u8>>>,
-) -> Result<Verified, Stop> {
+) -> Result<Verified, StepError> {
     let log = theirs(tx, relationship)?.log;
     let wire = kept(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
     Ok(Verified { sequence, wire, payload })
@@ -480,8 +480,12 @@ pub enum HeadReceived {
 /// Takes in a head, after the entries that came with it.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if it is forged or of another log. One that is lower than what we know is never relied on.
-pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &SignedHead) -> Result<HeadReceived, Stop> {
+/// [`StepError::Misbehaved`] if it is forged or of another log. One that is lower than what we know is never relied on.
+pub fn receive_head(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    signed: &SignedHead,
+) -> Result<HeadReceived, StepError> {
     let head = signed.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let mut their = theirs(tx, relationship)?;
     if head.log != their.log {

@@ -15,7 +15,7 @@ use crate::{
         store::StoreFault,
         table::Key,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -41,7 +41,7 @@ pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> Result<Option<Relationshi
 }
 
 /// Gives a peer a name that was typed here. That may be the name that it has already.
-pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> Result<(), Stop> {
+pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> Result<(), StepError> {
     let mut peer = Relationship::named(tx, old)?;
     let holders = Chosen::holders(tx, new)?;
     if about::is_companys(tx)? && !holders.is_empty() && !holders.contains(&peer.id) {
@@ -61,7 +61,7 @@ pub struct SetAccount {
 impl Task for SetAccount {
     type Output = RelationshipId;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
         }

@@ -28,7 +28,7 @@ use allod_crypto::{
 
 use crate::{
     model::{
-        id::{Errand, InvitationId, Link, LogId, RelationshipId, RouteId},
+        id::{InvitationId, Link, LogId, OutboundId, RelationshipId, RouteId},
         limits::PENDING_LIFETIME,
         refusal::Refusal,
         time::Now,
@@ -45,7 +45,7 @@ use crate::{
         effect::Effect,
         store::StoreFault,
         table::{Key, Table},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::Profile,
@@ -103,7 +103,7 @@ struct Pairing {
 #[derive(Default)]
 pub struct Pairings {
     pairings: BTreeMap<InvitationId, Pairing>,
-    errands: BTreeMap<Errand, InvitationId>,
+    outbound_ids: BTreeMap<OutboundId, InvitationId>,
     firsts: Pace,
     more: Pace,
     /// Links over which a first message came.
@@ -144,13 +144,13 @@ impl Pairings {
     }
 
     /// An errand (a dial or a request) serves this pairing.
-    pub fn on_errand(&mut self, errand: Errand, id: InvitationId) {
-        self.errands.insert(errand, id);
+    pub fn on_errand(&mut self, outbound_id: OutboundId, id: InvitationId) {
+        self.outbound_ids.insert(outbound_id, id);
     }
 
     /// Ends an errand, and returns its pairing.
-    pub fn take_errand(&mut self, errand: Errand) -> Option<InvitationId> {
-        self.errands.remove(&errand)
+    pub fn take_errand(&mut self, outbound_id: OutboundId) -> Option<InvitationId> {
+        self.outbound_ids.remove(&outbound_id)
     }
 
     /// A link is gone.
@@ -279,7 +279,13 @@ impl Pairings {
     }
 
     /// Waits until a pairing has gone past `seen`, or answers at once.
-    pub fn watch(&mut self, tx: &mut Tx<'_>, id: InvitationId, seen: PairingStage, ticket: Ticket) -> Result<(), Stop> {
+    pub fn watch(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        seen: PairingStage,
+        ticket: Ticket,
+    ) -> Result<(), StepError> {
         let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
             let view = pairing.view(id);
@@ -295,7 +301,7 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-    ) -> Result<Option<(RelationshipId, Option<Link>)>, Stop> {
+    ) -> Result<Option<(RelationshipId, Option<Link>)>, StepError> {
         let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
@@ -308,7 +314,7 @@ impl Pairings {
     }
 
     /// Our person says that the words differ. Returns what to tell the other side.
-    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, Stop> {
+    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, StepError> {
         let pairing = self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage == PairingStage::Paired {
             // Too late: the other side is paired too, or about to be, and this would leave us alone.
@@ -387,7 +393,7 @@ impl Pairings {
     }
 
     /// What people see of a pairing.
-    pub fn view(&self, id: InvitationId) -> Result<PairingView, Stop> {
+    pub fn view(&self, id: InvitationId) -> Result<PairingView, StepError> {
         Ok(self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?.view(id))
     }
 

@@ -23,7 +23,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Profile,
@@ -347,7 +347,7 @@ impl Relationship {
     }
 
     /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
-    pub fn named(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
+    pub fn named(tx: &Tx<'_>, petname: &str) -> Result<Self, StepError> {
         match tx.get(&Key::petname(tx.petname_tag(petname)))? {
             Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
             None => Self::identified(tx, petname),
@@ -367,7 +367,7 @@ impl Relationship {
     }
 
     /// No petname begins like an id, but an account may, and it comes first.
-    fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, Stop> {
+    fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
         let mut fitting = Self::chosen_as(tx, beginning)?;
         if fitting.is_empty() {
             fitting = Self::beginning_with(tx, beginning)?;
@@ -388,7 +388,7 @@ impl Relationship {
     }
 
     /// The relationship of a petname, if it is one to lend to or ask from.
-    pub fn paired(tx: &Tx<'_>, petname: &str) -> Result<Self, Stop> {
+    pub fn paired(tx: &Tx<'_>, petname: &str) -> Result<Self, StepError> {
         let relationship = Self::named(tx, petname)?;
         let peer = petname.to_owned();
         match relationship.state {
@@ -422,12 +422,12 @@ impl Relationship {
     }
 
     /// The relationship of a name, or all of them if no name is given.
-    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> Result<Vec<Self>, Stop> {
+    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> Result<Vec<Self>, StepError> {
         Ok(if let Some(name) = name { vec![Self::named(tx, name)?] } else { Self::all(tx)? })
     }
 
     /// Gives it another name.
-    pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> Result<(), Stop> {
+    pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> Result<(), StepError> {
         if !is_petname(petname) {
             return Err(Refusal::BadPetname { name: petname.to_owned() }.into());
         }

@@ -18,14 +18,14 @@ impl Coded for BroughtRow {}
 
 /// The digests of one record.
 #[derive(Debug)]
-pub(crate) struct Brought {
+pub(crate) struct ImportDigests {
     key: Key,
     row: BroughtRow,
     stood: bool,
     changed: bool,
 }
 
-impl Brought {
+impl ImportDigests {
     /// The digests of a record that was never imported.
     pub(crate) fn none(record: [u8; 16]) -> Self {
         Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }

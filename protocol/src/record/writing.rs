@@ -14,12 +14,12 @@ use crate::{
         value::{Type, Value},
     },
     peer::about,
-    record::import_digests::Brought,
+    record::import_digests::ImportDigests,
     step::{
         command::{Input, Removed, SetItem, Whose, Written},
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -29,8 +29,8 @@ const INLINE_MAX_BYTES: usize = 1_024;
 /// Writes fields, all or none.
 ///
 /// # Errors
-/// [`Stop::Refused`] for the first that cannot be written.
-pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, Stop> {
+/// [`StepError::Refused`] for the first that cannot be written.
+pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, StepError> {
     let mut written = Vec::with_capacity(items.len());
     for item in items {
         let path = item.path.to_string();
@@ -59,8 +59,8 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, Stop> {
     Ok(written)
 }
 
-pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, Stop> {
-    let mut writing = Writing::begin(tx, &path.record, Graves::Some)?;
+pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, StepError> {
+    let mut writing = Writing::begin(tx, &path.record, Tombstones::Some)?;
     let written = writing.write(tx, &path.field, value, source)?;
     let added = writing.finish(tx);
     add(tx, added)?;
@@ -68,10 +68,10 @@ pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &st
 }
 
 /// Removes one field, or a whole record where no field is named. The rows go here; the rotation that makes old bytes unreadable follows.
-pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
+pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, StepError> {
     if let Some(row) = row_of(tx, record)? {
         // A file that is read again does not bring back what a person removed.
-        let mut brought = Brought::load(tx, tx.record_tag(record))?;
+        let mut brought = ImportDigests::load(tx, tx.record_tag(record))?;
         let gone = row.fields.iter().filter(|one| field.is_none_or(|field| one.name == *field));
         for one in gone.filter(|one| one.source != SOURCE_TYPED) {
             brought.note(tx, &one.name, &load(tx, &record.field(one.name.clone()), one)?);
@@ -82,7 +82,11 @@ pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -
 }
 
 /// Removes like [`remove`], but lets an import bring the values back.
-pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, Stop> {
+pub(crate) fn take_out(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    field: Option<&FieldName>,
+) -> Result<Vec<Removed>, StepError> {
     let (key, record_tag) = key_of(tx, record);
     let mut row: RecordRow = tx.get(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
     let removed = |field: &FieldRow| Removed { path: record.field(field.name.clone()), version: field.version };
@@ -112,7 +116,7 @@ pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&Fiel
     }
     if row.fields.is_empty() {
         tx.delete(&key);
-        tx.put(&Key::grave(record_tag), &GraveRow { last_version: row.last_version });
+        tx.put(&Key::tombstone(record_tag), &GraveRow { last_version: row.last_version });
         about::note(tx, record, Whose::Nobody)?;
     } else {
         tx.put(&key, &row);
@@ -146,7 +150,7 @@ fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> Result<(), StoreF
 
 /// Whether any record was ever removed. If none was, the lookup of graves is skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Graves {
+pub(crate) enum Tombstones {
     None,
     Some,
 }
@@ -161,12 +165,12 @@ pub(crate) struct Writing<'r> {
     fields_before: usize,
     changed: bool,
     /// What imports brought, once that matters.
-    pub(crate) brought: Option<Brought>,
+    pub(crate) brought: Option<ImportDigests>,
 }
 
 impl<'r> Writing<'r> {
-    fn begin(tx: &Tx<'_>, record: &'r RecordPath, graves: Graves) -> Result<Self, StoreFault> {
-        Self::of(tx, record, row_of(tx, record)?, graves)
+    fn begin(tx: &Tx<'_>, record: &'r RecordPath, tombstones: Tombstones) -> Result<Self, StoreFault> {
+        Self::of(tx, record, row_of(tx, record)?, tombstones)
     }
 
     /// The same, of a record whose row was read.
@@ -174,20 +178,20 @@ impl<'r> Writing<'r> {
         tx: &Tx<'_>,
         record: &'r RecordPath,
         row: Option<RecordRow>,
-        graves: Graves,
+        tombstones: Tombstones,
     ) -> Result<Self, StoreFault> {
         let (key, tag) = key_of(tx, record);
         let (row, is_new) = match row {
             Some(row) => (row, false),
             None => {
-                let grave: Option<GraveRow> = match graves {
-                    Graves::None => None,
-                    Graves::Some => tx.get(&Key::grave(tag))?,
+                let tombstone: Option<GraveRow> = match tombstones {
+                    Tombstones::None => None,
+                    Tombstones::Some => tx.get(&Key::tombstone(tag))?,
                 };
                 let row = RecordRow {
                     kind: record.kind.clone(),
                     id: record.id.clone(),
-                    last_version: grave.map_or(0, |grave| grave.last_version),
+                    last_version: tombstone.map_or(0, |tombstone| tombstone.last_version),
                     fields: Vec::new(),
                 };
                 (row, true)
@@ -229,7 +233,7 @@ impl<'r> Writing<'r> {
         name: &FieldName,
         value: Value,
         source: &str,
-    ) -> Result<Written, Stop> {
+    ) -> Result<Written, StepError> {
         let path = self.record.field(name.clone());
         if let Ok(place) = self.place(name) {
             let present = &self.row.fields[place];
@@ -258,7 +262,7 @@ impl<'r> Writing<'r> {
         {
             let mut brought = match self.brought.take() {
                 Some(brought) => brought,
-                None => Brought::load(tx, self.tag)?,
+                None => ImportDigests::load(tx, self.tag)?,
             };
             brought.note(tx, name, &value);
             self.brought = Some(brought);
@@ -273,7 +277,7 @@ impl<'r> Writing<'r> {
         value: Value,
         source: &str,
         at: Timestamp,
-    ) -> Result<Written, Stop> {
+    ) -> Result<Written, StepError> {
         let place = self.place(name);
         if let Ok(place) = place {
             let present = &self.row.fields[place];

@@ -35,7 +35,7 @@ use crate::{
         store::{StoreFault, View},
         table::{Key, Table},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -117,7 +117,7 @@ pub(crate) fn default_end(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> Result
 }
 
 /// An assistant is lent only single fields that it asked for, without a copy, and for a day at most.
-pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> Result<(), Stop> {
+pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> Result<(), StepError> {
     let fits = terms.ask.is_some()
         && terms.mode == Mode::Reference
         && terms.until.is_some_and(|until| until <= tx.wall().after(AGENT_LOAN_MAX))
@@ -135,7 +135,7 @@ pub struct List;
 impl Task for List {
     type Output = Vec<(Agent, String, Timestamp)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut all = Vec::new();
         for agent in Agent::all(tx)? {
             let peer = Relationship::load(tx, agent.relationship)?;
@@ -162,7 +162,7 @@ pub struct Borrowed;
 impl Task for Borrowed {
     type Output = (Vec<AskView>, Vec<Loan>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let person = Relationship::named(tx, PERSON)?.id;
         let (mut asks, mut grants) = (Ask::with(tx, person)?, Grant::open_with(tx, person)?);
         asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
@@ -195,7 +195,7 @@ impl Task for Change {
     // Forgetting an assistant ends with a change. Adding one is refused at its invitation.
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         match self {
             Self::MakeRoom(name) => return make_room(tx, name),
             Self::Add(agent) => tx.put(&AgentId::of(&agent.name).key(Table::Agents), &agent),
@@ -214,7 +214,7 @@ impl Task for Change {
     }
 }
 
-fn make_room(tx: &mut Tx<'_>, name: String) -> Result<(), Stop> {
+fn make_room(tx: &mut Tx<'_>, name: String) -> Result<(), StepError> {
     if !is_own_name(&name) {
         return Err(Refusal::BadPetname { name }.into());
     }

@@ -16,7 +16,7 @@ use crate::{
     },
     peer::{
         case::{Case, Shelf},
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
     },
@@ -25,10 +25,10 @@ use crate::{
         grant::{Grant, check_terms},
     },
     step::{
-        command::{AskDirection, AskState, AskView, Direction, Happening, Lending, Mode, PeerState},
+        command::{AskDirection, AskState, AskView, Direction, Lending, Mode, PeerState, WatchEvent},
         store::StoreFault,
         table::{Key, Table},
-        tx::{Note, Stop, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::{
         body::{Answered, AskEnd, Asked},
@@ -70,7 +70,7 @@ impl Ask {
     }
 
     /// Appends it to our log.
-    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, Stop> {
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, StepError> {
         log::append_with(tx, peer, &self.said(), &Extras::of(self.terms.as_ref()), None)
     }
 
@@ -132,7 +132,7 @@ pub fn ask(
     optional: &[Selector],
     reason: Option<&str>,
     benefit: Option<&str>,
-) -> Result<(Ask, u64), Stop> {
+) -> Result<(Ask, u64), StepError> {
     let all: Vec<Selector> = lending.selectors.iter().chain(optional).cloned().collect();
     check_terms(&all, lending.until, None, tx.wall())?;
     if lending.mode == Mode::Give {
@@ -172,17 +172,17 @@ pub fn ask(
 }
 
 fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
-    tx.happened(Happening {
+    tx.happened(WatchEvent {
         peer: Some(relationship.petname.clone()),
         grant: ask.grant.map(|grant| grant.to_string()),
         ask: Some(ask.shown.to_string()),
         selectors: ask.selectors().map(ToString::to_string).collect(),
-        ..Happening::new(event, tx.wall())
+        ..WatchEvent::new(event, tx.wall())
     });
 }
 
 /// Finds an open ask to us by the beginning of its id.
-pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
+pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Incoming {
         return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
@@ -191,7 +191,7 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
 }
 
 /// Finds an open ask of ours by the beginning of its id.
-pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
+pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Outgoing {
         return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
@@ -199,7 +199,7 @@ pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, Stop> {
     is_open(ask)
 }
 
-fn is_open(ask: Ask) -> Result<Ask, Stop> {
+fn is_open(ask: Ask) -> Result<Ask, StepError> {
     if ask.state == AskState::Open {
         Ok(ask)
     } else {
@@ -214,7 +214,7 @@ pub fn end(
     ask: &mut Ask,
     end: AskEnd,
     reason: Option<&str>,
-) -> Result<u64, Stop> {
+) -> Result<u64, StepError> {
     let reason = reason.unwrap_or_default().to_owned();
     Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
     ask.state = ended(end);
@@ -277,7 +277,7 @@ impl Case for Ask {
         None
     }
 
-    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> Result<(), Stop> {
+    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> Result<(), StepError> {
         Ok(())
     }
 
@@ -286,7 +286,7 @@ impl Case for Ask {
     }
 
     /// An ask that a restored peer lost is sent again. Any other that the peer does not know was answered or forgotten there, and ends.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if theirs.is_some() {
             return Ok(());
         }
@@ -305,7 +305,7 @@ impl Case for Ask {
     }
 }
 
-impl Said for Asked {
+impl EntryHandler for Asked {
     type Row = ();
     const LINES: Lines = &[("log-asked", &["selectors", "purpose"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -314,7 +314,7 @@ impl Said for Asked {
         Ok(Ask::find(tx, peer.id, self.ask)?.is_none().then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let mut asked = said.body().required.iter().chain(&said.body().optional);
         if said.body().mode == Mode::Give || asked.any(|selector| selector.kind().is_reserved()) {
             return Ok(());
@@ -353,7 +353,7 @@ impl Said for Asked {
     }
 }
 
-impl Said for Answered {
+impl EntryHandler for Answered {
     type Row = Ask;
     const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -363,7 +363,7 @@ impl Said for Answered {
         Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
     }
 
-    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         ask.state = ended(said.body().end);
         said.body().reason.clone_into(&mut ask.end_reason);
         ask.save(tx);

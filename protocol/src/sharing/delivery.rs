@@ -37,7 +37,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::{CellRef, Cells, CellsPayload, Served},
@@ -192,7 +192,7 @@ struct Cut {
 }
 
 /// Cuts all that is lent once, in the step that lends it, and notes where its versions are named.
-pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
     let first = log::own(tx, relationship)?.next;
     while is_due(tx, grant)? {
         cut_versions(tx, relationship, grant, None)?;
@@ -229,7 +229,7 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<
 }
 
 /// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's sequence.
-pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, Stop> {
+pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, StepError> {
     let versions = match grant.mode {
         Mode::Once => Some(lent_once(tx, relationship, grant)?),
         Mode::Follow | Mode::Reference | Mode::Give => None,
@@ -242,7 +242,7 @@ fn cut_versions(
     relationship: &Relationship,
     grant: &mut Grant,
     versions: Option<Versions>,
-) -> Result<Option<u64>, Stop> {
+) -> Result<Option<u64>, StepError> {
     let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
     // The first entry of a grant brings its keys; its cells may follow at once. After that, one at a time.
     let cells_under_way = match grant.mode {
@@ -372,7 +372,7 @@ fn continue_columns(
     relationship: &Relationship,
     grant: &mut Grant,
     cut: &mut Cut,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     while let Some((place, cursor)) = grant.backfill.first().cloned() {
         if cut.is_full() {
             break;
@@ -440,7 +440,7 @@ impl Cut {
         place: u16,
         record: &RecordPath,
         gone: Option<u64>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let selector = &grant.selectors[usize::from(place)].selector;
         let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
@@ -460,7 +460,7 @@ impl Cut {
         place: u16,
         record: &RecordPath,
         present: Present,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let epoch = self.key(tx, grant, place)?;
         let key = &self.keys[&place].1;
         let selector = &grant.selectors[usize::from(place)].selector;
@@ -483,7 +483,7 @@ impl Cut {
         grant: &mut Grant,
         place: u16,
         record: &RecordPath,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let version = grant.next_version();
         let lent = &mut grant.selectors[usize::from(place)];
         let epoch = lent.epoch;
@@ -496,7 +496,7 @@ impl Cut {
     }
 
     /// The key of a selector, drawn anew if it was destroyed.
-    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> Result<u32, Stop> {
+    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> Result<u32, StepError> {
         if let Some((epoch, _)) = self.keys.get(&place) {
             return Ok(*epoch);
         }

@@ -11,7 +11,7 @@ use crate::{
     peer::{
         capabilities::unless_too_old,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::{PeerRef, Relationship},
     },
@@ -25,7 +25,7 @@ use crate::{
         job::Announce,
         store::StoreFault,
         table::Key,
-        tx::{Note, Stop, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::body::Expired,
 };
@@ -36,13 +36,13 @@ const ENDS_AT_ONCE: usize = 64;
 const NEAR_ENOUGH: Duration = Duration::from_secs(30);
 
 /// Ends a grant of ours whose time is over by our clock, and tells its holder.
-pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> Result<(), Stop> {
+pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> Result<(), StepError> {
     close_expired(tx, peer, grant, end)?;
     tell(tx, peer, grant)
 }
 
 /// Tells the holder that a grant expired here, unless it was told or has said so itself.
-fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), Stop> {
+fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
     let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else { return Ok(()) };
     let own = log::own(tx, peer)?;
     match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
@@ -57,7 +57,7 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), S
 }
 
 /// Tells of the ends that an older program kept to itself. Only those matter that still lie ahead, now that the clock is right again.
-pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     for mut grant in Grant::with(tx, peer.id)? {
         if grant.direction == Direction::Given && grant.revoked_in.is_none() && grant.ended_early(tx.wall()) {
             tell(tx, peer, &mut grant)?;
@@ -73,7 +73,7 @@ pub(crate) fn confirm(
     peer: &Relationship,
     relied_on: Timestamp,
     shown: Option<Timestamp>,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(peer.id), None, ENDS_AT_ONCE)? {
         let end = Timestamp::from_millis(key.number(16));
         match Grant::find(tx, peer.id, GrantId::from_bytes(key.sixteen(24)))? {
@@ -101,7 +101,7 @@ pub(crate) fn ended_there(
     peer: &Relationship,
     grant: &mut Grant,
     (dropped, at): (&[u16], Timestamp),
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let is_whole = grant.ended.is_none() && grant.live_selectors().iter().all(|place| dropped.contains(place));
     match grant.not_after.filter(|end| is_whole && *end <= at) {
         Some(end) => close_expired(tx, peer, grant, end),
@@ -109,7 +109,7 @@ pub(crate) fn ended_there(
     }
 }
 
-impl Said for Expired {
+impl EntryHandler for Expired {
     type Row = Grant;
     const LINES: Lines = &[("log-expired", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -118,7 +118,12 @@ impl Said for Expired {
         Ok(Grant::find_as(tx, peer.id, self.grant, Direction::Held)?.filter(|grant| grant.not_after.is_some()))
     }
 
-    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        _: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         if let Some(end) = grant.not_after.filter(|_| grant.ended.is_none()) {
             holding::drop_all(tx, peer, &mut grant, Ended::Expired { at: end.min(tx.wall()) }, Announce::Tell)?;
         }

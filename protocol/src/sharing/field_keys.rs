@@ -15,7 +15,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::{KeysChanged, KeysPayload},
 };
@@ -39,7 +39,7 @@ pub(crate) fn send_keys(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let (mut names, mut keys) = (Vec::new(), Vec::new());
     for place in places {
         let epoch = grant.selectors[usize::from(*place)].epoch;
@@ -58,7 +58,11 @@ pub(crate) fn send_keys(
 }
 
 /// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry. Returns the selectors.
-pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Vec<u16>, Stop> {
+pub(crate) fn next_epoch(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> Result<Vec<u16>, StepError> {
     let places = grant.live_selectors();
     destroy_keys(tx, grant.scoped(), &places)?;
     for place in &places {

@@ -26,7 +26,7 @@ use crate::{
         command::{Gone, Mode},
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -113,7 +113,7 @@ pub(crate) fn keep(
     giver: &Relationship,
     grant: &Grant,
     mut values: Vec<(FieldPath, Value)>,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     if values.is_empty() {
         return Ok(());
     }
@@ -146,7 +146,7 @@ fn write(
     giver: &Relationship,
     by: Scoped<GrantId>,
     values: Vec<(FieldPath, Value)>,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     if values.is_empty() {
         return Ok(());
     }
@@ -169,7 +169,7 @@ fn write(
         let arrival = if is_there { arrival(tx, &path.record, &path.field)? } else { delivery };
         let written = match record::write(tx, &path, value, &source) {
             // Refusing the entry would block the giver's log for good.
-            Err(Stop::Refused(Refusal::TooManyFields { .. })) => continue,
+            Err(StepError::Refused(Refusal::TooManyFields { .. })) => continue,
             written => written?,
         };
         if written.made_record {
@@ -187,7 +187,7 @@ pub(crate) fn keep_answer(
     giver: &Relationship,
     request: [u8; 16],
     values: Vec<(FieldPath, Option<Pseudonym>, Value)>,
-) -> Result<Vec<FieldPath>, Stop> {
+) -> Result<Vec<FieldPath>, StepError> {
     let running: Vec<_> = Grant::open_with(tx, giver.id)?.iter().map(Grant::scoped).collect();
     let (mut paths, mut new) = (Vec::new(), Vec::new());
     for (theirs, pseudonym, value) in values {
@@ -250,7 +250,7 @@ pub(crate) fn remove(
     tx: &mut Tx<'_>,
     grant: &Grant,
     after: Option<&RecordPath>,
-) -> Result<(Vec<Gone>, Option<RecordPath>), Stop> {
+) -> Result<(Vec<Gone>, Option<RecordPath>), StepError> {
     // An earlier version stored some kinds under their own name that are reserved now.
     let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
     let kinds: BTreeSet<Kind> = kinds.flat_map(|kind| [kind.clone(), stored_kind(kind)]).collect();

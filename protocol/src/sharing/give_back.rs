@@ -6,7 +6,7 @@ use crate::{
     model::{id::GrantId, limits::SELECTORS_MAX, refusal::Refusal},
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
     },
@@ -21,13 +21,13 @@ use crate::{
         command::Direction,
         job::{Announce, Job},
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::GaveBack,
 };
 
 /// The grant that the beginning of an id names, if we are its holder.
-pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, Stop> {
+pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, StepError> {
     let grant = Grant::named(tx, beginning)?;
     match grant.direction {
         Direction::Held => Ok(grant),
@@ -36,7 +36,7 @@ pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, Stop> {
 }
 
 /// Ends a grant that we hold. Returns the sequence of the entry that says so.
-pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<u64, Stop> {
+pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<u64, StepError> {
     end_here(tx, peer, grant)?;
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)
 }
@@ -50,7 +50,7 @@ fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(
 }
 
 /// Refuses a grant that has just come in if it is a gift that we do not take. No value of it is ever opened.
-pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Result<(), Stop> {
+pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Result<(), StepError> {
     let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else { return Ok(()) };
     if !acceptance::is_unwanted(tx, &grant)? {
         return Ok(());
@@ -61,13 +61,13 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
     }
     match log::append(tx, peer, &GaveBack { grant: id }, None) {
         // A giver that says that it can't read a refusal is refused all the same.
-        Ok(_) | Err(Stop::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
+        Ok(_) | Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
         Err(stop) => Err(stop),
     }
 }
 
 /// After a restore the lender states a grant as open. If we gave it back, the entries that said so were lost, and are written again.
-pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Result<(), Stop> {
+pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Result<(), StepError> {
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
@@ -77,7 +77,7 @@ pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Res
     Ok(())
 }
 
-impl Said for GaveBack {
+impl EntryHandler for GaveBack {
     type Row = Grant;
     const LINES: Lines = &[("log-gave-back", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -86,7 +86,12 @@ impl Said for GaveBack {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
     }
 
-    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        _: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         suspended::end(tx, &grant, |_| true)?;
         if grant.can_be_taken_back() {
             let places = grant.live_selectors();

@@ -6,7 +6,7 @@ use crate::{
     model::id::GrantId,
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::{Freeze, Relationship},
     },
@@ -14,12 +14,12 @@ use crate::{
     step::{
         command::{Direction, Mode, PeerState},
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::{Cells, Granted, KeysChanged, Purged, Revoked},
 };
 
-impl Said for Granted {
+impl EntryHandler for Granted {
     type Row = ();
     const LINES: Lines = &[("log-granted", &["selectors", "purpose", "mode"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -28,7 +28,7 @@ impl Said for Granted {
         Ok(Grant::find(tx, peer.id, self.grant)?.is_none().then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         holding::granted(tx, peer, said)?;
         if said.body().mode == Mode::Give {
             give_back::refuse_unwanted(tx, peer, said.body().grant)?;
@@ -46,7 +46,7 @@ impl Said for Granted {
     }
 }
 
-impl Said for KeysChanged {
+impl EntryHandler for KeysChanged {
     type Row = Grant;
     const LINES: Lines = &[("log-keys", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -55,7 +55,12 @@ impl Said for KeysChanged {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, mut grant: Grant, _: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut grant: Grant,
+        _: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         holding::keys(tx, &mut grant, said)
     }
 
@@ -68,7 +73,7 @@ impl Said for KeysChanged {
     }
 }
 
-impl Said for Cells {
+impl EntryHandler for Cells {
     type Row = Grant;
     const LINES: Lines = &[("log-cells", &["selectors", "count", "gone"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -77,7 +82,12 @@ impl Said for Cells {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         holding::cells(tx, peer, &mut grant, said)
     }
 
@@ -92,7 +102,7 @@ impl Said for Cells {
     }
 }
 
-impl Said for Revoked {
+impl EntryHandler for Revoked {
     type Row = Option<Grant>;
     const LINES: Lines = &[("log-revoked", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -110,7 +120,7 @@ impl Said for Revoked {
         grant: Option<Grant>,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         if let Some(mut grant) = grant {
             return holding::revoked(tx, peer, &mut grant, said);
         }
@@ -127,7 +137,7 @@ impl Said for Revoked {
     }
 }
 
-impl Said for Purged {
+impl EntryHandler for Purged {
     type Row = Grant;
     const LINES: Lines = &[("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -137,7 +147,12 @@ impl Said for Purged {
         Grant::find_as(tx, peer.id, *grant, Direction::Given)
     }
 
-    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         if let Self::Selectors { selectors, .. } = said.body() {
             if matches!(peer.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored)) {
                 // Only one of two claimants has signed this. The other keeps its copy.

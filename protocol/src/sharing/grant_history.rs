@@ -9,7 +9,7 @@ use crate::{
         relationship::Relationship,
     },
     sharing::grant::Grant,
-    step::{command::Happening, store::StoreFault, tx::Tx},
+    step::{command::WatchEvent, store::StoreFault, tx::Tx},
 };
 
 /// Announces an event of a whole grant.
@@ -28,7 +28,7 @@ pub(crate) fn of_selectors(
 ) {
     let selectors = places.iter().filter_map(|place| Some(grant.selectors.get(*place)?.selector.text())).collect();
     let (peer, grant) = (Some(peer.petname.clone()), Some(grant.shown.to_string()));
-    tx.happened(Happening { peer, grant, selectors, ..Happening::new(event, at) });
+    tx.happened(WatchEvent { peer, grant, selectors, ..WatchEvent::new(event, at) });
 }
 
 impl Names<'_, '_> {

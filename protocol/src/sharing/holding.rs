@@ -26,13 +26,13 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::Key,
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
 };
 
 /// A grant comes in.
-pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), Stop> {
+pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), StepError> {
     let body = order.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
@@ -67,7 +67,7 @@ pub(crate) struct Readable(pub(crate) u16);
 impl Coded for Readable {}
 
 /// Fresh keys come in.
-pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>) -> Result<(), Stop> {
+pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>) -> Result<(), StepError> {
     let Some(payload) = order.payload() else { return Ok(()) };
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
     if payload.keys.len() != order.body().keys.len() {
@@ -97,7 +97,7 @@ pub fn cells(
     relationship: &Relationship,
     grant: &mut Grant,
     order: &Authorized<Cells>,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     if grant.ended.is_some() {
         return Ok(());
     }
@@ -183,7 +183,7 @@ pub fn revoked(
     relationship: &Relationship,
     grant: &mut Grant,
     order: &Authorized<Revoked>,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let at = order.at();
     let named = order.body().selectors.iter().copied();
     let known: Vec<u16> = named.filter(|place| grant.lent(*place).is_some()).collect();

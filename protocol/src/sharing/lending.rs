@@ -25,7 +25,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
@@ -36,8 +36,8 @@ use crate::{
 /// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is delivered here.
 ///
 /// # Errors
-/// [`Stop::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
-pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, Stop> {
+/// [`StepError::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
+pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, StepError> {
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     crate::sharing::agent::check_terms(tx, relationship, &terms)?;
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
@@ -98,7 +98,7 @@ pub fn take_back(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<RevokedGrant, Stop> {
+) -> Result<RevokedGrant, StepError> {
     // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
     grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
     log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
@@ -111,7 +111,7 @@ pub(crate) fn stop_lending(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<RevokedGrant, Stop> {
+) -> Result<RevokedGrant, StepError> {
     let at = tx.wall();
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
@@ -150,7 +150,7 @@ fn withdraw_flights(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let log = log::own(tx, relationship)?.log;
     for sequence in std::mem::take(&mut grant.unacknowledged) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);
@@ -210,7 +210,7 @@ pub(crate) fn close_expired(
     relationship: &Relationship,
     grant: &mut Grant,
     end: Timestamp,
-) -> Result<(), Stop> {
+) -> Result<(), StepError> {
     let places = grant.live_selectors();
     grant.ended = Some(Ended::Expired { at: end });
     withdraw_flights(tx, relationship, grant, &places)?;

@@ -9,7 +9,7 @@ use crate::{
     peer::{
         about,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
     },
@@ -22,12 +22,12 @@ use crate::{
     step::{
         command::{Direction, Mode},
         store::StoreFault,
-        tx::{Misbehaviour, Note, Stop, Tx},
+        tx::{Misbehaviour, Note, StepError, Tx},
     },
     wire::body::{Read, Served, ServedOutcome, ServedPayload},
 };
 
-impl Said for Read {
+impl EntryHandler for Read {
     type Row = Grant;
     const LINES: Lines = &[("log-read", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -36,7 +36,7 @@ impl Said for Read {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
     }
 
-    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         serve(tx, peer, grant, said)
     }
 
@@ -49,7 +49,7 @@ impl Said for Read {
     }
 }
 
-impl Said for Served {
+impl EntryHandler for Served {
     type Row = Grant;
     const LINES: Lines = &[
         ("log-served", &["selectors"]),
@@ -63,7 +63,7 @@ impl Said for Served {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let value = match (said.body().outcome, said.payload()) {
             (ServedOutcome::Value { version }, Some(_)) => Some(Box::new(reading::served(peer, &grant, said, version))),
             _ => None,
@@ -88,7 +88,12 @@ impl Said for Served {
 }
 
 /// Answers a live read from the present value, within the grant and its rate.
-fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: &Authorized<Read>) -> Result<(), Stop> {
+fn serve(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    mut grant: Grant,
+    order: &Authorized<Read>,
+) -> Result<(), StepError> {
     let read = order.body().clone();
     let hour = tx.wall().as_millis() / 3_600_000;
     if grant.reads.hour != hour {
@@ -145,7 +150,7 @@ fn present_of(
     grant: &Grant,
     selector: &Selector,
     record: Option<Pseudonym>,
-) -> Result<Option<record::Present>, Stop> {
+) -> Result<Option<record::Present>, StepError> {
     match (selector, record) {
         (Selector::Field(path), None) if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) => {
             Ok(record::present(tx, path)?)

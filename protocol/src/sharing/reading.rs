@@ -33,7 +33,7 @@ use crate::{
         command::{Direction, FieldView, Listing, Mode, Page, PeerState, RecordView},
         store::StoreFault,
         table::Key,
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::body::{Served, ServedPayload},
 };
@@ -63,14 +63,14 @@ pub enum ReadOutcome {
 /// Reads what a peer lends.
 ///
 /// # Errors
-/// [`Stop::Refused`] with the reason that says most.
+/// [`StepError::Refused`] with the reason that says most.
 pub fn read(
     tx: &Tx<'_>,
     relationship: &Relationship,
     path: &FieldPath,
     purpose: Option<&Purpose>,
     heard: Option<Timestamp>,
-) -> Result<ReadOutcome, Stop> {
+) -> Result<ReadOutcome, StepError> {
     let peer = &relationship.petname;
     match relationship.state {
         PeerState::Frozen => return Err(relationship.why_frozen().into()),
@@ -176,13 +176,13 @@ fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64
 /// The answer to a live read, opened. Nothing of it is kept.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if it does not open in the place that was asked for.
+/// [`StepError::Misbehaved`] if it does not open in the place that was asked for.
 pub fn served(
     relationship: &Relationship,
     grant: &Grant,
     order: &Authorized<Served>,
     version: u64,
-) -> Result<FieldView, Stop> {
+) -> Result<FieldView, StepError> {
     let body = order.body();
     let payload = order.payload().ok_or(Misbehaviour::Malformed)?;
     let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
@@ -202,7 +202,7 @@ pub fn list(
     purpose: Option<&Purpose>,
     heard: Option<Timestamp>,
     page: &Page,
-) -> Result<Listing<RecordView>, Stop> {
+) -> Result<Listing<RecordView>, StepError> {
     let their = log::theirs(tx, relationship)?;
     let now = relationship_now(tx.wall(), their.head, heard);
     let mut records: BTreeMap<String, RecordView> = BTreeMap::new();

@@ -20,7 +20,7 @@ use crate::{
     step::{
         command::{Direction, NodeKind, Whose, Written},
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -30,7 +30,7 @@ pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
     written: &[Written],
-) -> Result<BTreeSet<(RelationshipId, GrantId)>, Stop> {
+) -> Result<BTreeSet<(RelationshipId, GrantId)>, StepError> {
     let mut marked = BTreeSet::new();
     if records.is_empty() {
         return Ok(marked);
@@ -60,7 +60,7 @@ pub(crate) fn records(
 
 /// Switches a home to the lending rule of its kind, also a home from before that rule. A `*` then covers other records, so such grants are
 /// suspended until the person has reviewed them.
-pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
+pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> {
     let companys = kind == NodeKind::Vendor;
     if rule(tx)?.is_some_and(|rule| rule.companys) != companys {
         suspended::columns(tx, kind)?;

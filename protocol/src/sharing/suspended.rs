@@ -25,7 +25,7 @@ use crate::{
         command::{Direction, Mode, NodeKind, RevokedGrant},
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -40,7 +40,7 @@ fn key(grant: &Grant) -> Key {
 }
 
 /// Suspends whatever is lent by a `*`.
-pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), Stop> {
+pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> {
     for mut grant in Grant::all_open(tx)? {
         let places = grant.live_selectors();
         let selectors: Vec<Selector> =

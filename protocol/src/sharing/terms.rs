@@ -29,7 +29,7 @@ use crate::{
         capabilities::unless_too_old,
         case::{Case, Shelf},
         domain,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
         watch_event,
@@ -38,7 +38,7 @@ use crate::{
     step::{
         command::{NodeKind, PeerState},
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
 };
@@ -103,7 +103,7 @@ impl Proposal {
     }
 
     /// Signs a step of ours and sends it.
-    fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> Result<(), Stop> {
+    fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> Result<(), StepError> {
         let parties = Parties::of(peer, self.is_ours);
         let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| peer.sign(tx, SIGNED_AS, bytes));
         if !self.is_ours {
@@ -133,7 +133,7 @@ impl Proposal {
 }
 
 /// Terms go from a person to a company.
-fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     if about::is_companys(tx)? {
         return Err(Refusal::OnlyPeoplePropose {}.into());
     }
@@ -144,7 +144,7 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
 }
 
 /// A peer with whom something may be signed now.
-fn signer(tx: &Tx<'_>, name: &str) -> Result<Relationship, Stop> {
+fn signer(tx: &Tx<'_>, name: &str) -> Result<Relationship, StepError> {
     let peer = Relationship::paired(tx, name)?;
     if peer.gets_values() { Ok(peer) } else { Err(Refusal::PeerPaused { peer: peer.petname }.into()) }
 }
@@ -156,7 +156,7 @@ fn propose(
     clauses: Vec<Clause>,
     ask: Option<AskId>,
     until: Option<Timestamp>,
-) -> Result<Proposal, Stop> {
+) -> Result<Proposal, StepError> {
     let peer = signer(tx, peer)?;
     check_parties(tx, &peer)?;
     let all = Proposal::with(tx, peer.id)?;
@@ -224,7 +224,7 @@ impl Case for Proposal {
     }
 
     /// Deletes it, unless the agreement or a loan under it ended less than five years ago.
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let (now, mut loans) = (tx.wall(), Grant::with(tx, peer.id)?);
         loans.retain(|loan| Some(loan.agreement) == self.agreement);
         let end = [self.body.until, closed_at(tx, peer)?].into_iter().flatten().fold(now, Ord::min);
@@ -244,7 +244,7 @@ impl Case for Proposal {
         vec![(0, u32::try_from(self.body.steps.len()).expect("at most four steps"))]
     }
 
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if theirs.is_none_or(|theirs| theirs.state < self.state()) {
             log::append(tx, peer, &self.body, None)?;
         }
@@ -259,7 +259,7 @@ impl Case for Proposal {
     }
 }
 
-impl Said for Negotiation {
+impl EntryHandler for Negotiation {
     type Row = Option<Proposal>;
     /// In the order of [`Verb`].
     const LINES: Lines = &[
@@ -279,7 +279,12 @@ impl Said for Negotiation {
         Ok((fits && self.verifies(&Parties::of(peer, !about::is_companys(tx)?))).then_some(known))
     }
 
-    fn apply(said: &Authorized<Self>, known: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        said: &Authorized<Self>,
+        known: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         let body = said.body().clone();
         let mut proposal = match known {
             Some(known) => Proposal { body, ..known },

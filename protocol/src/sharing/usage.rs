@@ -20,7 +20,7 @@ use crate::{
     },
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
     },
@@ -29,7 +29,7 @@ use crate::{
         command::{Direction, Unusual, UsedView},
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::{UseLine, Used},
@@ -125,7 +125,7 @@ impl Uses {
 }
 
 /// Reports what was counted under the grants of one peer, in one entry.
-pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), Stop> {
+pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
     let mut lines = Vec::new();
     for (key, count) in tx.scan::<Count>(&Key::uses_of(relationship.id), None, SELECTORS_MAX)? {
         let grant_id = GrantId::from_bytes(key.sixteen(16));
@@ -238,7 +238,7 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
     Ok(views)
 }
 
-impl Said for Used {
+impl EntryHandler for Used {
     type Row = ();
     const LINES: Lines = &[("log-used", &["selectors", "count"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
@@ -247,7 +247,7 @@ impl Said for Used {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let mut lines = Vec::new();
         let mut notes = said.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
         for line in &said.body().lines {

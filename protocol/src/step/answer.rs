@@ -24,25 +24,25 @@ pub struct Listing<T> {
 /// The answer to a command that succeeded.
 #[derive(Debug)]
 pub enum Answer {
-    Task { output: AnyOutput, told: Vec<Told> },
+    Task { output: AnyOutput, told: Vec<DeliveryStatus> },
     Done,
     Status(Box<StatusView>),
-    Written { written: Vec<WrittenView>, told: Vec<Told> },
+    Written { written: Vec<WrittenView>, told: Vec<DeliveryStatus> },
     Imported(ImportedView),
     Imports(Listing<ImportView>),
     Undone(UndoneView),
     Fields(Vec<FieldView>),
     Records(Listing<RecordView>),
     Versions(Listing<FieldView>),
-    Removed { removed: u64, told: Vec<Told> },
+    Removed { removed: u64, told: Vec<DeliveryStatus> },
     Exported(Listing<ExportedRecord>),
     Invited { id: InvitationId, text: String, expires: Timestamp },
     Pairing(PairingView),
-    Moved { peer: String, addresses: Vec<String>, told: Vec<Told> },
+    Moved { peer: String, addresses: Vec<String>, told: Vec<DeliveryStatus> },
     Invitations(Vec<InvitationView>),
     Peers(Vec<PeerView>),
     Peer(Box<PeerView>),
-    Forgotten { peer: String, revoked: Vec<String>, told: Vec<Told> },
+    Forgotten { peer: String, revoked: Vec<String>, told: Vec<DeliveryStatus> },
     Resumed(Vec<GrantView>),
     Asked { ask: String, state: Delivery },
     Asks(Listing<AskView>),
@@ -53,7 +53,7 @@ pub enum Answer {
     Grant { grant: Box<GrantView>, entries: Vec<EntryView>, used: Vec<UsedView> },
     Used(Listing<UsedView>),
     Revoked(RevokedView),
-    GaveBack { grant: String, told: Vec<Told> },
+    GaveBack { grant: String, told: Vec<DeliveryStatus> },
     GiftRemoved { removed: u64, next: Option<RecordPath> },
     Access(Vec<GrantView>),
     Log(Listing<EntryView>),
@@ -110,7 +110,7 @@ pub struct VerifiedView {
 
 /// Something that happened, for `watch`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Happening {
+pub struct WatchEvent {
     pub at: Timestamp,
     /// `field_changed`, `granted`, `revoked`, `gave_back`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
     /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`, `resumed`, `notice`, `peer_unreached`.
@@ -124,7 +124,7 @@ pub struct Happening {
     pub path: Option<String>,
 }
 
-impl Happening {
+impl WatchEvent {
     pub(crate) fn new(event: &'static str, at: Timestamp) -> Self {
         Self { at, event, peer: None, grant: None, id: None, ask: None, selectors: Vec::new(), path: None }
     }

@@ -1,8 +1,8 @@
 //! What the engine wants done in the world, once what it depends on is durable.
 
 use crate::{
-    model::id::{Errand, Exchange, Link},
-    step::answer::{Happening, Outcome, Ticket},
+    model::id::{Exchange, Link, OutboundId},
+    step::answer::{Outcome, Ticket, WatchEvent},
     wire::session::SessionId,
 };
 
@@ -21,7 +21,7 @@ pub enum Message {
     /// Bytes that no log holds: handshakes.
     Bytes(Vec<u8>),
     /// What this session's peer does not have yet, as the request of this errand.
-    Sync { session: SessionRef, errand: Errand },
+    Sync { session: SessionRef, outbound_id: OutboundId },
     /// The same, as the answer to the request with this counter.
     SyncAnswer { session: SessionRef, counter: u64 },
 }
@@ -39,15 +39,15 @@ pub enum Effect {
     /// Answer a command.
     Reply { ticket: Ticket, outcome: Outcome },
     /// Tell whoever watches.
-    Happened(Happening),
+    Happened(WatchEvent),
     /// Try these addresses once.
-    Dial { errand: Errand, addresses: Vec<String> },
+    Dial { outbound_id: OutboundId, addresses: Vec<String> },
     /// Cut a link.
     Close { link: Link },
     /// The peer at this link proved a relationship: keep the link.
     Protect { link: Link },
     /// Send a request; its answer or failure names the errand.
-    Send { errand: Errand, link: Link, channel: Channel, message: Message },
+    Send { outbound_id: OutboundId, link: Link, channel: Channel, message: Message },
     /// Answer a request.
     Answer { exchange: Exchange, message: Message },
     /// Refuse a request without a word.

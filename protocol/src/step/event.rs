@@ -1,7 +1,7 @@
 //! The engine's input.
 
 use crate::{
-    model::id::{Errand, Exchange, Link},
+    model::id::{Exchange, Link, OutboundId},
     step::{
         command::{Command, Ticket},
         effect::Channel,
@@ -20,17 +20,17 @@ pub enum Event {
     /// This machine's addresses or routes changed, so peers that were not reached may be now.
     NetworkChanged,
     /// A node is connected; `errand` is the dial that led to it.
-    LinkUp { link: Link, errand: Option<Errand> },
+    LinkUp { link: Link, outbound_id: Option<OutboundId> },
     /// A link was closed.
     LinkDown { link: Link },
     /// A dial failed.
-    DialFailed { errand: Errand },
+    DialFailed { outbound_id: OutboundId },
     /// A request from another node.
     Request { link: Link, exchange: Exchange, channel: Channel, bytes: Vec<u8> },
     /// The answer to a request of ours.
-    Answered { errand: Errand, bytes: Vec<u8> },
+    Answered { outbound_id: OutboundId, bytes: Vec<u8> },
     /// No answer to a request of ours: whether the other side acted is not known.
-    Failed { errand: Errand },
+    Failed { outbound_id: OutboundId },
     /// A gossip message of a mailbox topic.
     Hint { topic: u8, bytes: Vec<u8> },
     /// Whether the disk is nearly full: while it is, each peer is held to a small quota. It begins with room.

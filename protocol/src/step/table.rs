@@ -59,7 +59,7 @@ tables! {
     /// Values too long for the record's row.
     LongValues = b'B', Padded;
     /// The last version of a record that was removed, so that a version is never given twice. Also that of a record when it stopped being about a peer.
-    Graves = b'X', Tight;
+    Tombstones = b'X', Tight;
     /// Counts and the node's own state.
     Meta = b'M', Tight;
     /// Relationships: keys, names, addresses.
@@ -125,7 +125,7 @@ tables! {
     /// Grants held whose end came by our clock alone, by peer and in order of time, until a head of the peer's confirms it.
     Overdue = b'o', Tight;
     /// What imports brought last of fields that were typed over or removed since, as digests.
-    Brought = b'b', Tight;
+    ImportDigests = b'b', Tight;
     /// Which records an identifier from a file, or what identifies somebody in life, stands for.
     Identities = b'd', Tight;
     /// Imports: when, of which files, and how much they brought.
@@ -302,9 +302,9 @@ keys! {
     all_versions_of(record: [u8; 16]) = Versions[&record];
     /// Long values of all fields of a record.
     all_long_values_of(record: [u8; 16]) = LongValues[&record];
-    grave(record: [u8; 16]) = Graves[&record];
-    last_about_another(record: [u8; 16]) = Graves[&record, &[1]];
-    brought(record: [u8; 16]) = Brought[&record];
+    tombstone(record: [u8; 16]) = Tombstones[&record];
+    last_about_another(record: [u8; 16]) = Tombstones[&record, &[1]];
+    brought(record: [u8; 16]) = ImportDigests[&record];
     gift(record: [u8; 16], field: [u8; 8]) = Gifts[&record, &field];
     gifts_of(record: [u8; 16]) = Gifts[&record];
     giver(grant: Scoped<GrantId>) = Acceptance[grant.as_bytes()];

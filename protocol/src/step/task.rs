@@ -7,7 +7,7 @@ use std::fmt::Debug;
 
 use crate::step::{
     answer::AnyOutput,
-    tx::{Stop, Tx},
+    tx::{StepError, Tx},
 };
 
 /// Something that our side wants. A task that is refused writes nothing.
@@ -17,19 +17,19 @@ pub trait Task: Debug + Send + Sync + 'static {
     /// Whether it may write on a full disk, because taking back depends on it.
     const MAY_USE_RESERVE: bool = false;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop>;
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError>;
 }
 
 /// A task of any type, on its way to the engine.
 pub trait AnyTask: Debug + Send + Sync {
-    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop>;
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, StepError>;
 
     /// See [`Task::MAY_USE_RESERVE`].
     fn may_use_reserve(&self) -> bool;
 }
 
 impl<T: Task> AnyTask for T {
-    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, Stop> {
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, StepError> {
         Ok(Box::new(self.run(tx)?))
     }
 

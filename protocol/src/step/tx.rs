@@ -22,7 +22,7 @@ use crate::{
         value::Value,
     },
     step::{
-        answer::{FieldView, Gone, Happening, Outcome, Ticket, Written},
+        answer::{FieldView, Gone, Outcome, Ticket, WatchEvent, Written},
         effect::Effect,
         store::{Batch, Overlay, StoreFault, View},
         table::{Key, Sealing, Table},
@@ -32,7 +32,7 @@ use crate::{
 
 /// Why a step did not go through.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stop {
+pub enum StepError {
     /// Our caller asked for something that cannot be done.
     Refused(Refusal),
     /// The other node broke the protocol: what it sent is dropped, and its link closed.
@@ -41,7 +41,7 @@ pub enum Stop {
     Fault(StoreFault),
 }
 
-impl Stop {
+impl StepError {
     /// Converts a stop that no caller caused. A refusal then means that the store is damaged.
     #[must_use]
     pub fn into_fault(self) -> StoreFault {
@@ -63,19 +63,19 @@ pub enum Misbehaviour {
     NotAllowed,
 }
 
-impl From<Refusal> for Stop {
+impl From<Refusal> for StepError {
     fn from(refusal: Refusal) -> Self {
         Self::Refused(refusal)
     }
 }
 
-impl From<StoreFault> for Stop {
+impl From<StoreFault> for StepError {
     fn from(fault: StoreFault) -> Self {
         Self::Fault(fault)
     }
 }
 
-impl From<Misbehaviour> for Stop {
+impl From<Misbehaviour> for StepError {
     fn from(misbehaviour: Misbehaviour) -> Self {
         Self::Misbehaved(misbehaviour)
     }
@@ -97,7 +97,7 @@ pub enum Note {
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
     Ended(RelationshipId),
     /// It answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
-    Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, Stop>>> },
+    Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, StepError>>> },
 }
 
 /// A step under way.
@@ -183,7 +183,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can continue.
-    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, Stop>) -> Result<T, Stop> {
+    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, StepError>) -> Result<T, StepError> {
         let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
         part(self).inspect_err(|_| {
             self.batch = batch;
@@ -242,7 +242,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Tells whoever watches, after the commit.
-    pub fn happened(&mut self, happening: Happening) {
+    pub fn happened(&mut self, happening: WatchEvent) {
         self.effect(Effect::Happened(happening));
     }
 

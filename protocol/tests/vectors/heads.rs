@@ -3,7 +3,7 @@
 use allod_protocol::{
     model::refusal::Refusal,
     peer::{log, log::HeadReceived},
-    step::tx::Stop,
+    step::tx::StepError,
     wire::header::{ENTRY_DOMAIN, Head, SignedHead},
 };
 use serde_json::{Value, json};
@@ -111,8 +111,8 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         }
         let became = match read(&mut home, now, CITY) {
             Ok(value) if value == "Lyon" => "read",
-            Err(Stop::Refused(Refusal::LeaseOver { .. })) => "lease_over",
-            Err(Stop::Refused(Refusal::GrantExpired { .. })) => "expired",
+            Err(StepError::Refused(Refusal::LeaseOver { .. })) => "lease_over",
+            Err(StepError::Refused(Refusal::GrantExpired { .. })) => "expired",
             other => panic!("{name}: {other:?}"),
         };
         assert_eq!(became, outcome, "{name}");

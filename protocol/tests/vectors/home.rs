@@ -11,7 +11,7 @@ use allod_protocol::{
     peer::relationship::{NewRelationship, Relationship, Side},
     step::{
         command::{NodeKind, PeerState},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::Profile,
 };
@@ -127,8 +127,8 @@ impl Home {
         &mut self,
         wall: u64,
         rng: &mut dyn CryptoRng,
-        act: impl FnOnce(&mut Tx<'_>) -> Result<T, Stop>,
-    ) -> Result<T, Stop> {
+        act: impl FnOnce(&mut Tx<'_>) -> Result<T, StepError>,
+    ) -> Result<T, StepError> {
         let now = Now { wall: Timestamp::from_millis(wall), running: std::time::Duration::from_secs(1) };
         let mut tx = Tx::new(&self.memory, &self.vault, rng, now);
         let done = act(&mut tx)?;

@@ -17,7 +17,7 @@ use allod_protocol::{
     },
     step::{
         command::Mode,
-        tx::{Note, Stop},
+        tx::{Note, StepError},
     },
     wire::{
         body::{
@@ -371,7 +371,7 @@ pub fn hash_of(entry: &WireEntry) -> [u8; 32] {
 }
 
 /// Receives an entry as a session does, and acts on it. The word for what became of it, and what a live read yielded.
-pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static str, Option<String>), Stop> {
+pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static str, Option<String>), StepError> {
     let mut relationship = home.relationship();
     home.step(now, &mut Stuck(STUCK), |tx| match log::receive(tx, &relationship, entry)? {
         Received::Known => Ok(("known", None)),
@@ -389,7 +389,7 @@ pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static st
 }
 
 /// What the holder reads at a path, at a time, with the newest head of the lender.
-pub fn read(home: &mut Home, now: u64, path: &str) -> Result<String, Stop> {
+pub fn read(home: &mut Home, now: u64, path: &str) -> Result<String, StepError> {
     let relationship = home.relationship();
     let path = path.parse().unwrap();
     let outcome = home.step(now, &mut Stuck(STUCK), |tx| reading::read(tx, &relationship, &path, None, None))?;

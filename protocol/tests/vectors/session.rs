@@ -6,7 +6,7 @@ use allod_protocol::{
     link::session::Sessions,
     model::{
         codec::Coded,
-        id::{Errand, Link, LogId},
+        id::{Link, LogId, OutboundId},
     },
     operations::restore,
     peer::relationship::Side,
@@ -207,7 +207,7 @@ fn holder_asks() -> Value {
     let drawn = [rng("hello of the holder").as_slice(), &bytes16("session of the holder")].concat();
     let keys = relationship.speaking();
     let hello = home
-        .step(NOW, &mut TestRng::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, Errand(9))))
+        .step(NOW, &mut TestRng::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, OutboundId(9))))
         .unwrap()
         .unwrap();
     let Ok(SessionRequest::Hello { noise, session, route, generation: 0 }) = SessionRequest::decode(&hello) else {
@@ -219,11 +219,11 @@ fn holder_asks() -> Value {
     let theirs = holder.agreement.public();
     let mut drawn = TestRng::named("welcome of the lender");
     let (noise, keys) = session::answer(&lender.agreement, &theirs, &psk, &prologue, &noise, &[], &mut drawn).unwrap();
-    let taken = sessions.take_hello(Errand(9)).unwrap();
+    let taken = sessions.take_hello(OutboundId(9)).unwrap();
     assert_eq!(sessions.welcomed(taken, &noise, std::time::Duration::ZERO), Ok(SessionRef { id: session, link: LINK }));
     let request = home
         .step(NOW, &mut TestRng::named("request of the holder"), |tx| {
-            Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(Errand(10)))?)
+            Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(OutboundId(10)))?)
         })
         .unwrap()
         .unwrap();

@@ -17,7 +17,7 @@ use allod_protocol::{
         short_id::ShownRow,
         store::StoreFault,
         table::{EntryPart, Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::header::Hash,
 };
@@ -179,7 +179,7 @@ impl World {
             let relationship = Relationship::named(tx, peer).ok()?;
             match reading::read(tx, &relationship, &path.parse().ok()?, None, None) {
                 Ok(ReadOutcome::Value { view, .. }) => Some(text_of(&view.value)),
-                Ok(ReadOutcome::Live { .. }) | Err(Stop::Refused(_)) => None,
+                Ok(ReadOutcome::Live { .. }) | Err(StepError::Refused(_)) => None,
                 Err(stop) => panic!("a home that nobody touched does not read: {stop:?}"),
             }
         })

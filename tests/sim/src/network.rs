@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_protocol::model::id::{Errand, Exchange, Link};
+use allod_protocol::model::id::{Exchange, Link, OutboundId};
 
 use crate::rng::TestRng;
 
@@ -69,7 +69,7 @@ impl Connection {
 pub struct OpenRequest {
     pub link: Link,
     pub asker: Process,
-    pub errand: Errand,
+    pub outbound_id: OutboundId,
 }
 
 /// A request that its sender waits for.
@@ -86,7 +86,7 @@ pub struct Network {
     pub lines: Lines,
     pub links: BTreeMap<Link, Connection>,
     pub exchanges: BTreeMap<Exchange, OpenRequest>,
-    pub waiting: BTreeMap<(Process, Errand), Waiting>,
+    pub waiting: BTreeMap<(Process, OutboundId), Waiting>,
     cut: BTreeSet<(NodeId, NodeId)>,
     next: u64,
 }

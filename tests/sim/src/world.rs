@@ -14,10 +14,10 @@ use std::{
 
 use allod_protocol::{
     engine::Engine,
-    model::id::{Errand, Exchange, Link},
+    model::id::{Exchange, Link, OutboundId},
     operations::restore,
     step::{
-        command::{Command, Happening, NodeKind, Outcome, Ticket},
+        command::{Command, NodeKind, Outcome, Ticket, WatchEvent},
         effect::Channel,
         event::Event,
         store::StoreFault,
@@ -45,25 +45,25 @@ enum Coming {
     Dialled {
         from: Process,
         to: Option<NodeId>,
-        errand: Errand,
+        outbound_id: OutboundId,
     },
     Request {
         link: Link,
         to: Process,
         asker: Process,
-        errand: Errand,
+        outbound_id: OutboundId,
         channel: Channel,
         bytes: Vec<u8>,
     },
     /// None: refused.
     Answer {
         to: Process,
-        errand: Errand,
+        outbound_id: OutboundId,
         bytes: Option<Vec<u8>>,
     },
     GivenUp {
         to: Process,
-        errand: Errand,
+        outbound_id: OutboundId,
     },
     Notice {
         to: Process,
@@ -115,7 +115,7 @@ pub struct World {
     pub network: Network,
     pub trace: Trace,
     /// What watchers were told.
-    pub happened: Vec<(NodeId, Happening)>,
+    pub happened: Vec<(NodeId, WatchEvent)>,
     /// How nodes stopped.
     pub stops: Vec<(NodeId, Stopped)>,
     /// Faults that happened, by kind.
@@ -420,17 +420,17 @@ impl World {
                 self.nodes[id.0].tick_at = None;
                 self.run(id);
             }
-            Coming::Dialled { from, to, errand } => self.dialled(from, to, errand),
-            Coming::Request { link, to, asker, errand, channel, bytes } => {
+            Coming::Dialled { from, to, outbound_id } => self.dialled(from, to, outbound_id),
+            Coming::Request { link, to, asker, outbound_id, channel, bytes } => {
                 let up = self.network.links.contains_key(&link);
                 if up && self.is_there(to) && !self.network.is_cut(to.node, asker.node) {
                     let exchange = Exchange(self.network.number());
-                    self.network.exchanges.insert(exchange, OpenRequest { link, asker, errand });
+                    self.network.exchanges.insert(exchange, OpenRequest { link, asker, outbound_id });
                     self.receive(to.node, Event::Request { link, exchange, channel, bytes });
                 }
             }
-            Coming::Answer { to, errand, bytes } => self.answer_arrives(to, errand, bytes),
-            Coming::GivenUp { to, errand } => self.fail_errand(to, errand),
+            Coming::Answer { to, outbound_id, bytes } => self.answer_arrives(to, outbound_id, bytes),
+            Coming::GivenUp { to, outbound_id } => self.fail_errand(to, outbound_id),
             Coming::Notice { to, event } => {
                 if self.is_there(to) {
                     self.receive(to.node, event);

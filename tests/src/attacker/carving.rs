@@ -198,7 +198,7 @@ fn keys_of_name(vault: &Vault, name: &str) -> Vec<Key> {
     let half = |tag: [u8; 16]| *tag.first_chunk::<8>().expect("sixteen bytes hold eight");
     let record = tag(&["record", kind, id]);
     let (kind, field) = (half(tag(&["kind", kind])), half(tag(&["field", field])));
-    let mut keys = vec![Key::record(kind, record), Key::grave(record)];
+    let mut keys = vec![Key::record(kind, record), Key::tombstone(record)];
     for version in 0..u64::from(GUESSES) {
         keys.extend([Key::version(record, field, version), Key::long_value(record, field, version)]);
     }

@@ -7,7 +7,7 @@ use std::{collections::VecDeque, time::Duration};
 
 use allod_protocol::{
     model::{
-        id::{Errand, Exchange, Link},
+        id::{Exchange, Link, OutboundId},
         path::{FieldPath, Selector},
         purpose::Purpose,
         value::Value,
@@ -50,7 +50,7 @@ pub struct Pair {
     pub vendor: Node,
     links: u64,
     /// The exchanges that wait for an answer: who asked, the errand, the link.
-    exchanges: Vec<(Exchange, Who, Errand)>,
+    exchanges: Vec<(Exchange, Who, OutboundId)>,
     next_exchange: u64,
     inbox: VecDeque<(Who, Event)>,
     wire: Wire,
@@ -227,30 +227,30 @@ impl Pair {
     fn perform(&mut self, who: Who, effect: Effect) {
         match effect {
             Effect::Reply { ticket, outcome } => self.node(who).keep_reply(ticket, outcome),
-            Effect::Dial { errand, .. } => {
+            Effect::Dial { outbound_id, .. } => {
                 self.links += 1;
                 let link = Link(self.links);
-                self.inbox.push_back((who.other(), Event::LinkUp { link, errand: None }));
-                self.inbox.push_back((who, Event::LinkUp { link, errand: Some(errand) }));
+                self.inbox.push_back((who.other(), Event::LinkUp { link, outbound_id: None }));
+                self.inbox.push_back((who, Event::LinkUp { link, outbound_id: Some(outbound_id) }));
             }
             Effect::Close { link } => {
                 self.inbox.push_back((who.other(), Event::LinkDown { link }));
                 self.inbox.push_back((who, Event::LinkDown { link }));
             }
-            Effect::Send { errand, link, channel, message } => {
+            Effect::Send { outbound_id, link, channel, message } => {
                 if let Some(bytes) = self.node(who).bytes_of(message) {
                     self.count(channel, &bytes);
                     self.next_exchange += 1;
                     let exchange = Exchange(self.next_exchange);
-                    self.exchanges.push((exchange, who, errand));
+                    self.exchanges.push((exchange, who, outbound_id));
                     self.inbox.push_back((who.other(), Event::Request { link, exchange, channel, bytes }));
                 }
             }
             Effect::Answer { exchange, message } => match self.node(who).bytes_of(message) {
                 Some(bytes) => {
                     self.count(Channel::Session, &bytes);
-                    let (asker, errand) = self.take_exchange(exchange);
-                    self.inbox.push_back((asker, Event::Answered { errand, bytes }));
+                    let (asker, outbound_id) = self.take_exchange(exchange);
+                    self.inbox.push_back((asker, Event::Answered { outbound_id, bytes }));
                 }
                 None => self.refuse(exchange),
             },
@@ -269,13 +269,13 @@ impl Pair {
     }
 
     fn refuse(&mut self, exchange: Exchange) {
-        let (asker, errand) = self.take_exchange(exchange);
-        self.inbox.push_back((asker, Event::Failed { errand }));
+        let (asker, outbound_id) = self.take_exchange(exchange);
+        self.inbox.push_back((asker, Event::Failed { outbound_id }));
     }
 
-    fn take_exchange(&mut self, exchange: Exchange) -> (Who, Errand) {
+    fn take_exchange(&mut self, exchange: Exchange) -> (Who, OutboundId) {
         let place = self.exchanges.iter().position(|(id, _, _)| *id == exchange).expect("each is answered once");
-        let (_, asker, errand) = self.exchanges.swap_remove(place);
-        (asker, errand)
+        let (_, asker, outbound_id) = self.exchanges.swap_remove(place);
+        (asker, outbound_id)
     }
 }

@@ -13,7 +13,7 @@ use std::{
 };
 
 use allod_protocol::{
-    model::id::{Errand, Exchange, Link},
+    model::id::{Exchange, Link, OutboundId},
     step::{
         command::{Command, Outcome, Ticket},
         effect::{Channel, Effect},
@@ -64,7 +64,7 @@ pub struct End {
     pub node: Node,
     stream: TcpStream,
     /// Requests of ours without an answer yet: exchange and errand.
-    waiting: Vec<(Exchange, Errand)>,
+    waiting: Vec<(Exchange, OutboundId)>,
     next_exchange: u64,
     dialled: bool,
     pub sent_bytes: usize,
@@ -230,15 +230,15 @@ impl End {
     fn event_of(&mut self, frame: Frame) -> Event {
         let Frame { kind, exchange, bytes } = frame;
         match kind {
-            Kind::LinkUp => Event::LinkUp { link: LINK, errand: None },
+            Kind::LinkUp => Event::LinkUp { link: LINK, outbound_id: None },
             Kind::Request => Event::Request { link: LINK, exchange, channel: Channel::Session, bytes },
-            Kind::Answer => Event::Answered { errand: self.take(exchange), bytes },
-            Kind::Refusal => Event::Failed { errand: self.take(exchange) },
+            Kind::Answer => Event::Answered { outbound_id: self.take(exchange), bytes },
+            Kind::Refusal => Event::Failed { outbound_id: self.take(exchange) },
             Kind::Row | Kind::Kept | Kind::Stop => unreachable!("whoever measures takes these"),
         }
     }
 
-    fn take(&mut self, exchange: Exchange) -> Errand {
+    fn take(&mut self, exchange: Exchange) -> OutboundId {
         let place = self.waiting.iter().position(|(id, _)| *id == exchange).expect("each is answered once");
         self.waiting.swap_remove(place).1
     }
@@ -247,16 +247,16 @@ impl End {
         for effect in effects {
             match effect {
                 Effect::Reply { ticket, outcome } => self.node.keep_reply(ticket, outcome),
-                Effect::Dial { errand, .. } => {
+                Effect::Dial { outbound_id, .. } => {
                     assert!(!self.dialled, "one connection is all there is");
                     self.dialled = true;
                     self.send(Kind::LinkUp, Exchange(0), &[]);
-                    self.step(Event::LinkUp { link: LINK, errand: Some(errand) });
+                    self.step(Event::LinkUp { link: LINK, outbound_id: Some(outbound_id) });
                 }
-                Effect::Send { errand, message, .. } => {
+                Effect::Send { outbound_id, message, .. } => {
                     if let Some(bytes) = self.node.bytes_of(message) {
                         self.next_exchange += 1;
-                        self.waiting.push((Exchange(self.next_exchange), errand));
+                        self.waiting.push((Exchange(self.next_exchange), outbound_id));
                         self.send(Kind::Request, Exchange(self.next_exchange), &bytes);
                     }
                 }

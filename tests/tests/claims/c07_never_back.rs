@@ -13,7 +13,7 @@ use allod_protocol::{
     step::{
         command::{Command, GrantState, PeerState},
         table::{Key, Table},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         header::{ENTRY_DOMAIN, Header, SignedHead, WireEntry},
@@ -40,8 +40,8 @@ fn take_in<T>(
     world: &mut World,
     node: NodeId,
     peer: &str,
-    take: impl FnOnce(&mut Tx<'_>, &Relationship) -> Result<T, Stop>,
-) -> (Result<T, Stop>, usize) {
+    take: impl FnOnce(&mut Tx<'_>, &Relationship) -> Result<T, StepError>,
+) -> (Result<T, StepError>, usize) {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
     let (vault, now) = (node.vault(), node.now(now_us));
@@ -131,7 +131,7 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
         head["head"][field] = (number + 1).into();
         let forged: SignedHead = serde_json::from_value(head.clone()).expect("the same shape");
         let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| log::receive_head(tx, alice, &forged));
-        assert!(matches!(came, Err(Stop::Misbehaved(Misbehaviour::Forged))), "{field}: {came:?}");
+        assert!(matches!(came, Err(StepError::Misbehaved(Misbehaviour::Forged))), "{field}: {came:?}");
         head["head"][field] = number.into();
     }
     let entry = entries.last().expect("there are entries");
@@ -144,7 +144,7 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
             place => forged.body[place - header - signature] ^= 1,
         }
         let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| log::receive(tx, alice, &forged));
-        assert!(matches!(came, Err(Stop::Misbehaved(Misbehaviour::Forged))), "byte {place}: {came:?}");
+        assert!(matches!(came, Err(StepError::Misbehaved(Misbehaviour::Forged))), "byte {place}: {came:?}");
     }
 }
 

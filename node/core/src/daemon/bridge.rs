@@ -5,7 +5,7 @@
 
 use std::{collections::HashSet, time::Duration};
 
-use allod_network::{Errand, Link, NetworkCommand, NetworkEvent};
+use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
 use allod_protocol::step::event::Event;
 use tokio::sync::{mpsc, watch};
 
@@ -97,15 +97,15 @@ impl Bridge {
                     return None;
                 }
                 self.links.insert(link);
-                Event::LinkUp { link, errand: dialled.and_then(|errand| self.ours(errand)) }
+                Event::LinkUp { link, outbound_id: dialled.and_then(|outbound_id| self.ours(outbound_id)) }
             }
             NetworkEvent::LinkDown { link } => {
                 self.links.remove(&link);
                 Event::LinkDown { link }
             }
-            NetworkEvent::DialFailed { errand, reason } => {
+            NetworkEvent::DialFailed { outbound_id, reason } => {
                 tracing::debug!(?reason, "a dial came to nothing");
-                Event::DialFailed { errand: self.ours(errand)? }
+                Event::DialFailed { outbound_id: self.ours(outbound_id)? }
             }
             NetworkEvent::Request { link, exchange, channel, bytes } => {
                 if !engine_runs {
@@ -125,12 +125,12 @@ impl Bridge {
                 }
                 return None;
             }
-            NetworkEvent::Answered { errand, bytes } => {
-                Event::Answered { errand: self.ours(errand)?, bytes: bytes.into_bytes() }
+            NetworkEvent::Answered { outbound_id, bytes } => {
+                Event::Answered { outbound_id: self.ours(outbound_id)?, bytes: bytes.into_bytes() }
             }
-            NetworkEvent::Failed { errand, reason } => {
+            NetworkEvent::Failed { outbound_id, reason } => {
                 tracing::debug!(?reason, "a request got no answer");
-                Event::Failed { errand: self.ours(errand)? }
+                Event::Failed { outbound_id: self.ours(outbound_id)? }
             }
             NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
         };
@@ -146,15 +146,15 @@ impl Bridge {
         self.engine += 1;
     }
 
-    fn ours(&self, errand: Errand) -> Option<Errand> {
-        (errand.0 >> ERRAND_BITS == self.engine).then_some(Errand(errand.0 & ERRAND_MASK))
+    fn ours(&self, outbound_id: OutboundId) -> Option<OutboundId> {
+        (outbound_id.0 >> ERRAND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & ERRAND_MASK))
     }
 
     /// Sends a command, with its errand tagged for the current engine. It may block while the swarm is behind, since the swarm never
     /// waits for us. A swarm that has ended is noticed by the end of its events.
     pub fn send(&self, mut command: NetworkCommand) {
-        if let NetworkCommand::Dial { errand, .. } | NetworkCommand::Request { errand, .. } = &mut command {
-            *errand = Errand(self.engine << ERRAND_BITS | errand.0 & ERRAND_MASK);
+        if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
+            *outbound_id = OutboundId(self.engine << ERRAND_BITS | outbound_id.0 & ERRAND_MASK);
         }
         let _ = self.network.blocking_send(command);
     }

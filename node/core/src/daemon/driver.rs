@@ -50,7 +50,7 @@ use super::{
     disk_reserve::Reserve,
     disk_space::DiskWatch,
     engine::{Machine, Opener},
-    event_buffer::Ring,
+    event_buffer::EventBuffer,
     gate::Gate,
     handle::{EngineHandle, Order, Reply, StoreState},
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
@@ -116,7 +116,7 @@ pub struct Driver {
     pub store: Box<dyn Store>,
     pub bridge: Bridge,
     pub network: mpsc::Receiver<NetworkEvent>,
-    pub ring: Arc<Ring>,
+    pub event_buffer: Arc<EventBuffer>,
     pub clock: Clock,
     pub rng: Box<dyn CryptoRng + Send>,
     pub vault_file: Arc<VaultFile>,
@@ -318,7 +318,7 @@ impl Running {
                 let released = self.driver.reserve.release(writes.size_bytes() as u64);
                 self.driver.store.commit(&writes).map_err(ThreadExit::Store)?;
                 drop(released);
-                self.driver.ring.changes.note(&writes);
+                self.driver.event_buffer.changes.note(&writes);
                 if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
                     self.driver.gate.follow(&*self.driver.store)?;
                 }
@@ -337,7 +337,7 @@ impl Running {
                 events.push(event);
             }
             if !events.is_empty() {
-                self.driver.ring.push(events);
+                self.driver.event_buffer.push(events);
             }
         }
         Ok(())
@@ -352,10 +352,10 @@ impl Running {
                     let _ = told.send(outcome.map_err(Failure::from));
                 }
             }
-            Effect::Happened(happening) => self.driver.ring.push([happening]),
-            Effect::Send { errand, link, channel, message } => {
+            Effect::Happened(happening) => self.driver.event_buffer.push([happening]),
+            Effect::Send { outbound_id, link, channel, message } => {
                 if let Some(bytes) = self.bytes_of(message)? {
-                    self.driver.bridge.send(NetworkCommand::Request { errand, link, channel, bytes });
+                    self.driver.bridge.send(NetworkCommand::Request { outbound_id, link, channel, bytes });
                 }
             }
             Effect::Answer { exchange, message } => match self.bytes_of(message)? {
@@ -363,7 +363,9 @@ impl Running {
                 None => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
             },
             Effect::Refuse { exchange } => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
-            Effect::Dial { errand, addresses } => self.driver.bridge.send(NetworkCommand::Dial { errand, addresses }),
+            Effect::Dial { outbound_id, addresses } => {
+                self.driver.bridge.send(NetworkCommand::Dial { outbound_id, addresses })
+            }
             Effect::Close { link } => self.driver.bridge.send(NetworkCommand::Close { link }),
             Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
             Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
@@ -425,7 +427,7 @@ impl Running {
         }
         self.driver.bridge.close_all();
         // The recent events name fields and peers.
-        self.driver.ring.clear();
+        self.driver.event_buffer.clear();
         Ok(())
     }
 

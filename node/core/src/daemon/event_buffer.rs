@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_formats::time_text::known_time;
-use allod_protocol::step::command::Happening;
+use allod_protocol::step::command::WatchEvent;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::sync::{OwnedSemaphorePermit, watch};
@@ -17,7 +17,7 @@ use tokio::sync::{OwnedSemaphorePermit, watch};
 use super::limits::RING_MAX;
 
 /// A ring buffer of recent events.
-pub struct Ring {
+pub struct EventBuffer {
     /// Tells ids of this process from those of an earlier one.
     run: String,
     kept: Mutex<Kept>,
@@ -31,7 +31,7 @@ pub struct Ring {
 struct Kept {
     /// The number of the oldest that is kept; numbers begin at 1.
     first: u64,
-    happenings: VecDeque<Arc<Happening>>,
+    happenings: VecDeque<Arc<WatchEvent>>,
 }
 
 /// An event as a watcher gets it. Members that are empty are left out.
@@ -49,14 +49,14 @@ pub struct EventJson {
 }
 
 /// An event is written only when a watcher wants it: an import makes many that nobody reads.
-fn json_of(happening: &Happening) -> serde_json::Value {
-    let Happening { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
+fn json_of(happening: &WatchEvent) -> serde_json::Value {
+    let WatchEvent { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
     let mut json = json!(EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors });
     json.as_object_mut().expect("a struct is an object").retain(|_, value| !value.is_null() && *value != json!([]));
     json
 }
 
-impl Ring {
+impl EventBuffer {
     /// An empty ring; `run` is different at each start.
     #[must_use]
     pub fn new(run: String) -> Self {
@@ -69,7 +69,7 @@ impl Ring {
     }
 
     /// Appends events, and wakes the watchers once.
-    pub fn push(&self, happenings: impl IntoIterator<Item = Happening>) {
+    pub fn push(&self, happenings: impl IntoIterator<Item = WatchEvent>) {
         let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         for happening in happenings {
             if kept.happenings.len() == RING_MAX {
@@ -127,7 +127,7 @@ impl Ring {
     }
 
     /// The event after this number, with its own number. Fails if that event is no longer kept.
-    fn next(&self, after: u64) -> Result<Option<(u64, Arc<Happening>)>, Gone> {
+    fn next(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, Gone> {
         let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
         let newest = kept.first + kept.happenings.len() as u64 - 1;
         if after > newest {
@@ -150,7 +150,7 @@ struct Gone {
 }
 
 pub struct Watcher {
-    ring: Arc<Ring>,
+    event_buffer: Arc<EventBuffer>,
     newest: watch::Receiver<u64>,
     stopping: watch::Receiver<bool>,
     after: u64,
@@ -160,22 +160,28 @@ pub struct Watcher {
 impl Watcher {
     /// A watcher of what comes after the event `last_id`, or from now on.
     pub fn new(
-        ring: Arc<Ring>,
+        event_buffer: Arc<EventBuffer>,
         last_id: Option<&str>,
         stopping: watch::Receiver<bool>,
         seat: OwnedSemaphorePermit,
     ) -> Self {
-        Self { newest: ring.newest.subscribe(), after: ring.after(last_id), ring, stopping, _seat: seat }
+        Self {
+            newest: event_buffer.newest.subscribe(),
+            after: event_buffer.after(last_id),
+            event_buffer,
+            stopping,
+            _seat: seat,
+        }
     }
 
     /// The next event; none once the node stops.
     pub async fn next(&mut self) -> Option<Watched> {
         loop {
             self.newest.mark_unchanged();
-            match self.ring.next(self.after) {
+            match self.event_buffer.next(self.after) {
                 Ok(Some((number, told))) => {
                     self.after = number;
-                    let id = format!("{}.{number}", self.ring.run);
+                    let id = format!("{}.{number}", self.event_buffer.run);
                     return Some(Watched { id: Some(id), event: told.event, data: json_of(&told).to_string() });
                 }
                 Ok(None) => {}
@@ -214,8 +220,8 @@ mod tests {
 
     use super::*;
 
-    fn happening(event: &'static str) -> Happening {
-        Happening {
+    fn happening(event: &'static str) -> WatchEvent {
+        WatchEvent {
             at: Timestamp::from_millis(0),
             id: None,
             event,
@@ -229,25 +235,25 @@ mod tests {
 
     #[test]
     fn a_watcher_hears_each_once_and_in_order() {
-        let ring = Ring::new("a".to_owned());
-        ring.push([happening("granted")]);
-        let after = ring.after(None);
-        assert_eq!(ring.next(after).unwrap().map(|told| told.0), None);
-        ring.push([happening("revoked")]);
-        let (number, told) = ring.next(after).unwrap().unwrap();
+        let event_buffer = EventBuffer::new("a".to_owned());
+        event_buffer.push([happening("granted")]);
+        let after = event_buffer.after(None);
+        assert_eq!(event_buffer.next(after).unwrap().map(|told| told.0), None);
+        event_buffer.push([happening("revoked")]);
+        let (number, told) = event_buffer.next(after).unwrap().unwrap();
         assert_eq!((number, told.event), (2, "revoked"));
         assert_eq!(json_of(&told).to_string(), r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#);
-        assert!(ring.next(number).unwrap().is_none());
+        assert!(event_buffer.next(number).unwrap().is_none());
     }
 
     #[tokio::test]
     async fn what_happens_just_as_a_watcher_found_nothing_new_wakes_it() {
         const TIMES: u64 = 20_000;
-        let ring = Arc::new(Ring::new("a".to_owned()));
+        let event_buffer = Arc::new(EventBuffer::new("a".to_owned()));
         let (_stops, stopping) = watch::channel(false);
         let seat = Arc::new(tokio::sync::Semaphore::new(1)).acquire_owned().await.unwrap();
-        let (newest, heard) = (ring.newest.subscribe(), Arc::new(AtomicU64::new(0)));
-        let mut watcher = Watcher { ring: Arc::clone(&ring), newest, stopping, after: 0, _seat: seat };
+        let (newest, heard) = (event_buffer.newest.subscribe(), Arc::new(AtomicU64::new(0)));
+        let mut watcher = Watcher { event_buffer: Arc::clone(&event_buffer), newest, stopping, after: 0, _seat: seat };
         // The next happens as soon as the last was heard, which is when the watcher looks for it and then sleeps.
         let seen = Arc::clone(&heard);
         let happens = std::thread::spawn(move || {
@@ -255,7 +261,7 @@ mod tests {
                 while seen.load(Ordering::Acquire) < number {
                     std::thread::yield_now();
                 }
-                ring.push([happening("used")]);
+                event_buffer.push([happening("used")]);
             }
         });
         for number in 1..=TIMES {
@@ -268,32 +274,35 @@ mod tests {
 
     #[test]
     fn one_that_comes_back_hears_what_it_missed_while_it_is_kept() {
-        let ring = Ring::new("a".to_owned());
+        let event_buffer = EventBuffer::new("a".to_owned());
         for _ in 0..RING_MAX + 10 {
-            ring.push([happening("used")]);
+            event_buffer.push([happening("used")]);
         }
-        assert_eq!(ring.next(ring.after(Some("a.500"))).unwrap().unwrap().0, 501);
-        assert_eq!(ring.next(ring.after(Some("a.3"))).err(), Some(Gone { resume_after: 10, count: Some(7) }));
+        assert_eq!(event_buffer.next(event_buffer.after(Some("a.500"))).unwrap().unwrap().0, 501);
+        assert_eq!(
+            event_buffer.next(event_buffer.after(Some("a.3"))).err(),
+            Some(Gone { resume_after: 10, count: Some(7) })
+        );
     }
 
     #[test]
     fn what_was_forgotten_is_missing_and_the_next_is_heard() {
-        let ring = Ring::new("a".to_owned());
-        ring.push([happening("granted")]);
-        ring.clear();
+        let event_buffer = EventBuffer::new("a".to_owned());
+        event_buffer.push([happening("granted")]);
+        event_buffer.clear();
         for last_id in ["a.0", "b.1"] {
-            let gone = ring.next(ring.after(Some(last_id))).err().unwrap();
-            assert!(ring.next(gone.resume_after).unwrap().is_none(), "{last_id}");
+            let gone = event_buffer.next(event_buffer.after(Some(last_id))).err().unwrap();
+            assert!(event_buffer.next(gone.resume_after).unwrap().is_none(), "{last_id}");
         }
-        ring.push([happening("revoked")]);
-        assert_eq!(ring.next(1).unwrap().unwrap().1.event, "revoked");
+        event_buffer.push([happening("revoked")]);
+        assert_eq!(event_buffer.next(1).unwrap().unwrap().1.event, "revoked");
     }
 
     #[test]
     fn an_id_of_an_earlier_start_says_that_something_is_missing() {
-        let ring = Ring::new("b".to_owned());
+        let event_buffer = EventBuffer::new("b".to_owned());
         for last_id in ["a.1", "b.7", "", "b.x"] {
-            let gone = ring.next(ring.after(Some(last_id))).err();
+            let gone = event_buffer.next(event_buffer.after(Some(last_id))).err();
             assert_eq!(gone, Some(Gone { resume_after: 0, count: None }), "{last_id}");
         }
     }

@@ -21,14 +21,14 @@ use allod_platform::rng;
 use allod_protocol::{
     engine::Step,
     model::{
-        id::{Errand, RelationshipId},
+        id::{OutboundId, RelationshipId},
         refusal::Refusal,
         time::{Now, Timestamp},
     },
     step::{
         command::{
-            Answer, Command, Happening, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView,
-            Ticket, VerifiedView, WrittenView,
+            Answer, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView, Ticket,
+            VerifiedView, WatchEvent, WrittenView,
         },
         effect::{Effect, Message},
         event::Event,
@@ -89,7 +89,7 @@ impl Puppet {
                     let bytes = vec![7; *self.script.write_bytes.lock().unwrap()];
                     step.writes.put(row_key(self.writes), bytes);
                     step.writes.put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
-                    step.effects.push(Effect::Happened(Happening {
+                    step.effects.push(Effect::Happened(WatchEvent {
                         at: now.wall,
                         id: None,
                         event: "field_changed",
@@ -129,8 +129,10 @@ impl Puppet {
             Command::List { .. } => Ok(Answer::Records(Listing { items: Vec::new(), next: None })),
             Command::Peer { name } => Err(Refusal::NoPeer { name, nearest: String::new() }),
             Command::Sync { .. } => {
-                step.effects
-                    .push(Effect::Dial { errand: Errand(5), addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()] });
+                step.effects.push(Effect::Dial {
+                    outbound_id: OutboundId(5),
+                    addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()],
+                });
                 Ok(Answer::Done)
             }
             Command::Remove { .. } => {

@@ -21,7 +21,7 @@ use super::{
     bridge::Listening,
     clock::Clock,
     engine::MakeOpener,
-    event_buffer::Ring,
+    event_buffer::EventBuffer,
     gate::{Gate, fingerprint},
     handle::EngineHandle,
     not_listening, passphrase, vault_file,
@@ -41,7 +41,7 @@ pub struct Node {
     pub network: mpsc::Sender<NetworkCommand>,
     pub engine: EngineHandle,
     pub gate: Arc<Gate>,
-    pub ring: Arc<Ring>,
+    pub event_buffer: Arc<EventBuffer>,
     pub vault_file: Arc<VaultFile>,
     pub make_opener: MakeOpener,
     pub stages: Stages,
@@ -118,8 +118,8 @@ impl Node {
 
     /// What happened of late.
     #[must_use]
-    pub fn ring(&self) -> Arc<Ring> {
-        Arc::clone(&self.ring)
+    pub fn event_buffer(&self) -> Arc<EventBuffer> {
+        Arc::clone(&self.event_buffer)
     }
 
     /// Becomes true when the control socket closes.

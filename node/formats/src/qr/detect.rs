@@ -157,8 +157,8 @@ mod tests {
     fn tiled(width: u32, height: u32) -> GrayImage {
         let from_centre = |place: u32| (place % 9).abs_diff(4);
         GrayImage::from_fn(width, height, |x, y| {
-            let ring = from_centre(x).max(from_centre(y));
-            Luma([if ring == 2 || ring == 4 { 255 } else { 0 }])
+            let event_buffer = from_centre(x).max(from_centre(y));
+            Luma([if event_buffer == 2 || event_buffer == 4 { 255 } else { 0 }])
         })
     }
 

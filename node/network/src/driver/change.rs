@@ -63,7 +63,7 @@ mod tests {
     use tokio::sync::mpsc;
 
     use super::*;
-    use crate::{Errand, NetworkConfig, admission::Seats, watch::Watch};
+    use crate::{NetworkConfig, OutboundId, admission::Seats, watch::Watch};
 
     #[tokio::test]
     async fn after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay() {
@@ -73,7 +73,7 @@ mod tests {
         let peers = [(); 5].map(|()| PeerId::random());
         let [silent, answering, pairing, asked_later, _idle] = peers.map(|peer| driver.links.add(peer, true, start));
         for (link, channel) in [(silent, Channel::Session), (answering, Channel::Session), (pairing, Channel::Pair)] {
-            driver.request(Errand(link.0), link, channel, vec![1]).unwrap();
+            driver.request(OutboundId(link.0), link, channel, vec![1]).unwrap();
         }
         driver.watch = Watch::of_another_network(start);
         let now = start + limits::WATCH_INTERVAL;
@@ -85,7 +85,7 @@ mod tests {
         driver.give_up_silent_links(now + limits::DOUBTED_ANSWER);
         assert_eq!(events.try_recv(), Ok(NetworkEvent::LinkDown { link: silent }));
         for link in [answering, asked_later] {
-            driver.request(Errand(link.0 + 10), link, Channel::Session, vec![1]).unwrap();
+            driver.request(OutboundId(link.0 + 10), link, Channel::Session, vec![1]).unwrap();
         }
         driver.give_up_silent_links(Instant::now() + limits::DOUBTED_ANSWER);
         assert_eq!(events.try_recv(), Ok(NetworkEvent::LinkDown { link: asked_later }));

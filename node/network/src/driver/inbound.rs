@@ -40,11 +40,11 @@ impl SwarmLoop {
             }
             SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => self.on_closed(peer_id),
             SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {
-                if let Some(errand) = self.dialling.errand(connection_id)
+                if let Some(outbound_id) = self.dialling.outbound_id(connection_id)
                     && let Some(reason) =
-                        self.dialling.failed(errand, connection_id, dial_failure(&error), Instant::now())
+                        self.dialling.failed(outbound_id, connection_id, dial_failure(&error), Instant::now())
                 {
-                    self.dial_failed(errand, reason);
+                    self.dial_failed(outbound_id, reason);
                 }
             }
             SwarmEvent::NewListenAddr { listener_id, address } => {
@@ -91,7 +91,7 @@ impl SwarmLoop {
 
     fn on_established(&mut self, peer: PeerId, connection: ConnectionId) {
         let dialled = match self.dialling.established(connection) {
-            Established::Won(errand) => Some(errand),
+            Established::Won(outbound_id) => Some(outbound_id),
             Established::Foreign => None,
             Established::TooLate => {
                 self.swarm.close_connection(connection);
@@ -135,18 +135,18 @@ impl SwarmLoop {
                 if matches!(response, Frame::Refused) {
                     self.watch.failed(Instant::now());
                 }
-                let Some(errand) = self.settle(channel, request_id) else { return };
-                let failed = |reason| NetworkEvent::Failed { errand, reason };
+                let Some(outbound_id) = self.settle(channel, request_id) else { return };
+                let failed = |reason| NetworkEvent::Failed { outbound_id, reason };
                 self.outbox.must(match response {
                     Frame::Whole { bytes, room } => {
-                        NetworkEvent::Answered { errand, bytes: Received::new(bytes, room) }
+                        NetworkEvent::Answered { outbound_id, bytes: Received::new(bytes, room) }
                     }
                     Frame::TooLarge { announced_bytes } => failed(RequestFailure::AnswerTooLarge { announced_bytes }),
                     Frame::Refused => failed(RequestFailure::Refused),
                 });
             }
             rr::Event::OutboundFailure { request_id, error, .. } => {
-                let Some(errand) = self.settle(channel, request_id) else { return };
+                let Some(outbound_id) = self.settle(channel, request_id) else { return };
                 self.watch.failed(Instant::now());
                 let reason = match error {
                     OutboundFailure::DialFailure => RequestFailure::Gone,
@@ -154,7 +154,7 @@ impl SwarmLoop {
                     OutboundFailure::UnsupportedProtocols => RequestFailure::Unsupported,
                     OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => RequestFailure::Broken,
                 };
-                self.outbox.must(NetworkEvent::Failed { errand, reason });
+                self.outbox.must(NetworkEvent::Failed { outbound_id, reason });
             }
             rr::Event::InboundFailure { request_id, .. } => {
                 if let Some(&exchange) = self.by_request.get(&(channel, request_id)) {
@@ -166,13 +166,13 @@ impl SwarmLoop {
     }
 
     /// Removes a finished request of ours and frees its slot in the window.
-    fn settle(&mut self, channel: Channel, request: OutboundRequestId) -> Option<super::Errand> {
-        let (errand, link) = self.requests.remove(&(channel, request))?;
+    fn settle(&mut self, channel: Channel, request: OutboundRequestId) -> Option<super::OutboundId> {
+        let (outbound_id, link) = self.requests.remove(&(channel, request))?;
         if let Some((_, state)) = self.links.of_link(link) {
             state.requests -= 1;
             state.used = Instant::now();
         }
-        Some(errand)
+        Some(outbound_id)
     }
 
     /// Passes a request on, or refuses it by dropping `reply`.
@@ -265,7 +265,7 @@ mod tests {
     use tokio::sync::mpsc;
 
     use super::*;
-    use crate::{DialFailure, Errand, NetworkCommand, NetworkConfig, admission::Seats};
+    use crate::{DialFailure, NetworkCommand, NetworkConfig, OutboundId, admission::Seats};
 
     #[tokio::test]
     async fn an_address_that_the_machine_lost_is_told_no_more() {
@@ -308,9 +308,9 @@ mod tests {
         let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();
         // As it was when the machine had just got its address.
         driver.routes = Routes::default();
-        let errand = Errand(1);
-        driver.on_command(NetworkCommand::Dial { errand, addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()] });
+        let outbound_id = OutboundId(1);
+        driver.on_command(NetworkCommand::Dial { outbound_id, addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()] });
         let reason = DialFailure::BadAddress;
-        assert!(events.try_recv() == Ok(NetworkEvent::DialFailed { errand, reason }));
+        assert!(events.try_recv() == Ok(NetworkEvent::DialFailed { outbound_id, reason }));
     }
 }

@@ -8,10 +8,10 @@ use super::{
 
 /// Over this link, and back.
 async fn speak(from: &mut Node, link: Link, to: &mut Node) {
-    let errand = from.request(link, Channel::Session, vec![1]).await;
+    let outbound_id = from.request(link, Channel::Session, vec![1]).await;
     let (_, exchange, _, bytes) = to.asked().await;
     to.answer(exchange, bytes).await;
-    assert_eq!(from.result(errand).await, Ok(vec![1]));
+    assert_eq!(from.result(outbound_id).await, Ok(vec![1]));
 }
 
 #[tokio::test]
@@ -93,8 +93,8 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
         // Requests always wait for the driver, also when the slower one comes; those over the window are refused on this side.
         let commands = alice.commands.clone();
         let flood = tokio::spawn(async move {
-            for errand in (1_000..).map(Errand) {
-                let request = NetworkCommand::Request { errand, link, channel: Channel::Session, bytes: vec![1] };
+            for outbound_id in (1_000..).map(OutboundId) {
+                let request = NetworkCommand::Request { outbound_id, link, channel: Channel::Session, bytes: vec![1] };
                 if commands.send(request).await.is_err() {
                     return;
                 }
@@ -166,7 +166,7 @@ async fn restarted(listen: &[String]) -> Node {
         loop {
             let (sender, events) = mpsc::channel(256);
             if let Ok(commands) = driver::start(in_company(config.clone()), Seats::default(), sender) {
-                return Node { commands, events, unread: VecDeque::new(), addresses: listen.to_vec(), errands: 0 };
+                return Node { commands, events, unread: VecDeque::new(), addresses: listen.to_vec(), outbound_ids: 0 };
             }
             tokio::task::yield_now().await;
         }

@@ -19,11 +19,11 @@ async fn dialers(count: usize) -> Vec<Node> {
 async fn takes_the_seat(stranger: &mut Node, node: &mut Node) {
     let link = stranger.dial(&node.addresses).await.expect("the proven peer left its seat");
     let here = node.link_up().await;
-    let errand = node.request(here, Channel::Session, vec![1]).await;
+    let outbound_id = node.request(here, Channel::Session, vec![1]).await;
     let (over, exchange, _, _) = stranger.asked().await;
     assert_eq!(over, link);
     stranger.answer(exchange, vec![2]).await;
-    assert_eq!(node.result(errand).await, Ok(vec![2]));
+    assert_eq!(node.result(outbound_id).await, Ok(vec![2]));
 }
 
 #[tokio::test]
@@ -85,8 +85,8 @@ async fn a_dial_more_than_the_limit_fails_at_once() {
     let address = format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port());
     let mut node = Node::listening(&[]).await;
     for _ in 0..limits::PENDING_OUT {
-        let errand = node.errand();
-        node.send(NetworkCommand::Dial { errand, addresses: vec![address.clone()] }).await;
+        let outbound_id = node.outbound_id();
+        node.send(NetworkCommand::Dial { outbound_id, addresses: vec![address.clone()] }).await;
     }
     assert_eq!(node.dial(&[address]).await, Err(DialFailure::Busy));
     assert!(node.unread.is_empty(), "none of those before it has ended");
@@ -234,9 +234,9 @@ async fn an_idle_stranger_is_closed_and_a_proven_peer_is_not() {
     let stranger = node.link_up().await;
     node.link_down(stranger).await;
     peers[1].link_down(stranger_there).await;
-    let errand = peers[0].request(proven_there, Channel::Session, vec![1]).await;
+    let outbound_id = peers[0].request(proven_there, Channel::Session, vec![1]).await;
     let (over, exchange, _, _) = node.asked().await;
     assert_eq!(over, proven);
     node.answer(exchange, vec![2]).await;
-    assert_eq!(peers[0].result(errand).await, Ok(vec![2]));
+    assert_eq!(peers[0].result(outbound_id).await, Ok(vec![2]));
 }

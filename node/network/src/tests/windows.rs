@@ -71,22 +71,22 @@ async fn a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the
 async fn our_own_message_over_the_cap_never_leaves() {
     let (mut alice, out, mut shop, back) = linked(QUIC).await;
     for channel in [Channel::Pair, Channel::Session] {
-        let errand = alice.request(out, channel, vec![0; frame_max_bytes(channel) + 1]).await;
-        assert_eq!(alice.result(errand).await, Err(RequestFailure::TooLarge));
+        let outbound_id = alice.request(out, channel, vec![0; frame_max_bytes(channel) + 1]).await;
+        assert_eq!(alice.result(outbound_id).await, Err(RequestFailure::TooLarge));
     }
-    let errand = alice.request(out, Channel::Session, vec![1]).await;
+    let outbound_id = alice.request(out, Channel::Session, vec![1]).await;
     let (link, exchange, _, bytes) = shop.asked().await;
     assert_eq!((link, bytes), (back, vec![1]), "it is the first that comes");
     shop.answer(exchange, vec![0; frame_max_bytes(Channel::Session) + 1]).await;
-    assert_eq!(alice.result(errand).await, Err(RequestFailure::Refused));
+    assert_eq!(alice.result(outbound_id).await, Err(RequestFailure::Refused));
 }
 
 #[tokio::test]
 async fn the_seventeenth_request_of_ours_is_busy_until_one_is_answered() {
     let (mut alice, out, mut shop, _) = linked(TCP).await;
-    let mut errands = Vec::new();
+    let mut outbound_ids = Vec::new();
     for _ in 0..limits::WINDOW_REQUESTS {
-        errands.push(alice.request(out, Channel::Session, vec![1]).await);
+        outbound_ids.push(alice.request(out, Channel::Session, vec![1]).await);
     }
     let over = alice.request(out, Channel::Pair, vec![1]).await;
     assert_eq!(alice.result(over).await, Err(RequestFailure::Busy), "both channels share the window");
@@ -354,8 +354,8 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
     // Each of these brings an event that the engine must get.
     let count = (limits::EVENTS_KEPT + limits::COMMANDS_WAITING * 2) as u64;
     let speaks = async {
-        for errand in (0..count).map(Errand) {
-            let request = NetworkCommand::Request { errand, link: Link(0), channel: Channel::Pair, bytes: vec![] };
+        for outbound_id in (0..count).map(OutboundId) {
+            let request = NetworkCommand::Request { outbound_id, link: Link(0), channel: Channel::Pair, bytes: vec![] };
             commands.send(request).await.unwrap();
         }
     };
@@ -363,8 +363,8 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
     let mut stranger = Node::listening(&[]).await;
     let link = stranger.dial(&addresses).await.expect("looks established");
     stranger.link_down(link).await;
-    for errand in (0..count).map(Errand) {
-        let failed = NetworkEvent::Failed { errand, reason: RequestFailure::Gone };
+    for outbound_id in (0..count).map(OutboundId) {
+        let failed = NetworkEvent::Failed { outbound_id, reason: RequestFailure::Gone };
         assert!(events.recv().await == Some(failed), "in order, and nothing of the stranger between them");
     }
     let link = stranger.dial(&addresses).await.expect("is let in now");
@@ -406,16 +406,16 @@ async fn a_request_without_an_answer_times_out_on_both_sides() {
     let mut shop = Node::start(NetworkConfig { listen, pacing, ..NetworkConfig::default() }).await;
     let mut alice = Node::start(NetworkConfig { pacing, ..NetworkConfig::default() }).await;
     let out = alice.dial(&shop.addresses).await.unwrap();
-    let errand = alice.request(out, Channel::Session, vec![1]).await;
+    let outbound_id = alice.request(out, Channel::Session, vec![1]).await;
     let (_, late, _, _) = shop.asked().await;
     assert!(matches!(
-        alice.result(errand).await,
+        alice.result(outbound_id).await,
         Err(RequestFailure::Timeout | RequestFailure::Refused | RequestFailure::Broken)
     ));
     shop.answer(late, vec![2]).await;
-    let errand = alice.request(out, Channel::Session, vec![3]).await;
+    let outbound_id = alice.request(out, Channel::Session, vec![3]).await;
     let (_, exchange, _, bytes) = shop.asked().await;
     assert_eq!(bytes, [3]);
     shop.answer(exchange, vec![4]).await;
-    assert_eq!(alice.result(errand).await, Ok(vec![4]), "the late answer went nowhere");
+    assert_eq!(alice.result(outbound_id).await, Ok(vec![4]), "the late answer went nowhere");
 }

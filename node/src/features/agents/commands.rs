@@ -8,7 +8,7 @@ use serde_json::json;
 use super::routes::{AgentJson, HERE};
 use crate::{
     api::gate::NEEDED,
-    cli::{Done, Ending, Screen, Session, answers, asking, asking::passphrase_question, forms},
+    cli::{CliError, Done, Screen, Session, answers, asking, asking::passphrase_question, forms},
     client::{ClientError, Url},
     messages::{Facts, for_shell},
 };
@@ -62,9 +62,9 @@ pub fn wants_passphrase(error: &ClientError) -> bool {
 async fn type_passphrase(session: &Session) -> Done {
     // The question goes to the terminal itself, so the output may be redirected.
     if std::fs::File::open("/dev/tty").is_err() || !asking::is_attended() {
-        return Err(Ending::failed(Code::Locked, NEEDED, Facts::none()));
+        return Err(CliError::failed(Code::Locked, NEEDED, Facts::none()));
     }
-    process::keep_out_others().map_err(Ending::internal)?;
+    process::keep_out_others().map_err(CliError::internal)?;
     session.client.prove(&asking::hidden(passphrase_question(session)).await?);
     Ok(())
 }

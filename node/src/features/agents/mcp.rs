@@ -26,7 +26,7 @@ use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::tools::{FIELDS_MAX, NOT_RUNNING, REASON_MAX_CHARS};
 use crate::{
-    cli::{Done, Ending, Session},
+    cli::{CliError, Done, Session},
     client::{Client, ClientError, Url},
     messages::Facts,
 };
@@ -76,9 +76,9 @@ pub async fn serve(
     streams: (impl AsyncRead + Send + Unpin + 'static, impl AsyncWrite + Send + Unpin + 'static),
 ) -> Done {
     match (Server { client, tools: tools() }).serve(streams).await {
-        Ok(running) => running.waiting().await.map(drop).map_err(Ending::internal),
+        Ok(running) => running.waiting().await.map(drop).map_err(CliError::internal),
         Err(ServerInitializeError::ConnectionClosed(_)) => Ok(()),
-        Err(_) => Err(Ending::failed(Code::Usage, "agent-not-mcp", Facts::none())),
+        Err(_) => Err(CliError::failed(Code::Usage, "agent-not-mcp", Facts::none())),
     }
 }
 

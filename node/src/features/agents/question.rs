@@ -15,7 +15,7 @@ use super::shown::{goes_to, may_keep, passphrase, when, wrong};
 use crate::{
     client::Url,
     page::{
-        Choice, Guest, Room, Sent, Shown, Speech, back, bdi, go, lent_row, list, marked, number, text,
+        Choice, Locale, PageContext, Sent, Shown, Tab, back, bdi, go, lent_row, list, marked, number, text,
         things::{purpose, selector_label},
         time,
     },
@@ -26,12 +26,12 @@ fn wished(ask: &Value) -> Duration {
 }
 
 /// The longer time on offer: what it asked for, or else the rest of the day.
-fn longer(speech: &Speech, ask: &Value) -> Option<Timestamp> {
+fn longer(locale: &Locale, ask: &Value) -> Option<Timestamp> {
     let now = time_text::now();
     if wished(ask) > AGENT_LOAN {
         return Some(now.after(wished(ask)));
     }
-    let tonight = time(&speech.end_of_day(&speech.day_ahead(0).to_string())?.into())?;
+    let tonight = time(&locale.end_of_day(&locale.day_ahead(0).to_string())?.into())?;
     Some(tonight.min(now.after(AGENT_LOAN_MAX))).filter(|end| *end > now.after(AGENT_LOAN))
 }
 
@@ -40,19 +40,19 @@ fn value<'a>(ask: &'a Value, path: &str) -> Option<&'a str> {
 }
 
 /// The question. After a mistake, `sent` keeps what the person had unticked.
-pub fn screen(guest: &Guest, ask: &Value, sent: Option<(&Sent, Markup)>) -> Response {
-    let (speech, id, runs_at) = (&guest.speech, text(&ask["ask"]), text(&ask["agent"]["runs_at"]));
+pub fn screen(context: &PageContext, ask: &Value, sent: Option<(&Sent, Markup)>) -> Response {
+    let (locale, id, runs_at) = (&context.locale, text(&ask["ask"]), text(&ask["agent"]["runs_at"]));
     let (span, (sent, mistake)) = (wished(ask).min(AGENT_LOAN), sent.unzip());
     let paths = Vec::from_iter(list(&ask["selectors"]).iter().map(|each| text(&each["selector"])));
     let minutes = || ("minutes", (span.as_secs() / 60).into());
     let title = || [("peer", text(&ask["peer"]).into()), ("count", paths.len().into()), minutes()];
     let content = html! {
-        (back("/", speech.word("page-place-today")))
-        div.top { h1 { (speech.say("agent-asks", title())) } p.lead { (goes_to(speech, runs_at)) } }
-        form.stack method="post" action=(guest.to(&format!("/assistant-asks/{id}"))) {
+        (back("/", locale.word("page-place-today")))
+        div.top { h1 { (locale.say("agent-asks", title())) } p.lead { (goes_to(locale, runs_at)) } }
+        form.stack method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
             fieldset.part {
-                legend { (speech.word("agent-exactly")) }
-                p { (speech.word("page-ask-untick")) }
+                legend { (locale.word("agent-exactly")) }
+                p { (locale.word("page-ask-untick")) }
                 div.asked {
                     @for (place, path) in paths.iter().enumerate() {
                         @let value = value(ask, path);
@@ -61,82 +61,82 @@ pub fn screen(guest: &Guest, ask: &Value, sent: Option<(&Sent, Markup)>) -> Resp
                         div.item {
                             input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked] disabled[value.is_none()];
                             label for={ "thing" (place) } {
-                                span.what { (bdi(&selector_label(speech, path))) } " "
-                                @if let Some(value) = value { span.value { (marked(value)) } " " span.stays { (speech.word(if is_delicate { "page-ask-delicate" } else { "agent-stays" })) } }
-                                @else { span.soft { (speech.word("agent-missing")) } }
+                                span.what { (bdi(&selector_label(locale, path))) } " "
+                                @if let Some(value) = value { span.value { (marked(value)) } " " span.stays { (locale.word(if is_delicate { "page-ask-delicate" } else { "agent-stays" })) } }
+                                @else { span.soft { (locale.word("agent-missing")) } }
                             }
                         }
                     }
                 }
             }
             section.part {
-                h2 { (speech.word("agent-why")) }
-                p.lead { (speech.say("agent-quoted", [("reason", text(&ask["reason"]).into())])) }
-                p.soft { (speech.word("agent-own-words")) }
+                h2 { (locale.word("agent-why")) }
+                p.lead { (locale.say("agent-quoted", [("reason", text(&ask["reason"]).into())])) }
+                p.soft { (locale.word("agent-own-words")) }
                 @if ask["purpose"] != "RequestedServiceProvision" {
-                    p { (speech.say("page-ask-purpose", [("purpose", purpose(speech, ask).into())])) }
+                    p { (locale.say("page-ask-purpose", [("purpose", purpose(locale, ask).into())])) }
                 }
             }
             fieldset.part {
-                legend { (speech.word("agent-how-long")) }
+                legend { (locale.word("agent-how-long")) }
                 div.choices {
-                    @let hour = speech.say("agent-hour", [minutes(), ("until", speech.clock(time_text::now().after(span)).into())]);
-                    (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, speech.word("agent-hour-then")))
-                    @if let Some(end) = longer(speech, ask) {
-                        @let until = speech.say(if wished(ask) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(speech, end).into())]);
-                        (Choice::new("radio", "span", "u2", "longer").titled(until, speech.word("agent-longer-then")))
+                    @let hour = locale.say("agent-hour", [minutes(), ("until", locale.clock(time_text::now().after(span)).into())]);
+                    (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, locale.word("agent-hour-then")))
+                    @if let Some(end) = longer(locale, ask) {
+                        @let until = locale.say(if wished(ask) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(locale, end).into())]);
+                        (Choice::new("radio", "span", "u2", "longer").titled(until, locale.word("agent-longer-then")))
                     }
                 }
             }
-            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.word("agent-any-time")) " " (may_keep(speech, runs_at)) } }
+            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("agent-any-time")) " " (may_keep(locale, runs_at)) } }
             div.part {
-                (passphrase(speech, Some("agent-passphrase-why"), mistake))
+                (passphrase(locale, Some("agent-passphrase-why"), mistake))
                 div.actions {
-                    button.counts { (speech.word("page-ask-lend")) }
-                    button.second formaction=(guest.to(&format!("/asks/{id}/why"))) { (speech.word("page-ask-no")) }
-                    a href="/" { (speech.word("page-ask-later")) }
+                    button.counts { (locale.word("page-ask-lend")) }
+                    button.second formaction=(context.to(&format!("/asks/{id}/why"))) { (locale.word("page-ask-no")) }
+                    a href="/" { (locale.word("page-ask-later")) }
                 }
             }
         }
     };
-    guest.question(Room::Companies, &speech.text("agent-asks", title()), &content)
+    context.question(Tab::Companies, &locale.text("agent-asks", title()), &content)
 }
 
 /// The second step, before more than an hour. Nothing is lent yet.
-fn once_more(guest: &Guest, ask: &Value, sent: &Sent, end: Timestamp, mistake: Option<Markup>) -> Response {
-    let (speech, id) = (&guest.speech, text(&ask["ask"]));
-    let title = || [("peer", text(&ask["peer"]).into()), ("until", when(speech, end).into())];
+fn once_more(context: &PageContext, ask: &Value, sent: &Sent, end: Timestamp, mistake: Option<Markup>) -> Response {
+    let (locale, id) = (&context.locale, text(&ask["ask"]));
+    let title = || [("peer", text(&ask["peer"]).into()), ("until", when(locale, end).into())];
     let content = html! {
-        (back(&format!("/asks/{id}"), speech.word("agent-back")))
-        div.top { h1 { (speech.say("agent-longer-ask", title())) } p.lead { (goes_to(speech, text(&ask["agent"]["runs_at"]))) } }
-        dl.record { @for path in sent.all("lend") { (lent_row(&selector_label(speech, path), value(ask, path).unwrap_or_default())) } }
-        form.part method="post" action=(guest.to(&format!("/assistant-asks/{id}"))) {
+        (back(&format!("/asks/{id}"), locale.word("agent-back")))
+        div.top { h1 { (locale.say("agent-longer-ask", title())) } p.lead { (goes_to(locale, text(&ask["agent"]["runs_at"]))) } }
+        dl.record { @for path in sent.all("lend") { (lent_row(&selector_label(locale, path), value(ask, path).unwrap_or_default())) } }
+        form.part method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
             @for path in sent.all("lend") { input type="hidden" name="lend" value=(path); }
             input type="hidden" name="until" value=(time_text::rfc3339(end));
-            (passphrase(speech, None, mistake))
-            div.actions { button { (speech.word("agent-longer-do")) } a href={ "/asks/" (id) } { (speech.word("page-not-now")) } }
+            (passphrase(locale, None, mistake))
+            div.actions { button { (locale.word("agent-longer-do")) } a href={ "/asks/" (id) } { (locale.word("page-not-now")) } }
         }
     };
-    guest.question(Room::Companies, &speech.text("agent-longer-ask", title()), &content)
+    context.question(Tab::Companies, &locale.text("agent-longer-ask", title()), &content)
 }
 
-pub async fn lend(guest: Guest, id: String, sent: Sent) -> Shown {
+pub async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/asks").part(&id);
-    let ask = guest.get(&url).await?;
+    let ask = context.get(&url).await?;
     if ask["state"] != "open" || ask["agent"].is_null() {
         return Ok(go(Url::new("/asks").part(&id).as_str()));
     }
     if sent.all("lend").is_empty() {
-        return Ok(screen(&guest, &ask, Some((&sent, guest.speech.word("page-ask-nothing-ticked")))));
+        return Ok(screen(&context, &ask, Some((&sent, context.locale.word("page-ask-nothing-ticked")))));
     }
-    if let Some(end) = longer(&guest.speech, &ask).filter(|_| sent.one("span") == "longer") {
-        return Ok(once_more(&guest, &ask, &sent, end, None));
+    if let Some(end) = longer(&context.locale, &ask).filter(|_| sent.one("span") == "longer") {
+        return Ok(once_more(&context, &ask, &sent, end, None));
     }
     let until = time_text::parse_rfc3339(sent.one("until"));
     let answer = json!({ "only": sent.all("lend"), "until": until.map(time_text::rfc3339) });
-    Ok(match (guest.post_proved(&url.word("answer"), answer, sent.exact("pass")).await, until) {
-        (Ok(_), _) => guest.done(&super::shown::path(text(&ask["peer"]), ""), guest.speech.word("agent-go-on")),
-        (Err(error), Some(end)) => once_more(&guest, &ask, &sent, end, Some(wrong(&guest, &error)?)),
-        (Err(error), None) => screen(&guest, &ask, Some((&sent, wrong(&guest, &error)?))),
+    Ok(match (context.post_proved(&url.word("answer"), answer, sent.exact("pass")).await, until) {
+        (Ok(_), _) => context.done(&super::shown::path(text(&ask["peer"]), ""), context.locale.word("agent-go-on")),
+        (Err(error), Some(end)) => once_more(&context, &ask, &sent, end, Some(wrong(&context, &error)?)),
+        (Err(error), None) => screen(&context, &ask, Some((&sent, wrong(&context, &error)?))),
     })
 }

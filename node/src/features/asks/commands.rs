@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::routes::{AskDetailJson, AskJson, AskedJson};
 use crate::{
-    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
+    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
         agents::{commands::goes_to, routes::AgentAskJson},
@@ -71,9 +71,9 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
         let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
         return screen.json_or_say(&answer, "ask-withdrawn", &Facts::none().text("ask", ask));
     }
-    let Some(args) = args.request else { return Err(Ending::usage("cli-no-verb", Facts::none())) };
+    let Some(args) = args.request else { return Err(CliError::usage("cli-no-verb", Facts::none())) };
     if args.paths.is_empty() && args.optional.is_empty() {
-        return Err(Ending::usage("cli-nothing-asked", Facts::none()));
+        return Err(CliError::usage("cli-nothing-asked", Facts::none()));
     }
     let request = forms::without_nulls(json!({
         "peer": args.peer, "selectors": args.paths, "optional": args.optional, "purpose": forms::purpose(&args.purpose)?,
@@ -305,7 +305,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let unset = unset(&ask, &values);
     let chosen = choose(session, &ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
-        return Err(Ending::usage("cli-nothing-chosen", Facts::none().text("ask", args.ask)));
+        return Err(CliError::usage("cli-nothing-chosen", Facts::none().text("ask", args.ask)));
     }
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
     let missing: Vec<&str> =
@@ -318,7 +318,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
             .text("missing", missing.join(", "))
             .text("path", *first)
             .text("lent", only(&lent));
-        return Err(Ending::failed(Code::NotFound, "cli-ask-no-value", facts));
+        return Err(CliError::failed(Code::NotFound, "cli-ask-no-value", facts));
     }
     if consent == Consent::Asked || !screen.is_json() {
         values.retain(|value| is_chosen(leaves_as(value)));
@@ -441,12 +441,12 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     }
     let facts = Facts::none().text("peer", &ask.peer).text("ask", &ask.ask).text("until", screen.moment(end));
     if detail.values.is_empty() {
-        return Err(Ending::failed(Code::NotFound, "agent-no-values", facts));
+        return Err(CliError::failed(Code::NotFound, "agent-no-values", facts));
     }
     let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
     only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
     if only.is_empty() {
-        return Err(Ending::usage("cli-nothing-chosen", facts));
+        return Err(CliError::usage("cli-nothing-chosen", facts));
     }
     if consent == Consent::Asked || !screen.is_json() {
         let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));

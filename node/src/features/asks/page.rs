@@ -8,8 +8,8 @@ use crate::{
     client::Url,
     features::terms,
     page::{
-        Choice, Field, Guest, Item, Page, Rank, Room, Sent, Shown, Speech, back, bdi, company_path, get, get_post, go,
-        lent_row, list, marked, mention_own, own_details, post, take_back_path, tally, text, texts,
+        Choice, Field, Item, Locale, Page, PageContext, Rank, Sent, Shown, Tab, back, bdi, company_path, get, get_post,
+        go, lent_row, list, marked, mention_own, own_details, post, take_back_path, tally, text, texts,
         things::{Thing, gather, parts, purpose, selectors_of},
         time,
     },
@@ -32,7 +32,7 @@ pub fn routes() -> Router<Page> {
 
 /// What is asked for, with the values that would go. What is needed and what is not are never one thing.
 #[must_use]
-pub fn things(speech: &Speech, ask: &Value, values: &[Value]) -> Vec<(Thing, bool)> {
+pub fn things(locale: &Locale, ask: &Value, values: &[Value]) -> Vec<(Thing, bool)> {
     let value = |selector: &str| {
         let mut found = values.iter().filter(|value| value["selector"] == selector || value["path"] == selector);
         if !selector.contains("/*/") {
@@ -44,110 +44,110 @@ pub fn things(speech: &Speech, ask: &Value, values: &[Value]) -> Vec<(Thing, boo
         } else {
             "page-column-many"
         };
-        (count > 0).then(|| json!({ "value": speech.text(id, [("count", count.into())]), "type": "text" }))
+        (count > 0).then(|| json!({ "value": locale.text(id, [("count", count.into())]), "type": "text" }))
     };
     let mut things = Vec::new();
     for needed in [true, false] {
         let asked = list(&ask["selectors"]).iter().filter(|each| (each["required"] == true) == needed);
         let asked: Vec<&str> = asked.map(|each| text(&each["selector"])).collect();
         let values: Vec<_> = asked.iter().copied().map(value).collect();
-        let gathered = gather(speech, asked.into_iter().zip(values.iter().map(Option::as_ref)).collect());
+        let gathered = gather(locale, asked.into_iter().zip(values.iter().map(Option::as_ref)).collect());
         things.extend(gathered.into_iter().map(|thing| (thing, needed)));
     }
     things
 }
 
-async fn all(guest: Guest) -> Shown {
-    let (asks, speech) = (guest.overview().await?.asks.clone(), &guest.speech);
+async fn all(context: PageContext) -> Shown {
+    let (asks, locale) = (context.overview().await?.asks.clone(), &context.locale);
     let content = html! {
-        (back("/", speech.word("page-place-today")))
-        div.top { h1 { (speech.say("page-asks-title", [("count", asks.len().into())])) } }
+        (back("/", locale.word("page-place-today")))
+        div.top { h1 { (locale.say("page-asks-title", [("count", asks.len().into())])) } }
         ul.ledger {
-            @for ask in guest.paged(&asks) {
+            @for ask in context.paged(&asks) {
                 li { div.row {
-                    h2.name { a href={ "/asks/" (text(&ask["ask"])) } { (asks_title(speech, ask)) } }
-                    p.end.until { (tally(things(speech, ask, &[]).len())) (time(&ask["at"]).map(|at| speech.moment(at)).unwrap_or_default()) }
+                    h2.name { a href={ "/asks/" (text(&ask["ask"])) } { (asks_title(locale, ask)) } }
+                    p.end.until { (tally(things(locale, ask, &[]).len())) (time(&ask["at"]).map(|at| locale.moment(at)).unwrap_or_default()) }
                 } }
             }
         }
-        (guest.pager(asks.len()))
+        (context.pager(asks.len()))
     };
-    Ok(guest.screen(Room::Companies, &speech.text("page-asks-title", [("count", asks.len().into())]), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-asks-title", [("count", asks.len().into())]), &content))
 }
 
-async fn one(guest: Guest, id: String) -> Shown {
-    let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
+async fn one(context: PageContext, id: String) -> Shown {
+    let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
     let peer = text(&ask["peer"]);
-    let view = guest.peer(peer).await?;
-    let guest = guest.about(peer).await;
-    let speech = &guest.speech;
+    let view = context.peer(peer).await?;
+    let context = context.about(peer).await;
+    let locale = &context.locale;
     if ask["state"] != "open" {
         let content = html! {
             (back(&company_path(peer), bdi(peer)))
-            div.top { h1 { (speech.word("page-ask-over")) } }
-            div.actions { a.button href="/" { (speech.word("page-back-today")) } }
+            div.top { h1 { (locale.word("page-ask-over")) } }
+            div.actions { a.button href="/" { (locale.word("page-back-today")) } }
         };
-        return Ok(guest.question(Room::Companies, &speech.text("page-ask-over", []), &content));
+        return Ok(context.question(Tab::Companies, &locale.text("page-ask-over", []), &content));
     }
     if ask["agent"].is_object() {
-        return Ok(crate::features::agents::question::screen(&guest, &ask, None));
+        return Ok(crate::features::agents::question::screen(&context, &ask, None));
     }
     if let Some(terms_first) = terms::page::before_ask(&ask) {
         return Ok(terms_first);
     }
-    let things = things(speech, &ask, list(&ask["values"]));
+    let things = things(locale, &ask, list(&ask["values"]));
     let missing = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
-    let mine = own_details(&guest).await?;
-    let connected = speech.day(text(&view["since"]));
+    let mine = own_details(&context).await?;
+    let connected = locale.day(text(&view["since"]));
     let content = html! {
-        (back("/", speech.word("page-place-today")))
+        (back("/", locale.word("page-place-today")))
         div.top {
-            h1 { (asks_title(speech, &ask)) }
+            h1 { (asks_title(locale, &ask)) }
             p.lead {
-                (speech.say("page-ask-purpose", [("purpose", purpose(speech, &ask).into())]))
+                (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask).into())]))
                 @if let Some(reason) = ask["reason"].as_str().filter(|reason| !reason.is_empty()) {
-                    br; (speech.say("page-ask-reason", [("reason", reason.into())]))
+                    br; (locale.say("page-ask-reason", [("reason", reason.into())]))
                 }
             }
-            p.soft { (crate::features::domain::page::identity(speech, &view)) " " (speech.say("page-ask-words", [("day", connected.into())])) }
+            p.soft { (crate::features::domain::page::identity(locale, &view)) " " (locale.say("page-ask-words", [("day", connected.into())])) }
         }
-        (crate::features::rules::page::flags(speech, &ask))
-        (write_down(&guest, &id, missing, &ask, &mine))
-        form.stack method="post" action=(guest.to(&format!("/asks/{id}"))) {
+        (crate::features::rules::page::flags(locale, &ask))
+        (write_down(&context, &id, missing, &ask, &mine))
+        form.stack method="post" action=(context.to(&format!("/asks/{id}"))) {
             fieldset.part {
-                legend { (speech.about("page-ask-exactly", peer)) }
-                p { (speech.word("page-ask-untick")) }
+                legend { (locale.about("page-ask-exactly", peer)) }
+                p { (locale.word("page-ask-untick")) }
                 div.asked {
-                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(speech, &ask, peer, place, thing, *needed)) }
+                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(locale, &ask, peer, place, thing, *needed)) }
                 }
             }
-            (until(speech, &ask, peer))
-            (terms::page::in_ask(speech, &ask))
-            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.about("page-ask-may-remember", peer)) } }
+            (until(locale, &ask, peer))
+            (terms::page::in_ask(locale, &ask))
+            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-ask-may-remember", peer)) } }
             div.actions {
-                button.counts { (speech.word("page-ask-lend")) }
-                button.second formnovalidate formaction=(guest.to(&format!("/asks/{id}/no"))) { (speech.word("page-ask-no")) }
-                a href="/" { (speech.word("page-ask-later")) }
+                button.counts { (locale.word("page-ask-lend")) }
+                button.second formnovalidate formaction=(context.to(&format!("/asks/{id}/no"))) { (locale.word("page-ask-no")) }
+                a href="/" { (locale.word("page-ask-later")) }
             }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-ask-title-plain", [("peer", peer.into())]), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-ask-title-plain", [("peer", peer.into())]), &content))
 }
 
 /// A thing that is asked for. What is needed and there is ticked; what is delicate or not needed is left to the person.
-fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, needed: bool) -> Markup {
+fn item(locale: &Locale, ask: &Value, peer: &str, place: usize, thing: &Thing, needed: bool) -> Markup {
     let id = format!("thing{place}");
     html! {
         div.item {
             input type="checkbox" id=(id) name="lend" value=(thing.selectors.join(" ")) checked[needed && !thing.is_delicate() && !thing.value.is_empty()];
             label for=(id) {
-                span.what { (bdi(&thing.label)) " " @if needed { b { (speech.word("page-ask-needed")) } } @else { span { (speech.word("page-ask-choice")) } } }
-                " " span.value { @if thing.value.is_empty() { span.soft { (speech.word("page-value-none")) } } @else { (marked(&thing.value)) } }
+                span.what { (bdi(&thing.label)) " " @if needed { b { (locale.word("page-ask-needed")) } } @else { span { (locale.word("page-ask-choice")) } } }
+                " " span.value { @if thing.value.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&thing.value)) } }
                 " " span.stays {
-                    @if needed { (speech.about("page-ask-stays-needed", peer)) } @else { (speech.word("page-ask-stays")) }
-                    @if thing.is_delicate() { " " (speech.word("page-ask-delicate")) }
+                    @if needed { (locale.about("page-ask-stays-needed", peer)) } @else { (locale.word("page-ask-stays")) }
+                    @if thing.is_delicate() { " " (locale.word("page-ask-delicate")) }
                     @if let Some(benefit) = ask["benefit"].as_str().filter(|benefit| !needed && !benefit.is_empty()) {
-                        " " (speech.say("page-ask-benefit", [("peer", peer.into()), ("benefit", benefit.into())]))
+                        " " (locale.say("page-ask-benefit", [("peer", peer.into()), ("benefit", benefit.into())]))
                     }
                 }
             }
@@ -157,8 +157,8 @@ fn item(speech: &Speech, ask: &Value, peer: &str, place: usize, thing: &Thing, n
 
 /// What is asked for and not there yet can be written down here: it stays at home until it is lent. Where something like it
 /// is kept under another name, that is filled in.
-fn write_down(guest: &Guest, id: &str, mut fields: Vec<&str>, ask: &Value, mine: &[Value]) -> Markup {
-    let speech = &guest.speech;
+fn write_down(context: &PageContext, id: &str, mut fields: Vec<&str>, ask: &Value, mine: &[Value]) -> Markup {
+    let locale = &context.locale;
     fields.retain(|selector| !selector.contains("/*/"));
     if fields.is_empty() {
         return html! {};
@@ -173,59 +173,59 @@ fn write_down(guest: &Guest, id: &str, mut fields: Vec<&str>, ask: &Value, mine:
     };
     html! {
         details open[fields.iter().any(is_needed)] {
-            summary { span { (speech.say("page-ask-missing", [("things", mention_own(speech, &fields).into())])) } }
-            form.opened method="post" action=(guest.to(&format!("/set/again?then=/asks/{id}"))) {
+            summary { span { (locale.say("page-ask-missing", [("things", mention_own(locale, &fields).into())])) } }
+            form.opened method="post" action=(context.to(&format!("/set/again?then=/asks/{id}"))) {
                 @for field in fields {
                     @let value = like(field).map_or("", |like| text(&like["value"]));
-                    (Field::text(field, bdi(&crate::page::things::selector_label(speech, field)), value))
+                    (Field::text(field, bdi(&crate::page::things::selector_label(locale, field)), value))
                 }
-                div.actions { button { (speech.word("page-keep")) } }
+                div.actions { button { (locale.word("page-keep")) } }
             }
         }
     }
 }
 
-fn until(speech: &Speech, ask: &Value, peer: &str) -> Markup {
+fn until(locale: &Locale, ask: &Value, peer: &str) -> Markup {
     let asked = time(&ask["until"]);
-    let shorter = speech.day_ahead(SHORTER_DAYS).to_string();
-    let shorter_at = speech.end_of_day(&shorter).and_then(|end| time(&json!(end)));
+    let shorter = locale.day_ahead(SHORTER_DAYS).to_string();
+    let shorter_at = locale.end_of_day(&shorter).and_then(|end| time(&json!(end)));
     html! {
         fieldset.part {
-            legend { (speech.word("page-ask-until")) }
+            legend { (locale.word("page-ask-until")) }
             div.choices {
                 @let usual = Choice::new("radio", "until", "u1", "").checked(true);
-                @if let Some(asked) = asked { (usual.titled(speech.date(asked).render(), speech.about("page-ask-until-asked", peer))) }
-                @else { (usual.label(html! { b { (speech.word("page-ask-until-taken")) } })) }
+                @if let Some(asked) = asked { (usual.titled(locale.date(asked).render(), locale.about("page-ask-until-asked", peer))) }
+                @else { (usual.label(html! { b { (locale.word("page-ask-until-taken")) } })) }
                 @if let Some(at) = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked)) {
-                    (Choice::new("radio", "until", "u2", &shorter).titled(speech.date(at).render(), speech.word("page-ask-until-shorter")))
+                    (Choice::new("radio", "until", "u2", &shorter).titled(locale.date(at).render(), locale.word("page-ask-until-shorter")))
                 }
                 div.choice {
                     input type="radio" name="until" id="u3" value="day";
-                    div.field { label for="u3" { b { (speech.word("page-ask-until-other")) } } input type="date" name="day" min=(speech.day_ahead(0).to_string()) aria-label=(speech.text("page-ask-until-which", [])); }
+                    div.field { label for="u3" { b { (locale.word("page-ask-until-other")) } } input type="date" name="day" min=(locale.day_ahead(0).to_string()) aria-label=(locale.text("page-ask-until-which", [])); }
                 }
             }
             @if ask["mode"] == "follow" {
-                (Choice::new("checkbox", "follow", "follow", "yes").checked(true).titled(speech.word("page-ask-follow"), speech.about("page-ask-follow-how", peer)))
-            } @else if ask["mode"] == "once" { p.soft { (speech.word("page-ask-once")) } }
-            @else { p.soft { (speech.word("page-ask-reference")) } }
+                (Choice::new("checkbox", "follow", "follow", "yes").checked(true).titled(locale.word("page-ask-follow"), locale.about("page-ask-follow-how", peer)))
+            } @else if ask["mode"] == "once" { p.soft { (locale.word("page-ask-once")) } }
+            @else { p.soft { (locale.word("page-ask-reference")) } }
         }
     }
 }
 
-async fn lend(guest: Guest, id: String, sent: Sent) -> Shown {
+async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
     let only: Vec<&str> = sent.all("lend").into_iter().flat_map(|selectors| selectors.split(' ')).collect();
     if only.is_empty() {
-        return Ok(guest.tell(&format!("/asks/{id}"), guest.speech.word("page-ask-nothing-ticked")));
+        return Ok(context.tell(&format!("/asks/{id}"), context.locale.word("page-ask-nothing-ticked")));
     }
     let url = Url::new("/v1/asks").part(&id);
-    let ask = guest.get(&url).await?;
+    let ask = context.get(&url).await?;
     let mut answer = json!({ "only": only });
     // A day that was typed counts, also if its radio button was forgotten.
     let day = sent.some("day").unwrap_or(sent.one("until"));
-    if let Some(until) = guest.speech.end_of_day(day) {
+    if let Some(until) = context.locale.end_of_day(day) {
         answer["until"] = until.into();
     } else if sent.one("until") == "day" {
-        return Ok(guest.tell(&format!("/asks/{id}"), guest.speech.word("page-ask-no-day")));
+        return Ok(context.tell(&format!("/asks/{id}"), context.locale.word("page-ask-no-day")));
     }
     if ask["mode"] == "follow" && sent.one("follow").is_empty() {
         answer["mode"] = "once".into();
@@ -233,92 +233,92 @@ async fn lend(guest: Guest, id: String, sent: Sent) -> Shown {
     if !sent.one("terms").is_empty() {
         answer["terms"] = sent.one("terms").into();
     }
-    if let Err(trouble) = guest.post(&url.clone().word("answer"), answer).await {
-        if !sent.one("terms").is_empty() || !terms::page::holds_back(&guest.get(&url).await?) {
+    if let Err(trouble) = context.post(&url.clone().word("answer"), answer).await {
+        if !sent.one("terms").is_empty() || !terms::page::holds_back(&context.get(&url).await?) {
             return Err(trouble);
         }
-        return Ok(guest.tell(&format!("/asks/{id}"), guest.speech.about("terms-page-held", text(&ask["peer"]))));
+        return Ok(context.tell(&format!("/asks/{id}"), context.locale.about("terms-page-held", text(&ask["peer"]))));
     }
     Ok(go(&format!("/asks/{id}/lent")))
 }
 
-async fn lent(guest: Guest, id: String) -> Shown {
-    let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
+async fn lent(context: PageContext, id: String) -> Shown {
+    let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
     let Some(grant) = ask["grant"].as_str() else { return Ok(go(&format!("/asks/{id}"))) };
-    let grant = guest.get(&Url::new("/v1/grants").part(grant)).await?;
+    let grant = context.get(&Url::new("/v1/grants").part(grant)).await?;
     let selectors = texts(&grant["selectors"]);
     let peer = text(&ask["peer"]);
-    let values = guest.preview(peer, &selectors).await?;
-    let guest = guest.about(peer).await;
-    let speech = &guest.speech;
+    let values = context.preview(peer, &selectors).await?;
+    let context = context.about(peer).await;
+    let locale = &context.locale;
     let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(&selector.as_str()));
     let (lent, stayed): (Vec<_>, Vec<_>) =
-        things(speech, &ask, &values).into_iter().map(|(thing, _)| thing).partition(is_lent);
+        things(locale, &ask, &values).into_iter().map(|(thing, _)| thing).partition(is_lent);
     let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), !grant["last_delivery"].is_null());
     let content = html! {
         div.top {
-            h1 { (speech.say("page-lent-title", [("peer", peer.into()), ("until", speech.until(time(&grant["until"])).into())])) }
-            p.lead aria-live="polite" { (speech.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", peer.into()), ("count", count.into())])) }
+            h1 { (locale.say("page-lent-title", [("peer", peer.into()), ("until", locale.until(time(&grant["until"])).into())])) }
+            p.lead aria-live="polite" { (locale.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", peer.into()), ("count", count.into())])) }
         }
         dl.record { @for thing in &lent { (lent_row(&thing.label, &thing.value)) } }
-        p { @if !stayed.is_empty() { (speech.say("page-lent-stayed", [("things", mention_own(speech, &stayed).into())])) " " } (speech.word("page-lent-see")) }
-        div.actions { a.button href="/" { (speech.word("page-back-today")) } a href=(take_back_path(peer, &[])) { (speech.word("page-lent-take-back")) } }
+        p { @if !stayed.is_empty() { (locale.say("page-lent-stayed", [("things", mention_own(locale, &stayed).into())])) " " } (locale.word("page-lent-see")) }
+        div.actions { a.button href="/" { (locale.word("page-back-today")) } a href=(take_back_path(peer, &[])) { (locale.word("page-lent-take-back")) } }
     };
-    Ok(guest.question(Room::Companies, peer, &content))
+    Ok(context.question(Tab::Companies, peer, &content))
 }
 
-async fn say_no(_guest: Guest, id: String) -> Shown {
+async fn say_no(_guest: PageContext, id: String) -> Shown {
     Ok(go(&format!("/asks/{id}/no")))
 }
 
 /// Before declining, the person may give a reason.
-async fn ask_why(guest: Guest, id: String) -> Shown {
-    let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
-    let (speech, peer) = (&guest.speech, text(&ask["peer"]));
+async fn ask_why(context: PageContext, id: String) -> Shown {
+    let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let (locale, peer) = (&context.locale, text(&ask["peer"]));
     let content = html! {
-        (back(&format!("/asks/{id}"), speech.word("page-ask-back")))
+        (back(&format!("/asks/{id}"), locale.word("page-ask-back")))
         div.top {
-            h1 { (speech.about("page-no-title", peer)) }
-            p.lead { (speech.about("page-no-learns", peer)) }
+            h1 { (locale.about("page-no-title", peer)) }
+            p.lead { (locale.about("page-no-learns", peer)) }
         }
-        form.part method="post" action=(guest.to(&format!("/asks/{id}/why"))) {
-            div.field { label for="why" { (speech.word("page-no-why")) " " span.hint { (speech.about("page-no-why-how", peer)) } } textarea #why name="why" maxlength="1000" {} }
-            div.actions { button { (speech.word("page-ask-no")) } a href={ "/asks/" (id) } { (speech.word("page-ask-later")) } }
+        form.part method="post" action=(context.to(&format!("/asks/{id}/why"))) {
+            div.field { label for="why" { (locale.word("page-no-why")) " " span.hint { (locale.about("page-no-why-how", peer)) } } textarea #why name="why" maxlength="1000" {} }
+            div.actions { button { (locale.word("page-ask-no")) } a href={ "/asks/" (id) } { (locale.word("page-ask-later")) } }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-ask-no", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-ask-no", []), &content))
 }
 
-async fn say_why(guest: Guest, id: String, sent: Sent) -> Shown {
+async fn say_why(context: PageContext, id: String, sent: Sent) -> Shown {
     let body = sent.some("why").map_or_else(|| json!({}), |why| json!({ "reason": why }));
-    guest.post(&Url::new("/v1/asks").part(&id).word("decline"), body).await?;
-    Ok(guest.done("/", guest.speech.word("page-no-done")))
+    context.post(&Url::new("/v1/asks").part(&id).word("decline"), body).await?;
+    Ok(context.done("/", context.locale.word("page-no-done")))
 }
 
 /// The first asks, and a link to all of them.
-pub fn needs(speech: &Speech, asks: &[Value]) -> Markup {
-    html! { ul.needs { @for item in ask_items(speech, asks) { (item) } } (all_asks(speech, asks)) }
+pub fn needs(locale: &Locale, asks: &[Value]) -> Markup {
+    html! { ul.needs { @for item in ask_items(locale, asks) { (item) } } (all_asks(locale, asks)) }
 }
 
-pub fn all_asks(speech: &Speech, asks: &[Value]) -> Markup {
-    html! { @if asks.len() > NEEDS_SHOWN { p { a href="/asks" { (speech.say("page-asks-all", [("count", asks.len().into())])) } } } }
+pub fn all_asks(locale: &Locale, asks: &[Value]) -> Markup {
+    html! { @if asks.len() > NEEDS_SHOWN { p { a href="/asks" { (locale.say("page-asks-all", [("count", asks.len().into())])) } } } }
 }
 
-pub fn ask_items(speech: &Speech, asks: &[Value]) -> Vec<Item> {
+pub fn ask_items(locale: &Locale, asks: &[Value]) -> Vec<Item> {
     let item = |(place, ask): (usize, &Value)| {
         let path = format!("/asks/{}", text(&ask["ask"]));
-        let needed = things(speech, ask, &[]).iter().filter(|(_, needed)| *needed).count();
-        let parts = [("needed", needed.into()), ("purpose", purpose(speech, ask).into())];
+        let needed = things(locale, ask, &[]).iter().filter(|(_, needed)| *needed).count();
+        let parts = [("needed", needed.into()), ("purpose", purpose(locale, ask).into())];
         let item =
-            Item::new(Rank::Asks, asks_title(speech, ask), path.clone(), speech.say("page-ask-why-short", parts));
-        if place == 0 { item.actions(html! { a.button href=(path) { (speech.word("page-ask-see")) } }) } else { item }
+            Item::new(Rank::Asks, asks_title(locale, ask), path.clone(), locale.say("page-ask-why-short", parts));
+        if place == 0 { item.actions(html! { a.button href=(path) { (locale.word("page-ask-see")) } }) } else { item }
     };
     asks.iter().take(NEEDS_SHOWN).enumerate().map(item).collect()
 }
 
 /// "Trois Ponts asks for 5 things about you".
 #[must_use]
-pub fn asks_title(speech: &Speech, ask: &Value) -> Markup {
-    let count = things(speech, ask, &[]).len();
-    speech.say("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())])
+pub fn asks_title(locale: &Locale, ask: &Value) -> Markup {
+    let count = things(locale, ask, &[]).len();
+    locale.say("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())])
 }

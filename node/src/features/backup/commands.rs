@@ -16,7 +16,7 @@ use serde_json::json;
 use super::routes::{AT, RECORDS};
 use crate::{
     cli::{
-        Done, Ending, Session,
+        CliError, Done, Session,
         new_file::{Former, NewFile},
     },
     client::Url,
@@ -33,7 +33,7 @@ pub struct BackupArgs {
 pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     let to = &args.file;
     if to == Path::new("-") {
-        return Err(Ending::usage("cli-backup-needs-file", Facts::none()));
+        return Err(CliError::usage("cli-backup-needs-file", Facts::none()));
     }
     let mut file = NewFile::begin(to, if args.force { Former::Replaced } else { Former::Kept })?;
     let answer = session.client.download(&Url::new("/v1/backup")).await;
@@ -42,7 +42,7 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     let at = download.header(AT).unwrap_or_default().to_owned();
     let announced = download.header(CONTENT_LENGTH.as_str()).and_then(|text| text.parse().ok()).unwrap_or_default();
     if !has_room(to, announced, &session.home) {
-        return Err(Ending::failed(
+        return Err(CliError::failed(
             Code::Failed,
             "cli-backup-no-room",
             Facts::none().text("file", to.display().to_string()),
@@ -50,7 +50,7 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     }
     let mut size_bytes = 0;
     while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
-        file.write_all(&piece).map_err(|error| Ending::file(to, &error))?;
+        file.write_all(&piece).map_err(|error| CliError::file(to, &error))?;
         size_bytes += piece.len() as u64;
     }
     file.finish()?;

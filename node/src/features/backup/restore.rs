@@ -18,7 +18,7 @@ use serde_json::json;
 use crate::{
     api::known_time,
     cli::{
-        Done, Ending, Session, asking,
+        CliError, Done, Session, asking,
         asking::Source,
         progress::{Counted, with_progress},
     },
@@ -55,7 +55,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         let (path, shown, count) = (path.clone(), shown.clone(), Arc::clone(&read));
         // Opening a pipe may block.
         blocking(move || {
-            let failed = |error: io::Error| Ending::file(&path, &error);
+            let failed = |error: io::Error| CliError::file(&path, &error);
             let file = File::open(&path).map_err(failed)?;
             let about = file.metadata().map_err(failed)?;
             if about.is_dir() {

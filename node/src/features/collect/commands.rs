@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::routes::CollectedJson;
 use crate::{
-    cli::{Done, Ending, Page, Pages, Screen, Session, forms},
+    cli::{CliError, Done, Page, Pages, Screen, Session, forms},
     client::Url,
     messages::Facts,
 };
@@ -34,7 +34,7 @@ pub async fn collect(session: &Session, args: CollectArgs) -> Done {
         Action::Remove { folder } => (url.word("remove"), "folder", folder, "collect-removed"),
         Action::Retry { file } => (url.word("retry"), "file", file, "collect-retried"),
     };
-    let path = std::path::absolute(&path).map_err(|error| Ending::file(&path, &error))?.display().to_string();
+    let path = std::path::absolute(&path).map_err(|error| CliError::file(&path, &error))?.display().to_string();
     session.order(&url, json!({ what: path }), done, &Facts::none().text(what, path)).await
 }
 

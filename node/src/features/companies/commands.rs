@@ -14,7 +14,7 @@ use super::{
     who::{CompanyJson, Who},
 };
 use crate::{
-    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
+    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     features::{
         imports::{
@@ -213,7 +213,7 @@ fn show(screen: &Screen, company: &CompanyJson) -> Done {
 async fn find(session: &Session, text: &str) -> Done {
     let (screen, answer) = (&session.screen, session.get(&Url::new("/v1/directory").with("q", text)).await?);
     if answers::read::<DirectoryJson>(&answer)?.companies == 0 {
-        return Err(Ending::failed(Code::NotFound, "companies-no-list", Facts::none()));
+        return Err(CliError::failed(Code::NotFound, "companies-no-list", Facts::none()));
     }
     let Some(list) = screen.json_or::<DirectoryJson>(&answer)? else { return Ok(()) };
     let Some(first) = list.items.first() else {
@@ -236,7 +236,7 @@ async fn find(session: &Session, text: &str) -> Done {
 
 async fn update(session: &Session, mut from: Option<String>) -> Done {
     if let Some(file) = from.as_deref().filter(|from| !from.contains("://")).map(Path::new) {
-        from = Some(file.canonicalize().map_err(|error| Ending::file(file, &error))?.display().to_string());
+        from = Some(file.canonicalize().map_err(|error| CliError::file(file, &error))?.display().to_string());
     }
     let (screen, list) = (&session.screen, session.post(&Url::new("/v1/directory"), json!({ "from": from })).await?);
     let Some(list) = screen.json_or::<DirectoryJson>(&list)? else { return Ok(()) };
@@ -249,7 +249,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     // A node that is stopped or locked says so before gigabytes are read.
     session.get(&Url::new("/v1/imports").with("limit", "1")).await?;
     for path in paths {
-        std::fs::metadata(path).map_err(|error| Ending::file(path, &error))?;
+        std::fs::metadata(path).map_err(|error| CliError::file(path, &error))?;
     }
     let mut files = Files::behind(paths);
     while let Some(file) = files.next(screen).await? {
@@ -283,6 +283,6 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     screen.say(if count == 0 { "companies-none" } else { "companies-next-list" }, &Facts::none())
 }
 
-fn no_mail(name: &str) -> Ending {
-    Ending::failed(Code::Invalid, "companies-no-mail", Facts::none().text("name", name))
+fn no_mail(name: &str) -> CliError {
+    CliError::failed(Code::Invalid, "companies-no-mail", Facts::none().text("name", name))
 }

@@ -21,8 +21,8 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     page::{
-        Guest, Item, Lent, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company, company_path,
-        get_post, go, items, marked, post, text,
+        Item, Lent, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company,
+        company_path, get_post, go, items, marked, post, text,
         things::{is_mine, selector_label, yours},
     },
 };
@@ -49,13 +49,13 @@ fn companies(listing: &Value) -> Vec<CompanyJson> {
 }
 
 /// The companies that are not connected: contracts first and shops last.
-pub async fn without_allod(guest: &Guest) -> Result<Vec<CompanyJson>, Trouble> {
-    Ok(companies(&guest.get(&brief()).await?))
+pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, Trouble> {
+    Ok(companies(&context.get(&brief()).await?))
 }
 
 /// The person's requests whose answer is still due.
-pub async fn open_requests(guest: &Guest) -> Result<Vec<Value>, Trouble> {
-    let mut requests = guest.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
+pub async fn open_requests(context: &PageContext) -> Result<Vec<Value>, Trouble> {
+    let mut requests = context.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
     requests.retain(|request| matches!(text(&request["state"]), "waiting" | "extended" | "overdue"));
     Ok(requests)
 }
@@ -69,10 +69,10 @@ fn went_to(request: &Value, one: &CompanyJson) -> bool {
 }
 
 /// The name of a company for a list of choices. A peer's says that it is one.
-pub fn told_apart(speech: &Speech, company: &Value) -> String {
+pub fn told_apart(locale: &Locale, company: &Value) -> String {
     let name = text(&company["company"]);
     if text(&company["id"]).starts_with("c-") {
-        speech.text("page-register-peer", [("name", name.into())])
+        locale.text("page-register-peer", [("name", name.into())])
     } else {
         name.to_owned()
     }
@@ -82,149 +82,149 @@ fn link(one: &CompanyJson) -> Markup {
     html! { a href=(company_path(&one.who.handle)) { (bdi(&one.who.company)) } }
 }
 
-fn due(speech: &Speech, request: &Value) -> Markup {
+fn due(locale: &Locale, request: &Value) -> Markup {
     // The deadline is a day, whatever the reader's time zone makes of its last second.
     let noon = format!("{}T12:00:00Z", text(&request["due"]).get(..10).unwrap_or_default());
     let id = if request["state"] == "overdue" { "page-register-late" } else { "page-register-due" };
-    speech.say(id, [("day", speech.day(&noon).into())])
+    locale.say(id, [("day", locale.day(&noon).into())])
 }
 
 /// "your address".
-fn in_sentence(speech: &Speech, what: &str) -> String {
+fn in_sentence(locale: &Locale, what: &str) -> String {
     match what {
-        _ if known().any(|known| known == what) => speech.text(&format!("companies-your-{what}"), []),
-        _ if is_mine(what) => yours(speech, &selector_label(speech, what)),
-        _ => label(speech, what),
+        _ if known().any(|known| known == what) => locale.text(&format!("companies-your-{what}"), []),
+        _ if is_mine(what) => yours(locale, &selector_label(locale, what)),
+        _ => label(locale, what),
     }
 }
 
 /// "Address".
-fn label(speech: &Speech, what: &str) -> String {
+fn label(locale: &Locale, what: &str) -> String {
     match what {
-        _ if known().any(|known| known == what) => speech.text(&format!("companies-thing-{what}"), []),
-        _ if is_path(what) => selector_label(speech, what),
+        _ if known().any(|known| known == what) => locale.text(&format!("companies-thing-{what}"), []),
+        _ if is_path(what) => selector_label(locale, what),
         _ => what.to_owned(),
     }
 }
 
 /// "58 mails and 61 payments. It has your email. It may have your address."
-pub fn summary(speech: &Speech, one: &CompanyJson) -> Markup {
+pub fn summary(locale: &Locale, one: &CompanyJson) -> Markup {
     let counts: Vec<_> =
-        one.counts().into_iter().map(|(id, count)| speech.say(id, [("count", count.into())])).collect();
+        one.counts().into_iter().map(|(id, count)| locale.say(id, [("count", count.into())])).collect();
     let sentence = |id, sure| {
-        let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(speech, &hold.what)));
+        let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(locale, &hold.what)));
         let names: Vec<_> = names.map(|name| if sure { marked(name) } else { name }).collect();
-        html! { @if !names.is_empty() { (speech.say(id, [("things", speech.some_of(&names).into())])) " " } }
+        html! { @if !names.is_empty() { (locale.say(id, [("things", locale.some_of(&names).into())])) " " } }
     };
     html! {
-        @if !counts.is_empty() { (speech.list(&counts)) ". " }
+        @if !counts.is_empty() { (locale.list(&counts)) ". " }
         (sentence("page-register-has", true)) (sentence("page-register-may-have", false))
     }
 }
 
 /// A line for each company.
-pub fn ledger(speech: &Speech, list: &[CompanyJson], requests: &[Value]) -> Markup {
+pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[Value]) -> Markup {
     html! {
         ul.ledger { @for one in list { li {
             div.row {
                 h3.name { (link(one)) }
                 p.end.until {
-                    @if let Some(request) = requests.iter().find(|request| went_to(request, one)) { (due(speech, request)) }
-                    @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) { (speech.say("page-register-since", [("month", speech.month(first).into())])) }
+                    @if let Some(request) = requests.iter().find(|request| went_to(request, one)) { (due(locale, request)) }
+                    @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) { (locale.say("page-register-since", [("month", locale.month(first).into())])) }
                 }
             }
-            p { (summary(speech, one)) }
+            p { (summary(locale, one)) }
         } } }
     }
 }
 
 /// The part of Companies below those that are connected.
-pub async fn section(guest: &Guest, list: &[CompanyJson], searched: &str) -> Result<Markup, Trouble> {
-    let speech = &guest.speech;
-    let requests = if list.is_empty() { Vec::new() } else { open_requests(guest).await? };
+pub async fn section(context: &PageContext, list: &[CompanyJson], searched: &str) -> Result<Markup, Trouble> {
+    let locale = &context.locale;
+    let requests = if list.is_empty() { Vec::new() } else { open_requests(context).await? };
     let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
-    let (contracts, rest) = guest.paged(list).split_at(guest.paged(list).partition_point(is_contract));
+    let (contracts, rest) = context.paged(list).split_at(context.paged(list).partition_point(is_contract));
     let (others, shops) = rest.split_at(rest.partition_point(|one| !one.shop));
     Ok(html! {
         section.part {
             @if !list.is_empty() {
-                h2 { (speech.word("page-register-title")) }
-                p { (speech.word("page-register-lead")) " " a href="/companies?has=address" { (speech.word("page-register-who-address")) } }
+                h2 { (locale.word("page-register-title")) }
+                p { (locale.word("page-register-lead")) " " a href="/companies?has=address" { (locale.word("page-register-who-address")) } }
                 @for (title, part) in [("page-register-contracts", contracts), ("page-register-others", others)] {
                     @if !part.is_empty() {
-                        @if list.iter().any(is_contract) { p { b { (speech.word(title)) } } }
-                        (ledger(speech, part, &requests))
+                        @if list.iter().any(is_contract) { p { b { (locale.word(title)) } } }
+                        (ledger(locale, part, &requests))
                     }
                 }
                 @if !shops.is_empty() {
                     details open[!searched.is_empty()] {
-                        summary { (speech.say("page-register-shops", [("count", shops.len().into())])) }
-                        div.opened { p { (speech.word("page-register-shops-why")) } (ledger(speech, shops, &requests)) }
+                        summary { (locale.say("page-register-shops", [("count", shops.len().into())])) }
+                        div.opened { p { (locale.word("page-register-shops-why")) } (ledger(locale, shops, &requests)) }
                     }
                 }
             } @else if searched.is_empty() {
-                h2 { (speech.word("page-register-empty")) }
-                p { (speech.word("page-register-empty-how")) }
+                h2 { (locale.word("page-register-empty")) }
+                p { (locale.word("page-register-empty-how")) }
             }
             p.actions {
-                @if !searched.is_empty() { a href=(Url::new("/companies/search").with("q", searched).as_str()) { (speech.word("page-directory-search")) } }
-                @else { a href="/companies/find" { (speech.word(if list.is_empty() { "page-register-find" } else { "page-register-find-others" })) } }
-                a href="/companies/add" { (speech.word("page-register-add")) }
+                @if !searched.is_empty() { a href=(Url::new("/companies/search").with("q", searched).as_str()) { (locale.word("page-directory-search")) } }
+                @else { a href="/companies/find" { (locale.word(if list.is_empty() { "page-register-find" } else { "page-register-find-others" })) } }
+                a href="/companies/add" { (locale.word("page-register-add")) }
             }
         }
     })
 }
 
 /// "Who has my address?", over loans, notes and evidence together.
-pub async fn having(guest: &Guest, what: &str) -> Shown {
-    let all = companies(&guest.get(&Url::new("/v1/companies").with("has", what)).await?);
+pub async fn having(context: &PageContext, what: &str) -> Shown {
+    let all = companies(&context.get(&Url::new("/v1/companies").with("has", what)).await?);
     // People and assistants borrow too, and are not in the register.
-    let mut others = Lent::all(guest).await?.having(|lent| answers(lent, what));
+    let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
     others.retain(|other| all.iter().all(|one| !one.peers.contains(&other.peer)));
     let others: Vec<_> = others.iter().map(|other| company(&other.peer)).collect();
     let is_sure = |one: &CompanyJson| one.holds.iter().any(|hold| hold.sure);
-    let (sure, maybe) = guest.paged(&all).split_at(guest.paged(&all).partition_point(is_sure));
-    let (speech, count) = (&guest.speech, all.partition_point(is_sure));
-    let name = in_sentence(speech, if is_path(what) { what } else { thing(what) });
+    let (sure, maybe) = context.paged(&all).split_at(context.paged(&all).partition_point(is_sure));
+    let (locale, count) = (&context.locale, all.partition_point(is_sure));
+    let name = in_sentence(locale, if is_path(what) { what } else { thing(what) });
     let (id, count) = if count == 0 { ("page-having-maybe-title", all.len()) } else { ("page-having-title", count) };
-    let title = speech.text(id, [("count", count.into()), ("thing", name.into())]);
+    let title = locale.text(id, [("count", count.into()), ("thing", name.into())]);
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
+        (back("/companies", locale.word("page-place-companies")))
         div.top {
             h1 { (title) }
-            nav.local aria-label=(speech.text("page-having-other", [])) {
-                @for other in ["address", "email", "phone", "bank_account"] { a href={ "/companies?has=" (other) } aria-current=[(other == what).then_some("page")] { (label(speech, other)) } }
+            nav.local aria-label=(locale.text("page-having-other", [])) {
+                @for other in ["address", "email", "phone", "bank_account"] { a href={ "/companies?has=" (other) } aria-current=[(other == what).then_some("page")] { (label(locale, other)) } }
             }
         }
-        @if !sure.is_empty() { section.part { h2 { (speech.word("page-having-sure")) } (ledger(speech, sure, &[])) } }
-        @if !others.is_empty() { p { (speech.say("page-having-others", [("names", speech.list(&others).into())])) } }
-        @if !maybe.is_empty() { section.part { h2 { (speech.word("page-having-maybe")) } p { (speech.word("page-having-maybe-how")) } (ledger(speech, maybe, &[])) } }
-        (guest.pager(all.len()))
-        @if what == "address" { p { a href="/move" { (speech.word("page-move-link")) } } }
-        p { a href="/companies/find" { (speech.word("page-register-find")) } }
+        @if !sure.is_empty() { section.part { h2 { (locale.word("page-having-sure")) } (ledger(locale, sure, &[])) } }
+        @if !others.is_empty() { p { (locale.say("page-having-others", [("names", locale.list(&others).into())])) } }
+        @if !maybe.is_empty() { section.part { h2 { (locale.word("page-having-maybe")) } p { (locale.word("page-having-maybe-how")) } (ledger(locale, maybe, &[])) } }
+        (context.pager(all.len()))
+        @if what == "address" { p { a href="/move" { (locale.word("page-move-link")) } } }
+        p { a href="/companies/find" { (locale.word("page-register-find")) } }
     };
-    Ok(guest.screen(Room::Companies, &title, &content))
+    Ok(context.screen(Tab::Companies, &title, &content))
 }
 
-pub async fn read(guest: &Guest, name: &str) -> Result<CompanyJson, Trouble> {
-    parsed(guest, &guest.get(&Url::new("/v1/companies").part(name)).await?)
+pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Trouble> {
+    parsed(context, &context.get(&Url::new("/v1/companies").part(name)).await?)
 }
 
-fn parsed(guest: &Guest, answer: &Value) -> Result<CompanyJson, Trouble> {
-    CompanyJson::deserialize(answer).map_err(|error| guest.trouble(&ClientError::Broken(error.to_string())))
+fn parsed(context: &PageContext, answer: &Value) -> Result<CompanyJson, Trouble> {
+    CompanyJson::deserialize(answer).map_err(|error| context.trouble(&ClientError::Broken(error.to_string())))
 }
 
 /// The page of a company without Allod.
-pub async fn one(guest: &Guest, name: &str) -> Shown {
-    let one = match guest.try_get(&Url::new("/v1/companies").part(name)).await {
-        Ok(answer) => parsed(guest, &answer)?,
-        Err(error) => return choices::which(guest, &error, company_path).await,
+pub async fn one(context: &PageContext, name: &str) -> Shown {
+    let one = match context.try_get(&Url::new("/v1/companies").part(name)).await {
+        Ok(answer) => parsed(context, &answer)?,
+        Err(error) => return choices::which(context, &error, company_path).await,
     };
     if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
         return Ok(go(&company_path(peer)));
     }
-    let (speech, who, name) = (&guest.speech, &one.who, &one.who.company);
-    let mut requests = open_requests(guest).await?;
+    let (locale, who, name) = (&context.locale, &one.who, &one.who.company);
+    let mut requests = open_requests(context).await?;
     requests.retain(|request| went_to(request, &one));
     let sure = one.holds.iter().filter(|hold| hold.sure).count();
     let title = match sure {
@@ -233,69 +233,70 @@ pub async fn one(guest: &Guest, name: &str) -> Shown {
         _ if one.known_by == ["typed"] => "page-register-one-noted",
         _ => "page-register-one",
     };
-    let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(guest, &one).await);
+    let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await);
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
+        (back("/companies", locale.word("page-place-companies")))
         div.top {
-            h1 { (speech.say(title, [("name", name.into()), ("count", sure.into()), ("more", (one.holds.len() - sure).into())])) }
-            p.lead { (speech.word(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
-            (same::namesakes(guest, &one))
+            h1 { (locale.say(title, [("name", name.into()), ("count", sure.into()), ("more", (one.holds.len() - sure).into())])) }
+            p.lead { (locale.word(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
+            (same::namesakes(context, &one))
         }
         (held)
         section.part {
-            h2 { (speech.say("page-register-write", [("name", name.into())])) }
+            h2 { (locale.say("page-register-write", [("name", name.into())])) }
             ul.ledger {
                 @for request in &requests {
-                    li { div.row { a href={ "/requests/" (text(&request["request"])) } { (speech.word(&format!("right-{}", text(&request["right"])))) } span.end.until { (due(speech, request)) } } }
+                    li { div.row { a href={ "/requests/" (text(&request["request"])) } { (locale.word(&format!("right-{}", text(&request["right"])))) } span.end.until { (due(locale, request)) } } }
                 }
                 @for right in ["access", "rectify", "erase"].into_iter().filter(|right| requests.iter().all(|open| open["right"] != *right)) {
-                    li { a href=(new.clone().with("right", right).as_str()) { (speech.word(&format!("page-register-{right}"))) } span.soft { (speech.word(&format!("page-register-{right}-how"))) } }
+                    li { a href=(new.clone().with("right", right).as_str()) { (locale.word(&format!("page-register-{right}"))) } span.soft { (locale.word(&format!("page-register-{right}-how"))) } }
                 }
-                li { a href=(new.as_str()) { (speech.word("page-register-other")) } }
+                li { a href=(new.as_str()) { (locale.word("page-register-other")) } }
             }
         }
-        (choices::recipient(guest, who))
-        (same::section(guest, &one))
+        (choices::recipient(context, who))
+        (same::section(context, &one))
         details {
-            summary { (speech.word("page-register-not-mine")) }
-            form.opened method="post" action=(guest.to(&format!("{}/remove", company_path(&who.handle)))) {
-                p { (speech.word("page-register-remove-how")) }
-                div.actions { button.second { (speech.word("page-register-remove")) } }
+            summary { (locale.word("page-register-not-mine")) }
+            form.opened method="post" action=(context.to(&format!("{}/remove", company_path(&who.handle)))) {
+                p { (locale.word("page-register-remove-how")) }
+                div.actions { button.second { (locale.word("page-register-remove")) } }
             }
         }
     };
-    Ok(guest.screen(Room::Companies, name, &content))
+    Ok(context.screen(Tab::Companies, name, &content))
 }
 
 /// What a connected company has besides its loans.
-pub async fn besides_loans(guest: &Guest, one: &CompanyJson) -> Result<Markup, Trouble> {
+pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     let mut one = one.clone();
     one.holds.retain(|hold| hold.by != "peer");
     if one.holds.is_empty() {
         return Ok(html! {});
     }
-    let held = holdings(guest, &one).await;
-    Ok(html! { section.part { h2 { (guest.speech.word("page-register-besides")) } (held) } })
+    let held = holdings(context, &one).await;
+    Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) } })
 }
 
-async fn note(guest: Guest, name: String, sent: Sent) -> Shown {
+async fn note(context: PageContext, name: String, sent: Sent) -> Shown {
     if !sent.one("what").is_empty() {
         let note = json!({ "what": [sent.one("what")], "not": sent.one("not") == "true", "since": sent.some("since") });
-        let noted = guest.post(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
-        let said = guest.speech.say("companies-noted", [("name", text(&noted["company"]).into())]);
-        return Ok(guest.done(&company_path(noted["peer"].as_str().unwrap_or(&name)), said));
+        let noted = context.post(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
+        let said = context.locale.say("companies-noted", [("name", text(&noted["company"]).into())]);
+        return Ok(context.done(&company_path(noted["peer"].as_str().unwrap_or(&name)), said));
     }
     Ok(go(&company_path(&name)))
 }
 
-async fn remove(guest: Guest, name: String) -> Shown {
-    let removed = guest.post(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
-    Ok(guest.tell("/companies", guest.speech.say("companies-removed", [("name", text(&removed["company"]).into())])))
+async fn remove(context: PageContext, name: String) -> Shown {
+    let removed = context.post(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
+    Ok(context
+        .tell("/companies", context.locale.say("companies-removed", [("name", text(&removed["company"]).into())])))
 }
 
 /// The companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut all, speech, now) = (companies(&reader.get(&brief()).await?), &reader.speech, time_text::now());
+    let (mut all, locale, now) = (companies(&reader.get(&brief()).await?), &reader.locale, time_text::now());
     all.retain(|one| one.known_by != ["typed"] && !one.shop);
     let is_new = |one: &&CompanyJson| {
         let first = one.first.as_deref().and_then(parse_rfc3339);
@@ -307,22 +308,22 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         [] if all.is_empty() => return Ok(Vec::new()),
         // Where nothing older is known, none of them stands out as new.
         _ if new.is_empty() || new.len() == all.len() => {
-            let title = speech.say("page-found-companies", [("count", all.len().into())]);
+            let title = locale.say("page-found-companies", [("count", all.len().into())]);
             let names: Vec<_> = all.iter().map(|one| bdi(&one.who.company)).collect();
-            let line = html! { (speech.some_of(&names)) "." };
+            let line = html! { (locale.some_of(&names)) "." };
             return Ok(vec![Item::new(Rank::Figure, title, "/companies/found".to_owned(), line)]);
         }
         [one] => {
-            let title = speech.say("page-register-new", [("name", (&one.who.company).into())]);
-            Item::new(Rank::NewCompany, title, company_path(&one.who.handle), summary(speech, one))
+            let title = locale.say("page-register-new", [("name", (&one.who.company).into())]);
+            Item::new(Rank::NewCompany, title, company_path(&one.who.handle), summary(locale, one))
         }
         _ => {
             let names: Vec<_> = new.iter().map(|one| link(one)).collect();
-            let title = speech.say("page-register-news", [("count", new.len().into())]);
-            Item::new(Rank::NewCompany, title, "/companies".to_owned(), html! { (speech.some_of(&names)) "." })
+            let title = locale.say("page-register-news", [("count", new.len().into())]);
+            Item::new(Rank::NewCompany, title, "/companies".to_owned(), html! { (locale.some_of(&names)) "." })
         }
     };
     // The name of a clinic would say too much on a screen that others see.
-    let line = speech.text("page-register-news", [("count", new.len().into())]) + ".";
-    Ok(vec![item.notice(speech.text("insights-notice", []), line)])
+    let line = locale.text("page-register-news", [("count", new.len().into())]) + ".";
+    Ok(vec![item.notice(locale.text("insights-notice", []), line)])
 }

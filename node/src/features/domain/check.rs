@@ -51,16 +51,16 @@ pub async fn run(api: &Api, check: Check) -> Result<(), Failure> {
 
 /// Runs the checks that are due, one at a time, until the node stops.
 pub async fn keep_checking(api: Api) {
-    let (ring, mut stopping) = (api.ring(), api.stopping());
+    let (event_buffer, mut stopping) = (api.event_buffer(), api.stopping());
     let checking = async {
         let (mut seen, mut wait) = (0, LATER);
         loop {
             tokio::select! {
-                _ = ring.next_of("domain_named", seen) => {}
-                _ = ring.next_of("peer_unreached", seen) => {}
+                _ = event_buffer.next_of("domain_named", seen) => {}
+                _ = event_buffer.next_of("peer_unreached", seen) => {}
                 () = sleep(wait) => {}
             }
-            seen = ring.newest();
+            seen = event_buffer.newest();
             wait = match api.run(Due(None)).await {
                 Ok((Some(check), _)) if check.wait.is_zero() => {
                     run(&api, check).await.map_or(LATER, |()| Duration::ZERO)

@@ -6,7 +6,7 @@ use clap::Args;
 use serde_json::Value;
 
 use crate::{
-    cli::{Done, Ending, Screen, Session, forms},
+    cli::{CliError, Done, Screen, Session, forms},
     features::peers::shown,
     messages,
     messages::Facts,
@@ -22,7 +22,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
     let known = messages::events();
     if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
         let facts = Facts::none().text("event", name).text("events", known.join(", "));
-        return Err(Ending::usage("cli-unknown-event", facts));
+        return Err(CliError::usage("cli-unknown-event", facts));
     }
     let screen = &session.screen;
     let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
@@ -47,7 +47,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
             None => screen.still_read()?,
         }
     }
-    Err(Ending::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))
+    Err(CliError::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))
 }
 
 /// Each member of `told` is a fact that the sentence may name.

@@ -34,7 +34,7 @@ async fn watch_all(
     let seat = api.watchers().try_acquire_owned();
     let seat = seat.map_err(|_| NodeRefusal::TooManyWatchers { most: WATCHERS_MAX as u64 })?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
-    let watcher = Watcher::new(api.ring(), last_id, api.stopping(), seat);
+    let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), seat);
     let events = stream::unfold(watcher, |mut watcher| async move {
         let next = watcher.next().await?;
         let event = next.id.into_iter().fold(Event::default(), Event::id).event(next.event).data(next.data);

@@ -12,8 +12,8 @@ use crate::{
     client::{ClientError, Url},
     features::domain::page::identity,
     page::{
-        Guest, Item, Page, Rank, Reader, Room, Sent, Shown, Speech, back, bdi, company_path, get_post, indexed, items,
-        record_path, text, things,
+        Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, indexed,
+        items, record_path, text, things,
         things::{field_label, kind_label, parts},
     },
 };
@@ -32,22 +32,22 @@ fn path(gift: &GiftJson) -> String {
     Url::new("/gifts").part(&gift.id).part(&gift.kind).as_str().to_owned()
 }
 
-fn say(speech: &Speech, id: &str, gift: &GiftJson) -> Markup {
-    let kind = bdi(&kind_label(speech, &gift.kind));
-    speech.say(id, [("peer", (&gift.peer).into()), ("kind", kind.into()), ("count", gift.records.into())])
+fn say(locale: &Locale, id: &str, gift: &GiftJson) -> Markup {
+    let kind = bdi(&kind_label(locale, &gift.kind));
+    locale.say(id, [("peer", (&gift.peer).into()), ("kind", kind.into()), ("count", gift.records.into())])
 }
 
 /// The gifts that wait for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, speech) = (reader.get(&Url::new("/v1/gifts")).await?, &reader.speech);
+    let (all, locale) = (reader.get(&Url::new("/v1/gifts")).await?, &reader.locale);
     let mut waiting: Vec<GiftJson> =
         items(&all).iter().flat_map(GiftJson::deserialize).filter(GiftJson::waits).collect();
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
-        let notice = speech.text("page-gifts-notice", [("peer", (&gift.peer).into())]);
-        Item::new(Rank::Waits, say(speech, "page-gifts-gave", gift), path(gift), speech.word("page-gifts-apart"))
-            .actions(html! { a.button href=(path(gift)) { (speech.word("page-gifts-look")) } })
-            .notice(notice, speech.text("page-gifts-apart", []))
+        let notice = locale.text("page-gifts-notice", [("peer", (&gift.peer).into())]);
+        Item::new(Rank::Waits, say(locale, "page-gifts-gave", gift), path(gift), locale.word("page-gifts-apart"))
+            .actions(html! { a.button href=(path(gift)) { (locale.word("page-gifts-look")) } })
+            .notice(notice, locale.text("page-gifts-apart", []))
     };
     let by_giver = waiting.chunk_by(|one, other| one.id == other.id);
     Ok(by_giver.flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE)).map(item).collect())
@@ -59,15 +59,15 @@ fn url(named: &str, decision: Option<&'static str>) -> Url {
     decision.into_iter().fold(Url::new("/v1/gifts").part(peer), Url::word).with("kind", kind)
 }
 
-async fn question(guest: Guest, named: String) -> Shown {
-    let gift = GiftJson::deserialize(&indexed(&guest, &url(&named, None)).await?).unwrap_or_default();
-    let giver = guest.peer(&gift.id).await?;
+async fn question(context: PageContext, named: String) -> Shown {
+    let gift = GiftJson::deserialize(&indexed(&context, &url(&named, None)).await?).unwrap_or_default();
+    let giver = context.peer(&gift.id).await?;
     let mut examples = Vec::new();
     for record in &gift.newest {
-        let fields = guest.get_or_null(&Url::new("/v1/fields").with("path", record)).await?;
-        examples.push(example(&guest.speech, record, items(&fields)));
+        let fields = context.get_or_null(&Url::new("/v1/fields").with("path", record)).await?;
+        examples.push(example(&context.locale, record, items(&fields)));
     }
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let title = match (gift.accepted, gift.waits()) {
         (true, _) => "page-gifts-is-accepted",
         (false, true) => "page-gifts-question",
@@ -75,40 +75,40 @@ async fn question(guest: Guest, named: String) -> Shown {
     };
     let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
     let content = html! {
-        (back("/", speech.word("page-place-today")))
+        (back("/", locale.word("page-place-today")))
         div.top {
-            h1 { (say(speech, title, &gift)) }
-            p.lead { (say(speech, "page-gifts-came", &gift)) }
-            p.soft { (identity(speech, &giver)) }
+            h1 { (say(locale, title, &gift)) }
+            p.lead { (say(locale, "page-gifts-came", &gift)) }
+            p.soft { (identity(locale, &giver)) }
         }
         @if !examples.is_empty() {
             section.part {
-                h2 { (speech.word(if gift.records > examples.len() as u64 { "page-gifts-some" } else { "page-gifts-all" })) }
+                h2 { (locale.word(if gift.records > examples.len() as u64 { "page-gifts-some" } else { "page-gifts-all" })) }
                 ul.ledger { @for example in &examples { (example) } }
             }
         }
-        @if may_accept { p { (say(speech, "page-gifts-if-yes", &gift)) } }
-        @if may_refuse { p { (say(speech, "page-gifts-if-no", &gift)) } }
-        form.actions method="post" action=(guest.to(&path(&gift))) {
-            @if may_accept { button.second name="answer" value="yes" { (speech.word("page-gifts-yes")) } }
-            @if may_refuse { button.second name="answer" value="no" { (speech.word("page-gifts-no")) } }
+        @if may_accept { p { (say(locale, "page-gifts-if-yes", &gift)) } }
+        @if may_refuse { p { (say(locale, "page-gifts-if-no", &gift)) } }
+        form.actions method="post" action=(context.to(&path(&gift))) {
+            @if may_accept { button.second name="answer" value="yes" { (locale.word("page-gifts-yes")) } }
+            @if may_refuse { button.second name="answer" value="no" { (locale.word("page-gifts-no")) } }
         }
-        @if gift.records > 0 { p { a href=(company_path(&gift.peer)) { (speech.word("page-gifts-to-remove")) } } }
+        @if gift.records > 0 { p { a href=(company_path(&gift.peer)) { (locale.word("page-gifts-to-remove")) } } }
     };
-    Ok(guest.question(Room::Today, &speech.text("page-gifts-notice", [("peer", (&gift.peer).into())]), &content))
+    Ok(context.question(Tab::Today, &locale.text("page-gifts-notice", [("peer", (&gift.peer).into())]), &content))
 }
 
 /// A record's first values in one line.
-fn example(speech: &Speech, record: &str, fields: &[Value]) -> Markup {
+fn example(locale: &Locale, record: &str, fields: &[Value]) -> Markup {
     html! {
         li {
             a.yours href=(record_path(record)) {
                 @for (place, field) in things::in_order(fields).iter().take(VALUES_SHOWN).enumerate() {
                     @let (kind, _, name) = parts(text(&field["path"]));
                     @if place > 0 { " · " }
-                    (speech.say("page-gifts-value", [
-                        ("label", (&field_label(speech, kind, name)).into()),
-                        ("value", (&things::shortened(&things::value(speech, field))).into()),
+                    (locale.say("page-gifts-value", [
+                        ("label", (&field_label(locale, kind, name)).into()),
+                        ("value", (&things::shortened(&things::value(locale, field))).into()),
                     ]))
                 }
             }
@@ -116,11 +116,11 @@ fn example(speech: &Speech, record: &str, fields: &[Value]) -> Markup {
     }
 }
 
-async fn decide(guest: Guest, named: String, sent: Sent) -> Shown {
+async fn decide(context: PageContext, named: String, sent: Sent) -> Shown {
     let (word, done) = match sent.one("answer") {
         "yes" => ("accept", "page-gifts-accepted"),
         _ => ("refuse", "page-gifts-refused"),
     };
-    let gift = GiftJson::deserialize(&guest.post(&url(&named, Some(word)), json!({})).await?).unwrap_or_default();
-    Ok(guest.done("/", say(&guest.speech, done, &gift)))
+    let gift = GiftJson::deserialize(&context.post(&url(&named, Some(word)), json!({})).await?).unwrap_or_default();
+    Ok(context.done("/", say(&context.locale, done, &gift)))
 }

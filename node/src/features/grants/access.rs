@@ -4,7 +4,7 @@ use clap::Args;
 
 use super::{commands, routes::GrantJson};
 use crate::{
-    cli::{Done, Ending, Page, Pages, Screen, Session, forms},
+    cli::{CliError, Done, Page, Pages, Screen, Session, forms},
     client::Url,
     features::peers::{routes::PeerJson, shown, untold},
     messages::Facts,
@@ -100,7 +100,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
 
 /// Warns if the field does not exist: "nobody has it" would be false comfort after a typing mistake.
 async fn warn_if_unknown(session: &Session, path: &str) {
-    if let Err(Ending::Failed(failure)) = session.get(&Url::new("/v1/fields").with("path", path)).await {
+    if let Err(CliError::Failed(failure)) = session.get(&Url::new("/v1/fields").with("path", path)).await {
         let screen = &session.screen;
         let (what, attempt) = failure.two_lines(screen.lang());
         screen.note(&format!("{what}\n{}{attempt}", screen.word("label-try")));

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::routes::{GrantDetailJson, GrantJson, GrantedJson, RevokedJson, UsedJson};
 use crate::{
     api::ToldJson,
-    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
+    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
         log,
@@ -51,7 +51,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let lease = forms::duration("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
         let facts = Facts::none().number("least_s", LEASE_MIN.as_secs()).number("most_s", LEASE_MAX.as_secs());
-        return Err(Ending::usage("bad-lease", facts));
+        return Err(CliError::usage("bad-lease", facts));
     }
     let request = forms::without_nulls(json!({
         "peer": args.peer, "selectors": args.selectors, "purpose": purpose, "until": until,

@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use crate::{
     client::Url,
     page::{
-        Guest, Page, Room, Sent, Shown, Speech, back, bdi, company_path, get_post, go, mention_theirs, text, texts,
-        things::parts,
+        Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_path, get_post, go, mention_theirs, text,
+        texts, things::parts,
     },
 };
 
@@ -19,12 +19,12 @@ pub fn routes() -> Router<Page> {
 }
 
 /// The part of a company's page that lists its gifts and its running loans.
-pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
+pub fn held(locale: &Locale, grants: &[Value]) -> Markup {
     let shown: Vec<&Value> = grants.iter().filter(|grant| is_gift(grant) || is_active(grant)).collect();
     html! {
         @if !shown.is_empty() {
             section.part {
-                h2 { (speech.word("page-gifts-title")) }
+                h2 { (locale.word("page-gifts-title")) }
                 ul.ledger {
                     @for grant in shown {
                         @let selectors = texts(&grant["selectors"]);
@@ -32,13 +32,13 @@ pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
                         @let (state, action) = words(grant);
                         li { div.row {
                             span {
-                                (mention_theirs(speech, &selectors)) br; span.soft { (speech.word(state)) }
+                                (mention_theirs(locale, &selectors)) br; span.soft { (locale.word(state)) }
                                 @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
-                                    " " a href=(Url::new("/data").part(kind).as_str()) { (speech.word("page-gift-see")) }
-                                    " · " a href=(Url::new("/gifts").part(text(&grant["peer"])).part(kind).as_str()) { (speech.word("page-gift-counts")) }
+                                    " " a href=(Url::new("/data").part(kind).as_str()) { (locale.word("page-gift-see")) }
+                                    " · " a href=(Url::new("/gifts").part(text(&grant["peer"])).part(kind).as_str()) { (locale.word("page-gift-counts")) }
                                 }
                             }
-                            a.end href=(path(grant).as_str()) { (speech.word(action)) }
+                            a.end href=(path(grant).as_str()) { (locale.word(action)) }
                         } }
                     }
                 }
@@ -47,10 +47,10 @@ pub fn held(speech: &Speech, grants: &[Value]) -> Markup {
     }
 }
 
-async fn first(guest: Guest, id: String) -> Shown {
-    let grant = guest.get(&Url::new("/v1/grants").part(&id)).await?;
-    let guest = guest.about(text(&grant["peer"])).await;
-    let (speech, peer, (_, action)) = (&guest.speech, text(&grant["peer"]), words(&grant));
+async fn first(context: PageContext, id: String) -> Shown {
+    let grant = context.get(&Url::new("/v1/grants").part(&id)).await?;
+    let context = context.about(text(&grant["peer"])).await;
+    let (locale, peer, (_, action)) = (&context.locale, text(&grant["peer"]), words(&grant));
     let (title, outcome) = match (is_gift(&grant), is_active(&grant)) {
         (true, true) => ("page-refuse-title", "page-refuse-what"),
         (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
@@ -59,29 +59,29 @@ async fn first(guest: Guest, id: String) -> Shown {
     let content = html! {
         (back(&company_path(peer), bdi(peer)))
         div.top {
-            h1 { (speech.about(title, peer)) }
-            p.lead { (mention_theirs(speech, &texts(&grant["selectors"]))) }
+            h1 { (locale.about(title, peer)) }
+            p.lead { (mention_theirs(locale, &texts(&grant["selectors"]))) }
         }
-        p { (speech.word(outcome)) }
-        form.actions method="post" action=(guest.to(path(&grant).as_str())) {
+        p { (locale.word(outcome)) }
+        form.actions method="post" action=(context.to(path(&grant).as_str())) {
             @if !is_gift(&grant) {
-                button { (speech.word(action)) }
+                button { (locale.word(action)) }
             } @else if is_active(&grant) {
-                button { (speech.word("page-refuse-keep")) }
-                button.second name="remove" value="yes" { (speech.word("page-refuse-remove")) }
+                button { (locale.word("page-refuse-keep")) }
+                button.second name="remove" value="yes" { (locale.word("page-refuse-remove")) }
             } @else {
-                button name="remove" value="yes" { (speech.word(action)) }
+                button name="remove" value="yes" { (locale.word(action)) }
             }
-            a href=(company_path(peer)) { (speech.word("page-give-back-leave")) }
+            a href=(company_path(peer)) { (locale.word("page-give-back-leave")) }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text(action, []), &content))
+    Ok(context.question(Tab::Companies, &locale.text(action, []), &content))
 }
 
-async fn give_back(guest: Guest, id: String, sent: Sent) -> Shown {
+async fn give_back(context: PageContext, id: String, sent: Sent) -> Shown {
     let url = || Url::new("/v1/grants").part(&id);
-    guest.post(&url().word("give-back"), json!({ "remove": sent.one("remove") == "yes" })).await?;
-    let grant = guest.get(&url()).await?;
+    context.post(&url().word("give-back"), json!({ "remove": sent.one("remove") == "yes" })).await?;
+    let grant = context.get(&url()).await?;
     Ok(go(&company_path(text(&grant["peer"]))))
 }
 

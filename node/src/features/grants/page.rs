@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use crate::{
     client::Url,
     page::{
-        Guest, LINES, Lent, Page, Room, Sent, Shown, Trouble, back, bdi, company_path, covers, get, get_post, go, list,
-        mention, mention_own, number, text, texts,
+        LINES, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get, get_post, go,
+        list, mention, mention_own, number, text, texts,
         things::{gather, selectors_of},
         time,
     },
@@ -18,22 +18,22 @@ pub fn routes() -> Router<Page> {
     super::gift_page::routes().route("/take-back", get_post(first, take_back)).route("/taken-back", get(taken_back))
 }
 
-async fn first(guest: Guest, asked: Sent) -> Shown {
+async fn first(context: PageContext, asked: Sent) -> Shown {
     let (peer, what) = (asked.one("from"), asked.all("what"));
-    let lent = Lent::to(&guest, peer).await?;
-    let values = values(&guest, &lent).await?;
-    let guest = guest.about(peer).await;
-    let speech = &guest.speech;
+    let lent = Lent::to(&context, peer).await?;
+    let values = values(&context, &lent).await?;
+    let context = context.about(peer).await;
+    let locale = &context.locale;
     let is_taken = |selector: &str| what.is_empty() || what.iter().any(|path| covers(selector, path));
     let values = values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
-    let (taken, kept) = (gather(speech, taken), gather(speech, kept));
+    let (taken, kept) = (gather(locale, taken), gather(locale, kept));
     if taken.is_empty() {
         return Ok(go(&company_path(peer)));
     }
     let selectors = selectors_of(&taken);
     let title =
-        speech.say("page-take-back-title", [("things", mention_own(speech, &selectors).into()), ("peer", peer.into())]);
+        locale.say("page-take-back-title", [("things", mention_own(locale, &selectors).into()), ("peer", peer.into())]);
     let mut hidden = vec![("from", peer)];
     hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
     let ends = |is_gift: bool| {
@@ -47,22 +47,22 @@ async fn first(guest: Guest, asked: Sent) -> Shown {
             @for thing in taken.iter().filter(|thing| !thing.value.is_empty()).take(12) { p.lead { mark.yours { (thing.value) } } }
         }
         ul.terms {
-            li { span { (speech.word("page-take-back-nothing-new")) } }
-            @if ends(false) { li { span { (speech.word("page-take-back-drop")) } } }
-            @if ends(true) { li { span { (speech.about("page-gift-stays", peer)) } } }
-            li { span { (speech.word("page-may-remember")) } }
+            li { span { (locale.word("page-take-back-nothing-new")) } }
+            @if ends(false) { li { span { (locale.word("page-take-back-drop")) } } }
+            @if ends(true) { li { span { (locale.about("page-gift-stays", peer)) } } }
+            li { span { (locale.word("page-may-remember")) } }
         }
         @if !kept.is_empty() {
-            p { (speech.say("page-take-back-keeps", [("peer", peer.into()), ("things", mention(speech, &selectors_of(&kept)).into())])) }
+            p { (locale.say("page-take-back-keeps", [("peer", peer.into()), ("things", mention(locale, &selectors_of(&kept)).into())])) }
         }
-        (guest.confirm("/take-back", &hidden, speech.word("page-take-back-do"), &company_path(peer), "page-take-back-leave"))
+        (context.confirm("/take-back", &hidden, locale.word("page-take-back-do"), &company_path(peer), "page-take-back-leave"))
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-take-back", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-take-back", []), &content))
 }
 
-async fn take_back(guest: Guest, sent: Sent) -> Shown {
+async fn take_back(context: PageContext, sent: Sent) -> Shown {
     let (peer, what) = (sent.one("from"), sent.all("what"));
-    let answer = guest.post(&Url::new("/v1/peers").part(peer).word("revoke"), json!({ "selectors": what })).await?;
+    let answer = context.post(&Url::new("/v1/peers").part(peer).word("revoke"), json!({ "selectors": what })).await?;
     let mut url = Url::new("/taken-back").with("from", peer).with_some("until", answer["lease_until"].as_str());
     for revoked in list(&answer["revoked"]) {
         url = url.with("grant", text(&revoked["grant"])).with_some("at", revoked["at"].as_str());
@@ -72,24 +72,24 @@ async fn take_back(guest: Guest, sent: Sent) -> Shown {
 }
 
 /// How far it is: taken back here, heard there, dropped there.
-async fn taken_back(guest: Guest, asked: Sent) -> Shown {
+async fn taken_back(context: PageContext, asked: Sent) -> Shown {
     let (peer, what) = (asked.one("from"), asked.all("what"));
     let mut grants = Vec::new();
     for id in asked.all("grant") {
-        grants.push(guest.get(&Url::new("/v1/grants").part(id)).await?);
+        grants.push(context.get(&Url::new("/v1/grants").part(id)).await?);
     }
-    let view = guest.peer(peer).await?;
-    let guest = guest.about(peer).await;
-    let speech = &guest.speech;
+    let view = context.peer(peer).await?;
+    let context = context.about(peer).await;
+    let locale = &context.locale;
     let dropped = grants.iter().all(|grant: &Value| grant["purge"] != "awaited");
     let heard = dropped && grants.iter().all(|grant| grant["mode"] != "give") || view["queued"] == 0;
-    let at = time(&json!(asked.one("at"))).map(|at| speech.moment(at)).unwrap_or_default();
-    let until = time(&json!(asked.one("until"))).map(|until| speech.date(until));
-    let say = |id| speech.about(id, peer);
-    let until = until.filter(|_| !dropped).map(|until| speech.say("page-taken-until", [("day", until.into())]));
-    let why = crate::page::concerns::unconfirmed(speech, &grants).or(until).unwrap_or_default();
+    let at = time(&json!(asked.one("at"))).map(|at| locale.moment(at)).unwrap_or_default();
+    let until = time(&json!(asked.one("until"))).map(|until| locale.date(until));
+    let say = |id| locale.about(id, peer);
+    let until = until.filter(|_| !dropped).map(|until| locale.say("page-taken-until", [("day", until.into())]));
+    let why = crate::page::concerns::unconfirmed(locale, &grants).or(until).unwrap_or_default();
     let mut steps = [
-        (true, speech.word("page-taken-you"), speech.say("page-taken-you-at", [("at", at.into())])),
+        (true, locale.word("page-taken-you"), locale.say("page-taken-you-at", [("at", at.into())])),
         match heard {
             true => (true, say("page-taken-heard"), html! {}),
             false => (false, say("page-taken-unheard"), say("page-taken-away")),
@@ -97,11 +97,11 @@ async fn taken_back(guest: Guest, asked: Sent) -> Shown {
         (dropped, say(if dropped { "page-taken-dropped" } else { "page-taken-waiting" }), why),
     ];
     if grants.iter().all(|grant| grant["mode"] == "give") && !grants.is_empty() {
-        steps[2] = (true, speech.about("page-gift-stays", peer), html! {});
+        steps[2] = (true, locale.about("page-gift-stays", peer), html! {});
     }
     let done = steps.iter().take_while(|(done, ..)| *done).count();
     let title = if what.is_empty() { "page-taken-title-all" } else { "page-taken-title" };
-    let title = speech.say(title, [("things", mention_own(speech, &what).into())]);
+    let title = locale.say(title, [("things", mention_own(locale, &what).into())]);
     let content = html! {
         div.top { h1 { (title) } }
         ol.way aria-live="polite" {
@@ -109,22 +109,22 @@ async fn taken_back(guest: Guest, asked: Sent) -> Shown {
                 li.now[place + 1 == done && done < steps.len()].ahead[place >= done] { b { (said) } span.soft { (more) } }
             }
         }
-        div.actions { a.button href=(company_path(peer)) { span { (speech.about("page-back-company", peer)) } } @if !dropped { a href=(guest.here.to_string()) { (speech.word("page-look-again")) } } }
+        div.actions { a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } } @if !dropped { a href=(context.here.to_string()) { (locale.word("page-look-again")) } } }
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-take-back", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-take-back", []), &content))
 }
 
 /// The values that a company has, with the selector under which it has them.
-pub async fn values(guest: &Guest, lent: &Lent) -> Result<Vec<(String, Option<Value>)>, Trouble> {
+pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<Value>)>, Trouble> {
     let selectors: Vec<String> = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect();
     let is_column = |selector: &str| selector.contains("/*/");
     let single: Vec<&str> = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect();
     let mut fields = Vec::new();
     for some in single.chunks(LINES) {
-        fields.extend(guest.preview(text(&lent.grants[0]["peer"]), some).await?);
+        fields.extend(context.preview(text(&lent.grants[0]["peer"]), some).await?);
     }
     let following = lent.following();
-    let said = |id| Some(json!({ "value": guest.speech.text(id, []), "type": "text" }));
+    let said = |id| Some(json!({ "value": context.locale.text(id, []), "type": "text" }));
     let mut values = Vec::new();
     for selector in selectors {
         let field = fields.iter().find(|field| text(&field["selector"]) == selector);
@@ -134,7 +134,7 @@ pub async fn values(guest: &Guest, lent: &Lent) -> Result<Vec<(String, Option<Va
             _ if is_column(&selector) => said("page-column-all"),
             // What was lent once stays as it was then, whatever it is here now.
             Some(field) if time(&field["at"]) > lent_at && following.holders(&selector).is_empty() => {
-                let history = guest.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;
+                let history = context.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;
                 let then = history.into_iter().filter(|version| time(&version["at"]) <= lent_at);
                 then.max_by_key(|version| number(&version["version"])).or_else(|| Some(field.clone()))
             }

@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::routes::{GrantJson, RevokedGrantJson, RevokedJson};
 use crate::{
-    cli::{Consent, Done, Ending, Page, Pages, Screen, Session, asking, forms},
+    cli::{CliError, Consent, Done, Page, Pages, Screen, Session, asking, forms},
     client::Url,
     features::{grants, peers::shown},
     messages::Facts,
@@ -32,11 +32,11 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     let target = args.target;
     // A petname holds no slash, and every path does.
     if target.contains('/') {
-        return Err(Ending::usage("cli-revoke-needs-peer", Facts::none().text("path", target)));
+        return Err(CliError::usage("cli-revoke-needs-peer", Facts::none().text("path", target)));
     }
     let answer = if target.starts_with(GRANT_PREFIX) {
         if !args.selectors.is_empty() {
-            return Err(Ending::usage("cli-revoke-selectors-of-peer", Facts::none().text("grant", target)));
+            return Err(CliError::usage("cli-revoke-selectors-of-peer", Facts::none().text("grant", target)));
         }
         session.post(&Url::new("/v1/grants").part(&target).word("revoke"), json!({})).await?
     } else {
@@ -50,7 +50,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
                     Ok(false) => {}
                     Ok(true) => asking::confirm_or_end(session, consent, "revoke-ask", &facts).await?,
                     // Taking back needs no passphrase, but the list of what is lent does.
-                    Err(Ending::Failed(failure)) if failure.id() == crate::api::gate::NEEDED => {
+                    Err(CliError::Failed(failure)) if failure.id() == crate::api::gate::NEEDED => {
                         asking::confirm_or_end(session, consent, "agent-revoke-ask", &facts).await?;
                     }
                     Err(ending) => return Err(ending),

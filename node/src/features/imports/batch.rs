@@ -29,7 +29,7 @@ use super::{
     table_map,
 };
 use crate::{
-    cli::{Done, Ending, Session, answers, asking, progress::with_progress},
+    cli::{CliError, Done, Session, answers, asking, progress::with_progress},
     client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
     messages::{Facts, plain},
 };
@@ -73,7 +73,7 @@ impl<'c> Batch<'c> {
     }
 
     /// Returns what all files brought together if any was read, and the first failure of a file that the person named.
-    pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<Ending>)> {
+    pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<CliError>)> {
         let screen = &self.session.screen;
         let note = |line: String| {
             if !screen.is_json() {
@@ -100,7 +100,7 @@ impl<'c> Batch<'c> {
                     all.add(&file.name, answer);
                     ("read", records)
                 }
-                Err(Ending::Failed(failure)) if !matches!(failure.code(), Code::NotRunning | Code::Locked) => {
+                Err(CliError::Failed(failure)) if !matches!(failure.code(), Code::NotRunning | Code::Locked) => {
                     let (what, attempt) = failure.two_lines(screen.lang());
                     let is_expected = !file.is_named && failure.id() == UNKNOWN;
                     left_out += u64::from(is_expected);
@@ -112,9 +112,9 @@ impl<'c> Batch<'c> {
                     }
                     let waits = table.as_ref().is_some_and(|table| self.is_worth_asking(&file, table));
                     if file.is_named || self.args.strict || waits {
-                        failed = failed.or(Some(Ending::Failed(failure)));
+                        failed = failed.or(Some(CliError::Failed(failure)));
                     } else if failure.id() == UNSURE {
-                        may_be_payments = may_be_payments.or(Some(Ending::Failed(failure)));
+                        may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
                     }
                     let is_known = matches!(file.content, Content::LeftOut(LooksLike::Pdf | LooksLike::Picture));
                     (if is_known { "known" } else { "unknown" }, 0)
@@ -212,22 +212,22 @@ impl<'c> Batch<'c> {
             }
             Content::Stopped(why) => return Err(allod_core::failure::Failure::stopped(*why, &file.name).into()),
             Content::LeftOut(what) => {
-                return Err(Ending::failed(Code::Invalid, UNKNOWN, Facts::none().text("looks_like", what.as_str())));
+                return Err(CliError::failed(Code::Invalid, UNKNOWN, Facts::none().text("looks_like", what.as_str())));
             }
         };
-        let file = File::open(path).await.map_err(|error| Ending::file(path, &error))?;
-        let size = file.metadata().await.map_err(|error| Ending::file(path, &error))?.len();
+        let file = File::open(path).await.map_err(|error| CliError::file(path, &error))?;
+        let size = file.metadata().await.map_err(|error| CliError::file(path, &error))?.len();
         if size > FILE_MAX_BYTES {
             let facts =
                 Facts::none().text("path", path.display().to_string()).number("mebibytes", FILE_MAX_BYTES >> 20);
-            return Err(Ending::failed(Code::TooLarge, "cli-file-too-large", facts));
+            return Err(CliError::failed(Code::TooLarge, "cli-file-too-large", facts));
         }
         let reading = Arc::new(Reading::default());
         let call = session.call(Method::POST, &url, body(file, Arc::clone(&reading)), IMPORT_DEADLINE);
         let answer = with_progress(&session.screen, call, &reading.sent, size).await;
         // A file that ends in an error breaks the call off: no fault of the node.
         let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
-        answers::read(&failed.map_or(answer, |error| Err(Ending::file(path, &error)))?)
+        answers::read(&failed.map_or(answer, |error| Err(CliError::file(path, &error)))?)
     }
 }
 

@@ -12,7 +12,7 @@ use super::{
     table_map,
 };
 use crate::{
-    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
+    cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::{Body, IMPORT_DEADLINE, Url},
     messages::{Facts, Lang, for_shell, plain},
 };
@@ -35,9 +35,9 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     let mut batch = Batch::new(session, &args);
     let (all, failed) = batch.bring().await?;
     // Without `--json`, each failure was printed already.
-    let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { Ending::Reported(ending.exit()) }));
+    let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { CliError::Reported(ending.exit()) }));
     let Some(mut all) = all else {
-        return failed.unwrap_or_else(|| Err(Ending::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
+        return failed.unwrap_or_else(|| Err(CliError::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
     };
     if !screen.is_json() {
         show(screen, &args, &all)?;
@@ -67,10 +67,10 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         return failed;
     }
     if args.strict && skipped > 0 {
-        return Err(Ending::failed(Code::Failed, "cli-import-skipped", Facts::none().number("count", skipped)));
+        return Err(CliError::failed(Code::Failed, "cli-import-skipped", Facts::none().number("count", skipped)));
     }
     if args.strict && !all.held_back.is_empty() {
-        return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
+        return Err(CliError::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())
 }
@@ -299,7 +299,7 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
         counts.into_iter().try_for_each(|(id, count)| screen.say(id, &Facts::none().number("count", count)))?;
     }
     if args.strict && !answer.held_back.is_empty() {
-        return Err(Ending::failed(Code::Failed, "cli-import-held-back", Facts::none()));
+        return Err(CliError::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())
 }

@@ -16,7 +16,7 @@ use serde_json::json;
 
 use crate::{
     cli::{
-        Done, Ending, Page, Pages, Session, forms,
+        CliError, Done, Page, Pages, Session, forms,
         new_file::{Former, NewFile},
     },
     client::Url,
@@ -41,21 +41,21 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
         .find(|format| extension.eq_ignore_ascii_case(format.file().0));
     let format = args.format.or(named.copied()).unwrap_or_default();
     if format == ExportFormat::Csv && args.kind.is_none() {
-        return Err(Ending::usage("export-needs-kind", Facts::none()));
+        return Err(CliError::usage("export-needs-kind", Facts::none()));
     }
     let url = Url::new("/v1/export").with_some("kind", args.kind.as_deref().or(format.kind()));
     let mut pages = Pages::new(session, url, &Page::default());
     let Some(to) = args.to else {
         let mut out = io::stdout();
         let failed = |error: io::Error| match error.kind() {
-            io::ErrorKind::BrokenPipe => Ending::PipeClosed,
+            io::ErrorKind::BrokenPipe => CliError::PipeClosed,
             _ => error.into(),
         };
         let records = write_document(session, format, &mut pages, &mut out, failed).await?;
         say_if_nothing(session, records);
         return Ok(());
     };
-    let failed = |error: io::Error| Ending::file(&to, &error);
+    let failed = |error: io::Error| CliError::file(&to, &error);
     let mut out = BufWriter::new(NewFile::begin(&to, Former::Kept)?);
     let records = write_document(session, format, &mut pages, &mut out, failed).await?;
     out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
@@ -87,7 +87,7 @@ async fn write_document(
     format: ExportFormat,
     pages: &mut Pages<'_>,
     out: &mut impl Write,
-    failed: impl Fn(io::Error) -> Ending,
+    failed: impl Fn(io::Error) -> CliError,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
     let mut document = Document::begin(out, format, &forms::text(&pages.about["exported"])).map_err(&failed)?;

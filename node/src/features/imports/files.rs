@@ -16,7 +16,7 @@ use allod_formats::import::{
 use allod_platform::sandbox::Stopped;
 
 use crate::cli::{
-    Done, Ending, Screen,
+    CliError, Done, Screen,
     progress::{Counted, with_progress},
 };
 
@@ -72,7 +72,7 @@ impl Files {
     pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
         let Some(mut rest) = self.rest.take() else { return Ok(None) };
         let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
-        let read = async { read.await.map_err(Ending::internal) };
+        let read = async { read.await.map_err(CliError::internal) };
         let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
         self.rest = Some(rest);
         Ok(found)

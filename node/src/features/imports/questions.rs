@@ -6,7 +6,7 @@ use allod_protocol::model::value::Decimal;
 use crate::{
     letter::long_date,
     messages::{Facts, Lang, Messages, plain},
-    page::Speech,
+    page::Locale,
 };
 
 /// The node's refusal of a table that it cannot read without a guess.
@@ -197,7 +197,7 @@ pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
         |amount| {
             let size = payment.amount.trim_start_matches('-');
             let (whole, fraction) = size.split_once('.').unwrap_or((size, ""));
-            let size = Speech::new(lang).amount(&format!("{whole}.{fraction:0<2}"));
+            let size = Locale::new(lang).amount(&format!("{whole}.{fraction:0<2}"));
             let facts = Facts::none().text("amount", format!("{size}\u{a0}{}", payment.currency).trim_end());
             messages.text(if amount.is_negative() { "table-paid" } else { "table-received" }, &facts)
         },

@@ -14,7 +14,7 @@ use super::questions::{self, Question, is_payments, map_of};
 use crate::{
     cli::{
         asking,
-        error::{Done, Ending},
+        error::{CliError, Done},
         screen::{Screen, Table},
     },
     messages::{Facts, plain},
@@ -34,13 +34,13 @@ pub fn text(path: &Path) -> Done<String> {
         0..=MAP_MAX_BYTES => Ok(()),
         _ => Err(io::ErrorKind::FileTooLarge.into()),
     });
-    read.map_err(|error| Ending::file(path, &error))?;
+    read.map_err(|error| CliError::file(path, &error))?;
     Ok(text)
 }
 
 /// How the node understood a table, if that is why it did not import it.
-pub fn of_refusal(ending: &Ending) -> Option<Understood> {
-    let Ending::Failed(failure) = ending else { return None };
+pub fn of_refusal(ending: &CliError) -> Option<Understood> {
+    let CliError::Failed(failure) = ending else { return None };
     serde_json::from_value(failure.table()?.clone()).ok()
 }
 
@@ -115,7 +115,7 @@ pub async fn ask(
             if table.unsure.contains(&topic) {
                 misfits += 1;
                 if misfits == MISFITS_MAX {
-                    return Err(Ending::failed(Code::Invalid, "cli-table-unreadable", Facts::none()));
+                    return Err(CliError::failed(Code::Invalid, "cli-table-unreadable", Facts::none()));
                 }
                 screen.note(&screen.word("table-does-not-fit"));
             }
@@ -123,7 +123,7 @@ pub async fn ask(
             guessed.extend(&table.unsure);
         }
         if !table.unsure.is_empty() {
-            return Err(Ending::failed(Code::Invalid, "cli-table-unreadable", Facts::none()));
+            return Err(CliError::failed(Code::Invalid, "cli-table-unreadable", Facts::none()));
         }
         let map = map_of(&table);
         if !is_payments(&map) {
@@ -134,7 +134,7 @@ pub async fn ask(
             match asking::line(format!("{} ", screen.word("table-confirm"))).await?.trim().to_lowercase().as_str() {
                 "y" | "yes" | "o" | "oui" => return Ok(map.to_text(&[])),
                 "" | "n" | "no" | "non" => {
-                    return Err(Ending::failed(Code::Declined, "cli-not-confirmed", Facts::none()));
+                    return Err(CliError::failed(Code::Declined, "cli-not-confirmed", Facts::none()));
                 }
                 "c" | "change" | "corriger" => break open.extend(Topic::ALL),
                 _ => {}

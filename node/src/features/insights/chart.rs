@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::figures::share;
-use crate::page::Speech;
+use crate::page::Locale;
 
 /// Pixels from the top to the axis, and the height of the tallest bar.
 const AXIS: usize = 166;
@@ -34,14 +34,14 @@ pub struct Chart<'c> {
 }
 
 impl Chart<'_> {
-    pub fn draw(&self, speech: &Speech) -> Markup {
+    pub fn draw(&self, locale: &Locale) -> Markup {
         let cell = |value: &Option<Decimal>| value.map_or_else(|| "–".to_owned(), self.written);
         let rows =
             self.columns.iter().map(|column| (html! { (column.long) }, column.values.iter().map(cell).collect()));
         html! {
             figure.chart { (self.picture()) @if let Some(note) = &self.note { figcaption.soft.small { (note) } } }
             details {
-                summary { (speech.word("insights-as-table")) }
+                summary { (locale.word("insights-as-table")) }
                 div.opened { (table(&self.caption, &self.titles, rows.collect())) }
             }
         }

@@ -13,11 +13,11 @@ use super::{
 };
 use crate::{
     api::Items,
-    cli::{Done, Ending, Page, Pages, Screen, Session, Table, answers, forms},
+    cli::{CliError, Done, Page, Pages, Screen, Session, Table, answers, forms},
     client::Url,
     features::records::search::FoundJson,
     messages::Facts,
-    page::{Speech, beside},
+    page::{Locale, beside},
 };
 
 /// Values that a search shows unless it is told otherwise.
@@ -43,9 +43,9 @@ pub struct SearchArgs {
 pub async fn search(session: &Session, args: SearchArgs) -> Done {
     let url = Url::new("/v1/search").with("q", &args.text.join(" ")).with_some("kind", args.kind.as_deref());
 
-    let speech = Speech::new(session.screen.lang());
+    let locale = Locale::new(session.screen.lang());
     let row = |_: &Screen, found: &FoundJson| {
-        let mut record = vec![forms::cell(forms::text(&found.record)), beside(&speech, &found.beside)];
+        let mut record = vec![forms::cell(forms::text(&found.record)), beside(&locale, &found.beside)];
         record.retain(|part| !part.is_empty());
         vec![
             ("column-path", found.path.clone()),
@@ -99,7 +99,7 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let is_whole = args.since.is_none() && args.until.is_none();
     if what == "renews" {
         if !is_whole || args.by.is_some() {
-            return Err(Ending::usage("insights-renews-no-period", Facts::none()));
+            return Err(CliError::usage("insights-renews-no-period", Facts::none()));
         }
         return contracts(session, &args.page).await;
     }
@@ -122,14 +122,14 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         let id = if is_whole && args.page.after.is_none() { what } else { "then" };
         return screen.say(&format!("insights-none-{id}"), &Facts::none());
     }
-    let charts = Charts { screen, speech: Speech::new(screen.lang()), by };
+    let charts = Charts { screen, locale: Locale::new(screen.lang()), by };
     let overview: InsightsJson = session.fetch(&Url::new("/v1/insights/overview")).await?;
     let mut parts = Vec::new();
     if is_measured {
         for series in Series::by_group(&sums) {
             parts.push(charts.used(&series));
             let meter = overview.meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit);
-            let comparison = meter.filter(|_| is_whole).and_then(|meter| meter.comparison(&charts.speech));
+            let comparison = meter.filter(|_| is_whole).and_then(|meter| meter.comparison(&charts.locale));
             parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
         }
     } else if what == LEFT_OUT {
@@ -153,7 +153,7 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
 
 struct Charts<'c> {
     screen: &'c Screen,
-    speech: Speech,
+    locale: Locale,
     by: By,
 }
 
@@ -161,7 +161,7 @@ impl Charts<'_> {
     fn period(&self, first: Date) -> String {
         match self.by {
             By::Day => first.to_string(),
-            By::Month => month(&self.speech, first),
+            By::Month => month(&self.locale, first),
             By::Year => first.year().to_string(),
         }
     }
@@ -171,16 +171,16 @@ impl Charts<'_> {
     }
 
     fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
-        let written = |amount| money(&self.speech, amount, series.unit);
+        let written = |amount| money(&self.locale, amount, series.unit);
         let total = [("amount", written(series.total().abs()).into()), ("count", series.count().into())];
         let said = if series.total() < Decimal::ZERO { "insights-total-back" } else { "insights-total" };
-        let mut title = self.speech.text(said, total);
+        let mut title = self.locale.text(said, total);
         if series.unit.is_empty() {
             title = format!("{title} {}", self.screen.word("insights-no-currency"));
         }
         let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
         let groups =
-            series.groups(Date::MIN).into_iter().map(|(group, sum)| (group_name(&self.speech, group), sum, None));
+            series.groups(Date::MIN).into_iter().map(|(group, sum)| (group_name(&self.locale, group), sum, None));
         let spent = self.screen.word("insights-column-spent");
         let periods = self.bars(&self.period_title(), &spent, periods.collect(), &written);
         [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
@@ -190,8 +190,8 @@ impl Charts<'_> {
     fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
         let mut rows: Vec<Vec<String>> = Vec::new();
         for series in Series::by_group(sums) {
-            let why = group_name(&self.speech, series.group);
-            let row = |period, amount| vec![why.clone(), period, money(&self.speech, amount, series.unit)];
+            let why = group_name(&self.locale, series.group);
+            let row = |period, amount| vec![why.clone(), period, money(&self.locale, amount, series.unit)];
             match by_period {
                 true => rows.extend(series.periods().into_iter().map(|(first, sum)| row(self.period(first), sum))),
                 false => rows.push(row(String::new(), series.total())),
@@ -208,8 +208,8 @@ impl Charts<'_> {
         let periods = series.periods();
         let before = |first| periods.get(&months_before(first, 12)).copied().filter(|_| self.by != By::Year);
         let rows = periods.iter().map(|(first, sum)| (self.period(*first), *sum, before(*first))).collect();
-        let written = |amount| measure(&self.speech, amount, series.unit);
-        self.bars(&self.period_title(), &group_name(&self.speech, series.group), rows, &written)
+        let written = |amount| measure(&self.locale, amount, series.unit);
+        self.bars(&self.period_title(), &group_name(&self.locale, series.group), rows, &written)
     }
 
     /// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
@@ -238,16 +238,16 @@ impl Charts<'_> {
 }
 
 async fn contracts(session: &Session, page: &Page) -> Done {
-    let speech = Speech::new(session.screen.lang());
+    let locale = Locale::new(session.screen.lang());
     let row = |_: &Screen, contract: &ContractJson| {
         let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
-            let before = money(&speech, number(before), &contract.unit);
-            speech.text("insights-rose", [("before", before.into()), ("day", speech.date_text(day(since)).into())])
+            let before = money(&locale, number(before), &contract.unit);
+            locale.text("insights-rose", [("before", before.into()), ("day", locale.date_text(day(since)).into())])
         });
         vec![
             ("insights-column-company", contract.group.clone()),
-            ("insights-column-price", contract.price(&speech)),
-            ("insights-column-next", speech.date_text(day(&contract.to))),
+            ("insights-column-price", contract.price(&locale)),
+            ("insights-column-next", locale.date_text(day(&contract.to))),
             ("insights-column-rose", rise.unwrap_or_default()),
         ]
     };

@@ -9,7 +9,7 @@ use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToP
 use super::routes::{ContractJson, MeterJson, SumJson};
 use crate::{
     messages::{Lang, plain},
-    page::Speech,
+    page::Locale,
 };
 
 pub fn number(text: &str) -> Decimal {
@@ -30,38 +30,38 @@ pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
 }
 
 /// `€1,234.50` or `1 234,50 €`.
-pub fn money(speech: &Speech, amount: Decimal, currency: &str) -> String {
+pub fn money(locale: &Locale, amount: Decimal, currency: &str) -> String {
     let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
     let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
-    let digits = speech.amount(&format!("{:.places$}", amount.abs()));
+    let digits = locale.amount(&format!("{:.places$}", amount.abs()));
     let sign = [("EUR", "€"), ("GBP", "£"), ("USD", "$")].into_iter().find(|(code, _)| *code == currency);
     match sign {
-        Some((_, sign)) if speech.lang() == Lang::English => format!("{minus}{sign}{digits}"),
+        Some((_, sign)) if locale.lang() == Lang::English => format!("{minus}{sign}{digits}"),
         _ => format!("{minus}{digits}\u{a0}{}", plain(sign.map_or(currency, |(_, sign)| sign))).trim_end().to_owned(),
     }
 }
 
 /// `212 kWh`, or `7.4 kWh` for a small amount.
-pub fn measure(speech: &Speech, amount: Decimal, unit: &str) -> String {
+pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
     let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
-    let unit = if unit == "steps" { speech.text("insights-unit-steps", []) } else { plain(unit) };
-    format!("{}\u{a0}{unit}", speech.amount(&rounded.normalize().to_string())).trim_end().to_owned()
+    let unit = if unit == "steps" { locale.text("insights-unit-steps", []) } else { plain(unit) };
+    format!("{}\u{a0}{unit}", locale.amount(&rounded.normalize().to_string())).trim_end().to_owned()
 }
 
 /// The name of a category, or of what a meter counts.
-pub fn group_name(speech: &Speech, group: &str) -> String {
+pub fn group_name(locale: &Locale, group: &str) -> String {
     let id = format!("insights-group-{}", group.replace('_', "-"));
-    if speech.has(&id) { speech.text(&id, []) } else { plain(group) }
+    if locale.has(&id) { locale.text(&id, []) } else { plain(group) }
 }
 
 /// A month's name from one of the catalogue's lists.
-pub fn month_name(speech: &Speech, list: &str, day: Date) -> String {
-    speech.text(list, []).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
+    locale.text(list, []).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
 }
 
 /// `December 2026`.
-pub fn month(speech: &Speech, day: Date) -> String {
-    format!("{} {}", month_name(speech, "page-months", day), day.year())
+pub fn month(locale: &Locale, day: Date) -> String {
+    format!("{} {}", month_name(locale, "page-months", day), day.year())
 }
 
 /// Sums that may be added up and drawn in one chart.
@@ -135,49 +135,49 @@ impl ContractJson {
     }
 
     /// `€26.99 a month`.
-    pub fn price(&self, speech: &Speech) -> String {
-        let amount = money(speech, number(&self.value), &self.unit);
-        speech.text("insights-price", [("amount", amount.into()), ("months", u64::from(self.months).into())])
+    pub fn price(&self, locale: &Locale) -> String {
+        let amount = money(locale, number(&self.value), &self.unit);
+        locale.text("insights-price", [("amount", amount.into()), ("months", u64::from(self.months).into())])
     }
 
     /// Whether it binds for a quarter or longer, and renews within so many days.
-    pub fn renews_within(&self, speech: &Speech, days: i64) -> bool {
-        self.months >= 3 && (0..=days).contains(&days_between(speech.day_ahead(0), day(&self.to)))
+    pub fn renews_within(&self, locale: &Locale, days: i64) -> bool {
+        self.months >= 3 && (0..=days).contains(&days_between(locale.day_ahead(0), day(&self.to)))
     }
 
-    pub fn rose_within(&self, speech: &Speech, days: i64) -> bool {
-        self.since.as_ref().is_some_and(|since| day(since) >= speech.day_ahead(-days))
+    pub fn rose_within(&self, locale: &Locale, days: i64) -> bool {
+        self.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
     }
 }
 
 impl MeterJson {
     /// "You used 8% less electricity than in 2025", and the figures behind it. None without a year to compare with.
-    pub fn comparison(&self, speech: &Speech) -> Option<(String, String)> {
+    pub fn comparison(&self, locale: &Locale) -> Option<(String, String)> {
         let (value, before, year) = (number(&self.value), number(&self.before), day(&self.last).year());
         if before <= Decimal::ZERO {
             return None;
         }
         let title = [
             ("group", self.group.clone().into()),
-            ("what", group_name(speech, &self.group).into()),
+            ("what", group_name(locale, &self.group).into()),
             ("percent", share((value - before).abs(), before, 100).into()),
             ("way", if value < before { "less" } else { "more" }.into()),
             ("year", (year - 1).to_string().into()),
         ];
         let line = [
-            ("amount", measure(speech, value, &self.unit).into()),
-            ("before", measure(speech, before, &self.unit).into()),
+            ("amount", measure(locale, value, &self.unit).into()),
+            ("before", measure(locale, before, &self.unit).into()),
             ("year", year.to_string().into()),
             ("days", self.days.into()),
         ];
-        Some((speech.text("insights-against", title), speech.text("insights-against-line", line)))
+        Some((locale.text("insights-against", title), locale.text("insights-against-line", line)))
     }
 }
 
 /// "You used 212 kWh of electricity in December 2026".
-pub fn used(speech: &Speech, group: &str, amount: String, day: jiff::civil::Date) -> String {
-    let (what, month) = (group_name(speech, group), month(speech, day));
-    speech.text(
+pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date) -> String {
+    let (what, month) = (group_name(locale, group), month(locale, day));
+    locale.text(
         "insights-used",
         [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("month", month.into())],
     )

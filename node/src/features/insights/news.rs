@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
-    page::{Item, Rank, Reader, Speech, items, text},
+    page::{Item, Locale, Rank, Reader, items, text},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -34,36 +34,36 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let mut all = items(&kept).iter().filter(is_typed).map(|record| &record["fields"]);
         all.any(|fields| fields["name"]["value"] == contract.group && fields["date"]["value"] == contract.to)
     };
-    let (speech, mut news) = (&reader.speech, Vec::new());
-    let weekly = || speech.text("insights-notice", []);
-    for contract in overview.contracts.iter().filter(|one| one.renews_within(speech, RENEWS_DAYS) && !is_kept(one)) {
+    let (locale, mut news) = (&reader.locale, Vec::new());
+    let weekly = || locale.text("insights-notice", []);
+    for contract in overview.contracts.iter().filter(|one| one.renews_within(locale, RENEWS_DAYS) && !is_kept(one)) {
         let actions = html! {
-            (end_it(speech, contract))
+            (end_it(locale, contract))
             form method="post" action=(reader.to("/insights/renews")) {
                 input type="hidden" name="name" value=(contract.group);
                 input type="hidden" name="date" value=(contract.to);
-                button.plain { (speech.word("insights-keep")) }
+                button.plain { (locale.word("insights-keep")) }
             }
         };
-        let line = speech.text("insights-notice-renews", [("day", speech.date_text(day(&contract.to)).into())]);
-        news.push(renewal(speech, contract).actions(actions).notice(weekly(), line));
+        let line = locale.text("insights-notice-renews", [("day", locale.date_text(day(&contract.to)).into())]);
+        news.push(renewal(locale, contract).actions(actions).notice(weekly(), line));
     }
-    for rise in rises(speech, &overview.contracts, DEARER_DAYS) {
-        news.push(rise.notice(weekly(), speech.text("insights-notice-dearer", [])));
+    for rise in rises(locale, &overview.contracts, DEARER_DAYS) {
+        news.push(rise.notice(weekly(), locale.text("insights-notice-dearer", [])));
     }
-    news.extend(spending(speech, &overview.week, &overview.refunded));
+    news.extend(spending(locale, &overview.week, &overview.refunded));
     let mut meters = overview.meters.iter().filter(|meter| meter.group != "steps");
     // Old readings are only news where there is no other.
-    if let Some(meter) = meters.find(|meter| news.is_empty() || day(&meter.last) >= speech.day_ahead(-STALE_DAYS)) {
-        let (title, line) = match meter.comparison(speech) {
+    if let Some(meter) = meters.find(|meter| news.is_empty() || day(&meter.last) >= locale.day_ahead(-STALE_DAYS)) {
+        let (title, line) = match meter.comparison(locale) {
             Some(comparison) => comparison,
             None => {
                 let url = Url::new("/v1/insights").with("of", "energy").with("until", &meter.last);
                 let sums = reader.get(&url).await?;
                 let mut sums = items(&sums).iter().flat_map(SumJson::deserialize);
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
-                let amount = measure(speech, last.map(|sum| number(&sum.value)).unwrap_or_default(), &meter.unit);
-                (used(speech, &meter.group, amount, day(&meter.last)), speech.text("insights-one-year", []))
+                let amount = measure(locale, last.map(|sum| number(&sum.value)).unwrap_or_default(), &meter.unit);
+                (used(locale, &meter.group, amount, day(&meter.last)), locale.text("insights-one-year", []))
             }
         };
         news.push(Item::new(Rank::Figure, html! { (title) }, "/insights/energy".to_owned(), html! { (line) }));
@@ -71,22 +71,22 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(news)
 }
 
-fn spending(speech: &Speech, week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
+fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     let last = day(&week.first()?.to);
-    let until = || ("day", speech.date_text(last).into());
+    let until = || ("day", locale.date_text(last).into());
     let listed = |sums: &[SumJson], sign: Decimal| {
-        let amounts = sums.iter().map(|sum| html! { (money(speech, sign * number(&sum.value), &sum.unit)) });
-        ("amount", speech.list(&amounts.collect::<Vec<_>>()).into())
+        let amounts = sums.iter().map(|sum| html! { (money(locale, sign * number(&sum.value), &sum.unit)) });
+        ("amount", locale.list(&amounts.collect::<Vec<_>>()).into())
     };
     let title = match week.iter().all(|sum| number(&sum.value) < Decimal::ZERO) {
-        true => speech.say("insights-week-back", [listed(week, Decimal::NEGATIVE_ONE), until()]),
-        false => speech.say("insights-week", [listed(week, Decimal::ONE), until()]),
+        true => locale.say("insights-week-back", [listed(week, Decimal::NEGATIVE_ONE), until()]),
+        false => locale.say("insights-week", [listed(week, Decimal::ONE), until()]),
     };
     let line = html! {
-        (speech.say("insights-week-count", [("count", week.iter().map(|sum| sum.count).sum::<u64>().into())]))
-        @if !refunded.is_empty() { " " (speech.say("insights-week-refunds", [listed(refunded, Decimal::ONE)])) }
-        @if let [sum] = week { @if !sum.group.is_empty() && sum.count > 1 { " " (speech.say("insights-week-most", [("name", (&sum.group).into())])) } }
-        @if last < speech.day_ahead(-STALE_DAYS) { " " a href="/import" { (speech.word("insights-stale")) } }
+        (locale.say("insights-week-count", [("count", week.iter().map(|sum| sum.count).sum::<u64>().into())]))
+        @if !refunded.is_empty() { " " (locale.say("insights-week-refunds", [listed(refunded, Decimal::ONE)])) }
+        @if let [sum] = week { @if !sum.group.is_empty() && sum.count > 1 { " " (locale.say("insights-week-most", [("name", (&sum.group).into())])) } }
+        @if last < locale.day_ahead(-STALE_DAYS) { " " a href="/import" { (locale.word("insights-stale")) } }
     };
     Some(Item::new(Rank::Figure, title, "/insights".to_owned(), line))
 }
@@ -95,41 +95,41 @@ pub fn charges_path(name: &str) -> String {
     Url::new("/insights").part(name).as_str().to_owned()
 }
 
-pub fn end_it(speech: &Speech, contract: &ContractJson) -> Markup {
+pub fn end_it(locale: &Locale, contract: &ContractJson) -> Markup {
     let letter = Url::new("/requests/new").with("who", &contract.group).with("right", "cancel");
-    html! { a.button href=(letter.as_str()) { (speech.word("insights-end-it")) } }
+    html! { a.button href=(letter.as_str()) { (locale.word("insights-end-it")) } }
 }
 
-pub fn renewal(speech: &Speech, contract: &ContractJson) -> Item {
-    let amount = money(speech, number(&contract.value), &contract.unit);
+pub fn renewal(locale: &Locale, contract: &ContractJson) -> Item {
+    let amount = money(locale, number(&contract.value), &contract.unit);
     let months = || ("months", u64::from(contract.months).into());
     let on = |id, date| {
-        speech.say(id, [("amount", amount.clone().into()), ("day", speech.date_text(day(date)).into()), months()])
+        locale.say(id, [("amount", amount.clone().into()), ("day", locale.date_text(day(date)).into()), months()])
     };
-    let title = speech.say("insights-renews", [("name", (&contract.group).into()), months()]);
+    let title = locale.say("insights-renews", [("name", (&contract.group).into()), months()]);
     Item::new(Rank::Renews, title, charges_path(&contract.group), on("insights-renews-why", &contract.from))
         .end(on("insights-renews-on", &contract.to))
 }
 
 /// The contracts that became dearer within so many days, the latest first.
-pub fn rises(speech: &Speech, contracts: &[ContractJson], days: i64) -> Vec<Item> {
-    let mut risen: Vec<_> = contracts.iter().filter(|contract| contract.rose_within(speech, days)).collect();
+pub fn rises(locale: &Locale, contracts: &[ContractJson], days: i64) -> Vec<Item> {
+    let mut risen: Vec<_> = contracts.iter().filter(|contract| contract.rose_within(locale, days)).collect();
     risen.sort_by(|one, other| other.since.cmp(&one.since));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
-        let title = speech.say("insights-dearer", [("name", (&contract.group).into())]);
-        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), html! { (rise(speech, contract)?) });
-        Some(item.end(speech.say("insights-dearer-by", [("amount", money(speech, more, &contract.unit).into())])))
+        let title = locale.say("insights-dearer", [("name", (&contract.group).into())]);
+        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), html! { (rise(locale, contract)?) });
+        Some(item.end(locale.say("insights-dearer-by", [("amount", money(locale, more, &contract.unit).into())])))
     };
     risen.into_iter().filter_map(item).collect()
 }
 
 /// "You have paid €26.99 a month since 5 January. Before, it was €23.99."
-pub fn rise(speech: &Speech, contract: &ContractJson) -> Option<String> {
+pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
     let parts = [
-        ("price", contract.price(speech).into()),
-        ("day", speech.date_text(day(contract.since.as_ref()?)).into()),
-        ("before", money(speech, number(contract.before.as_ref()?), &contract.unit).into()),
+        ("price", contract.price(locale).into()),
+        ("day", locale.date_text(day(contract.since.as_ref()?)).into()),
+        ("before", money(locale, number(contract.before.as_ref()?), &contract.unit).into()),
     ];
-    Some(speech.text("insights-dearer-why", parts))
+    Some(locale.text("insights-dearer-why", parts))
 }

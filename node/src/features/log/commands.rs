@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::routes::{EntryJson, LineJson, VerifiedJson};
 use crate::{
     api::Items,
-    cli::{Done, Ending, Page, Pages, Row, Screen, Session, answers, forms},
+    cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::{Facts, Lang},
 };
@@ -98,7 +98,7 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
         }
         let event = events.next().await.map_err(|error| session.explain(error))?;
         if event.is_none() {
-            return Err(Ending::failed(Code::NotRunning, "cli-node-stopped", Facts::none()));
+            return Err(CliError::failed(Code::NotRunning, "cli-node-stopped", Facts::none()));
         }
         events.forget_ready();
     }
@@ -124,5 +124,5 @@ async fn verify(session: &Session, peer: Option<&str>) -> Done {
             screen.print(&known.unwrap_or_else(|| forms::short(gap)))?;
         }
     }
-    if whole { Ok(()) } else { Err(Ending::failed(Code::Damaged, "cli-log-not-whole", Facts::none())) }
+    if whole { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole", Facts::none())) }
 }

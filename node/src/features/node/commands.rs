@@ -11,7 +11,7 @@ use serde_json::json;
 use super::routes::{CheckJson, DoctorJson, StatusJson};
 use crate::{
     cli::{
-        Done, Ending, Screen, Session, answers,
+        CliError, Done, Screen, Session, answers,
         arguments::NoArgs,
         asking,
         asking::{Source, passphrase_question},
@@ -62,7 +62,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
     let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
     daemon::init(options, |made| {
         // If the phrase can't be printed, no home is made.
-        let unseen = || Ending::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
+        let unseen = || CliError::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
         show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
             .and_then(|()| screen.still_read())
             .map_err(|_| unseen())
@@ -73,7 +73,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
 async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
     if !asking::has_terminal() {
         let user = std::env::var("USER").ok().filter(|user| !user.is_empty());
-        return user.ok_or_else(|| Ending::usage("cli-no-own-name", Facts::none()));
+        return user.ok_or_else(|| CliError::usage("cli-no-own-name", Facts::none()));
     }
     let question = screen.text("init-ask-name", &Facts::none().text("kind", kind.as_str()));
     loop {
@@ -248,7 +248,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         false if args.strict && !failed.is_empty() => Code::Failed,
         false => return Ok(()),
     };
-    Err(Ending::failed(code, "cli-doctor-found", Facts::none().number("count", failed.len() as u64)))
+    Err(CliError::failed(code, "cli-doctor-found", Facts::none().number("count", failed.len() as u64)))
 }
 
 /// Whether a check found data that is not as it was written.

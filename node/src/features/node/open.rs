@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::routes::OpenedJson;
 use crate::{
-    cli::{Done, Ending, Session, answers, arguments, error::Failure},
+    cli::{CliError, Done, Session, answers, arguments, error::Failure},
     client::{ClientError, Url},
     messages::{Facts, Lang, Messages},
     page::FirstVisit,
@@ -56,9 +56,9 @@ fn tell(session: &Session, args: &arguments::Open, line: &str) {
 
 /// Starts a node that stays when this command ends, and returns a link to its page.
 async fn start(session: &Session) -> Done<String> {
-    let faults = tempfile::tempfile().map_err(Ending::internal)?;
-    let kept = faults.try_clone().map_err(Ending::internal)?;
-    let program = std::env::current_exe().map_err(Ending::internal)?;
+    let faults = tempfile::tempfile().map_err(CliError::internal)?;
+    let kept = faults.try_clone().map_err(CliError::internal)?;
+    let program = std::env::current_exe().map_err(CliError::internal)?;
     let lang = if session.screen.lang() == Lang::French { "fr" } else { "en" };
     let child = Command::new(program)
         .args(["--json", "--lang", lang, "--home"])
@@ -70,12 +70,12 @@ async fn start(session: &Session) -> Done<String> {
         // Ctrl-C in this terminal is not for the node.
         .process_group(0)
         .spawn()
-        .map_err(Ending::internal)?;
+        .map_err(CliError::internal)?;
     let said = tokio::task::spawn_blocking(move || {
         let mut line = String::new();
         child.stdout.map(|out| BufReader::new(out).read_line(&mut line)).transpose().map(|_| line)
     });
-    let line = said.await.map_err(Ending::internal)?.unwrap_or_default();
+    let line = said.await.map_err(CliError::internal)?.unwrap_or_default();
     let said: Value = serde_json::from_str(&line).unwrap_or_default();
     if let Some(url) = said["page"].as_str() {
         return Ok(url.to_owned());
@@ -88,7 +88,7 @@ async fn start(session: &Session) -> Done<String> {
 }
 
 /// The last error that the node printed.
-fn why(mut faults: File) -> Ending {
+fn why(mut faults: File) -> CliError {
     let mut text = String::new();
     let read = faults.rewind().and_then(|()| io::Read::by_ref(&mut faults).take(64 * 1024).read_to_string(&mut text));
     let said = text
@@ -97,6 +97,6 @@ fn why(mut faults: File) -> Ending {
         .find_map(|line| serde_json::from_str::<Value>(line).ok().filter(|line| line["error"].is_object()));
     match (read, said) {
         (Ok(_), Some(said)) => Failure::from_json(&said["error"]).into(),
-        _ => Ending::failed(Code::Failed, "cli-open-failed", Facts::none()),
+        _ => CliError::failed(Code::Failed, "cli-open-failed", Facts::none()),
     }
 }

@@ -27,7 +27,7 @@ use unicode_width::UnicodeWidthStr;
 
 use super::routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson};
 use crate::{
-    cli::{Consent, Done, Ending, Page, Pages, Screen, Session, answers, asking, error::Failure, forms},
+    cli::{CliError, Consent, Done, Page, Pages, Screen, Session, answers, asking, error::Failure, forms},
     client::{Body, Url},
     features::{
         node::routes::{ListeningJson, StatusJson},
@@ -66,7 +66,7 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let answer: InvitedJson = answers::read(&session.post(&Url::new("/v1/invitations"), request).await?)?;
     let id = forms::text(&answer.id);
     give_up_on_interrupt(session, &id);
-    let unseen = |_| Ending::failed(Code::Failed, "invite-unseen", Facts::none());
+    let unseen = |_| CliError::failed(Code::Failed, "invite-unseen", Facts::none());
     let shown = show_invitation(session, &args, &answer, for_here);
     or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
     let view = await_stage(session, &id, "open", None).await?;
@@ -119,7 +119,7 @@ async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
 fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool) -> Done {
     let screen = &session.screen;
     let text = forms::text(&answer.invitation);
-    let code = qr::Code::of(&text).map_err(|_| Ending::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
+    let code = qr::Code::of(&text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
     if let Some(file) = &args.png {
         write_picture(file, &code.png())?;
     }
@@ -171,7 +171,7 @@ fn write_picture(path: &Path, bytes: &[u8]) -> Done {
         }
         file.write_all(bytes)
     };
-    write().map_err(|error: io::Error| Ending::file(path, &error))
+    write().map_err(|error: io::Error| CliError::file(path, &error))
 }
 
 #[derive(Args, Debug)]
@@ -266,7 +266,7 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
     // A mail need not be in UTF-8, and the invitation in it is ASCII.
     let mut bytes = Vec::new();
     let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
-    stdin.read_to_end(&mut bytes).map_err(|error| Ending::file(Path::new("-"), &error))?;
+    stdin.read_to_end(&mut bytes).map_err(|error| CliError::file(Path::new("-"), &error))?;
     Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).collect::<Vec<_>>().join(" "))
 }
 
@@ -276,23 +276,23 @@ async fn read_picture(path: &Path) -> Done<String> {
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
-    reading.await.map_err(|error| Ending::file(path, &error))?;
-    let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(Ending::internal)?;
+    reading.await.map_err(|error| CliError::file(path, &error))?;
+    let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
     let text = scanned
         .map_err(|why| allod_core::failure::Failure::stopped(why, &path.display().to_string()))?
         .map_err(|error| match error {
-            qr::ReadError::NotAPicture => Ending::failed(Code::Invalid, "cli-not-a-picture", file()),
+            qr::ReadError::NotAPicture => CliError::failed(Code::Invalid, "cli-not-a-picture", file()),
             qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
-                Ending::failed(Code::TooLarge, "cli-picture-too-large", file())
+                CliError::failed(Code::TooLarge, "cli-picture-too-large", file())
             }
             qr::ReadError::NoCode { width, height } => {
                 let facts = file().text("width", width.to_string()).text("height", height.to_string());
-                Ending::failed(Code::Invalid, "cli-no-code", facts)
+                CliError::failed(Code::Invalid, "cli-no-code", facts)
             }
         })?;
     if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
         let begins: String = text.chars().take(6).collect();
-        return Err(Ending::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)));
+        return Err(CliError::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)));
     }
     Ok(text)
 }

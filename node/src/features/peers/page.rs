@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::doubts::{BACKUP_WAITS, PAUSED};
 use crate::{
     client::Url,
-    page::{Field, Guest, Page, Shown, Speech, Trouble, company_path, list, post, text},
+    page::{Field, Locale, Page, PageContext, Shown, Trouble, company_path, list, post, text},
 };
 
 pub fn routes() -> Router<Page> {
@@ -15,35 +15,35 @@ pub fn routes() -> Router<Page> {
 }
 
 /// The sentence of a company's first doubt, for lists.
-pub fn first(speech: &Speech, peer: &Value) -> Option<Markup> {
-    list(&peer["doubts"]).first().map(|doubt| sentence(speech, text(&peer["peer"]), doubt))
+pub fn first(locale: &Locale, peer: &Value) -> Option<Markup> {
+    list(&peer["doubts"]).first().map(|doubt| sentence(locale, text(&peer["peer"]), doubt))
 }
 
-fn sentence(speech: &Speech, name: &str, doubt: &Value) -> Markup {
-    let at = speech.day(text(&doubt["at"]));
-    speech.say(&format!("page-{}", text(&doubt["id"])), [("peer", name.into()), ("at", at.into())])
+fn sentence(locale: &Locale, name: &str, doubt: &Value) -> Markup {
+    let at = locale.day(text(&doubt["at"]));
+    locale.say(&format!("page-{}", text(&doubt["id"])), [("peer", name.into()), ("at", at.into())])
 }
 
 /// A note for each doubt, with what the person can do about it.
-pub fn notes(guest: &Guest, peer: &Value) -> Markup {
-    let (speech, name) = (&guest.speech, text(&peer["peer"]));
+pub fn notes(context: &PageContext, peer: &Value) -> Markup {
+    let (locale, name) = (&context.locale, text(&peer["peer"]));
     let path = |action: &str| format!("{}/{action}", company_path(name));
     let yes = |action: &str| {
         html! {
-            form.actions method="post" action=(guest.to(&path(action))) {
-                button.second { span { (speech.about("page-doubt-yes", name)) } }
+            form.actions method="post" action=(context.to(&path(action))) {
+                button.second { span { (locale.about("page-doubt-yes", name)) } }
             }
         }
     };
     html! {
         @for doubt in list(&peer["doubts"]) {
             div.note {
-                p { (sentence(speech, name, doubt)) }
+                p { (sentence(locale, name, doubt)) }
                 @match text(&doubt["id"]) {
                     PAUSED => { (yes("resume")) }
                     BACKUP_WAITS => { (yes("accept-backup")) }
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
-                    _ => { p { a href=(path("end")) { (speech.word("page-doubt-end")) } } }
+                    _ => { p { a href=(path("end")) { (locale.word("page-doubt-end")) } } }
                 }
             }
         }
@@ -51,41 +51,41 @@ pub fn notes(guest: &Guest, peer: &Value) -> Markup {
 }
 
 /// The notes for the first screen.
-pub async fn of_all(guest: &Guest) -> Result<Markup, Trouble> {
+pub async fn of_all(context: &PageContext) -> Result<Markup, Trouble> {
     const SHOWN: usize = 3;
-    let overview = guest.overview().await?;
+    let overview = context.overview().await?;
     let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
     let names: Vec<&str> = doubted.map(|(name, _)| name.as_str()).take(SHOWN).collect();
-    let peers = views(guest, &names).await?;
-    Ok(html! { @for peer in &peers { (notes(guest, peer)) } })
+    let peers = views(context, &names).await?;
+    Ok(html! { @for peer in &peers { (notes(context, peer)) } })
 }
 
-async fn accept_backup(guest: Guest, name: String) -> Shown {
-    guest.post(&Url::new("/v1/peers").part(&name).word("accept-backup"), json!({})).await?;
-    Ok(guest.done(&company_path(&name), guest.speech.about("page-doubt-accepted", &name)))
+async fn accept_backup(context: PageContext, name: String) -> Shown {
+    context.post(&Url::new("/v1/peers").part(&name).word("accept-backup"), json!({})).await?;
+    Ok(context.done(&company_path(&name), context.locale.about("page-doubt-accepted", &name)))
 }
 
 /// How these companies are doing now.
-pub async fn views(guest: &Guest, names: &[&str]) -> Result<Vec<Value>, Trouble> {
+pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<Value>, Trouble> {
     /// Requests at once; the control socket has other callers too.
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();
     for some in names.chunks(AT_ONCE) {
         let urls: Vec<Url> = some.iter().map(|name| Url::new("/v1/peers").part(name)).collect();
-        views.extend(futures::future::try_join_all(urls.iter().map(|url| guest.get(url))).await?);
+        views.extend(futures::future::try_join_all(urls.iter().map(|url| context.get(url))).await?);
     }
     Ok(views)
 }
 
 /// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
-pub fn name_field(speech: &Speech, peer: &Value) -> Markup {
-    let label = speech.word("page-company-call");
+pub fn name_field(locale: &Locale, peer: &Value) -> Markup {
+    let label = locale.word("page-company-call");
     html! {
         @if let Some(account) = peer["account"].as_str() {
-            p { (speech.say("page-company-account", [("account", account.into())])) }
+            p { (locale.say("page-company-account", [("account", account.into())])) }
         }
         @if peer["self_named"] == true {
-            (Field::text("chosen", html! { (label) " " span.hint { (speech.word("page-company-self-named")) } }, ""))
+            (Field::text("chosen", html! { (label) " " span.hint { (locale.word("page-company-self-named")) } }, ""))
         } @else {
             (Field::text("name", label, text(&peer["peer"])))
         }

@@ -204,10 +204,10 @@ pub struct ChangesJson {
 /// The peers whose name, state, grants, asks or logs changed after a revision.
 #[utoipa::path(get, path = "/v1/changes", responses((status = 200, body = ChangesJson)), params(("after" = Option<u64>, Query)))]
 async fn changes(api: Api, parameters: Parameters) -> Reply<ChangesJson> {
-    let (revision, changed) = api.ring().changes.after(parameters.read("after", "a number")?);
+    let (revision, changed) = api.event_buffer().changes.after(parameters.read("after", "a number")?);
     Ok(Json(ChangesJson {
         revision,
-        asks: api.ring().changes.asks(),
+        asks: api.event_buffer().changes.asks(),
         peers: changed.map(|ids| ids.iter().map(|id| id.long()).collect()),
     }))
 }

@@ -14,7 +14,7 @@ use crate::{
     cli::{Done, Screen, forms},
     client::{ClientError, Url},
     messages::Facts,
-    page::{Item, LINES, Rank, Reader, Speech, company_path, items, mention, mention_own, text},
+    page::{Item, LINES, Locale, Rank, Reader, company_path, items, mention, mention_own, text},
 };
 
 /// How long Today still tells of it once the peer's time to read has run out.
@@ -73,21 +73,21 @@ impl UntoldJson {
         reading(self.readable_until.as_deref()) == "over"
     }
 
-    fn title(&self, speech: &Speech, peer: &str) -> Markup {
+    fn title(&self, locale: &Locale, peer: &str) -> Markup {
         let selectors: Vec<&str> = self.selectors.iter().map(String::as_str).collect();
-        let things = if self.is_over() { mention_own(speech, &selectors) } else { mention(speech, &selectors) };
-        speech.say("page-untold-title", [("peer", peer.into()), ("things", things.into())])
+        let things = if self.is_over() { mention_own(locale, &selectors) } else { mention(locale, &selectors) };
+        locale.say("page-untold-title", [("peer", peer.into()), ("things", things.into())])
     }
 
-    fn line(&self, speech: &Speech, peer: &str) -> Markup {
+    fn line(&self, locale: &Locale, peer: &str) -> Markup {
         let until = self.readable_until.as_deref();
         let parts = [
             ("peer", peer.into()),
-            ("since", parse_rfc3339(&self.since).map(|at| speech.since(at)).unwrap_or_default().into()),
+            ("since", parse_rfc3339(&self.since).map(|at| locale.since(at)).unwrap_or_default().into()),
             ("reading", reading(until).to_owned().into()),
-            ("until", speech.until(until.and_then(parse_rfc3339)).into()),
+            ("until", locale.until(until.and_then(parse_rfc3339)).into()),
         ];
-        speech.say("page-untold-line", parts)
+        locale.say("page-untold-line", parts)
     }
 }
 
@@ -98,37 +98,37 @@ pub fn moved_path(peer: &str) -> String {
 }
 
 /// The sentence for lists, if the peer has something to hear.
-pub fn short(speech: &Speech, peer: &Value) -> Option<Markup> {
+pub fn short(locale: &Locale, peer: &Value) -> Option<Markup> {
     let untold = UntoldJson::deserialize(&peer["untold"]).ok()?;
-    Some(html! { b { (untold.title(speech, text(&peer["peer"]))) } })
+    Some(html! { b { (untold.title(locale, text(&peer["peer"]))) } })
 }
 
 /// The note for a company's page, if it has something to hear.
-pub fn note(speech: &Speech, peer: &Value) -> Option<Markup> {
+pub fn note(locale: &Locale, peer: &Value) -> Option<Markup> {
     let (name, untold) = (text(&peer["peer"]), UntoldJson::deserialize(&peer["untold"]).ok()?);
     Some(html! {
         div.note #untold {
-            p { b { (untold.title(speech, name)) } }
-            p { (untold.line(speech, name)) }
-            p { (speech.about("page-untold-do", name)) }
-            p { a href=(moved_path(name)) { (speech.about("page-relocated-link", name)) } }
+            p { b { (untold.title(locale, name)) } }
+            p { (untold.line(locale, name)) }
+            p { (locale.about("page-untold-do", name)) }
+            p { a href=(moved_path(name)) { (locale.about("page-relocated-link", name)) } }
         }
     })
 }
 
 /// Tells of each peer that has not heard.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, speech, now) = (reader.get(&Url::new("/v1/untold")).await?, &reader.speech, time_text::now());
+    let (all, locale, now) = (reader.get(&Url::new("/v1/untold")).await?, &reader.locale, time_text::now());
     let is_news = |one: &UntoldPeerJson| {
         one.untold.readable_until.as_deref().and_then(parse_rfc3339).is_none_or(|until| now < until.after(SHOWN_AFTER))
     };
     let item = |UntoldPeerJson { peer, untold }| {
         let rank = if untold.is_over() { Rank::Ends } else { Rank::Overdue };
-        let what_to_do = html! { a href={ (company_path(&peer)) "#untold" } { (speech.word("page-untold-what")) } };
-        let notice = speech.text("page-untold-notice", [("peer", (&peer).into())]);
-        Item::new(rank, untold.title(speech, &peer), company_path(&peer), untold.line(speech, &peer))
+        let what_to_do = html! { a href={ (company_path(&peer)) "#untold" } { (locale.word("page-untold-what")) } };
+        let notice = locale.text("page-untold-notice", [("peer", (&peer).into())]);
+        Item::new(rank, untold.title(locale, &peer), company_path(&peer), untold.line(locale, &peer))
             .actions(what_to_do)
-            .notice(notice, speech.text("page-untold-notice-then", []))
+            .notice(notice, locale.text("page-untold-notice-then", []))
     };
     Ok(items(&all).iter().flat_map(UntoldPeerJson::deserialize).filter(is_news).take(LINES).map(item).collect())
 }

@@ -14,7 +14,7 @@ use allod_protocol::{
     step::{
         command::{Answer, Command, ExportedRecord, FieldView, Page},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 use axum::Json;
@@ -101,7 +101,7 @@ pub async fn with_index<T: Send + 'static>(
 }
 
 async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
-    let (written, given) = (api.take_stale().await, api.ring().changes.take_given());
+    let (written, given) = (api.take_stale().await, api.event_buffer().changes.take_given());
     let Some(mut index) = index else { return filled(api).await };
     let mut stale: Vec<Stale> = written.iter().flat_map(|record| record.parse()).map(Stale::Path).collect();
     stale.extend(given.into_iter().map(Stale::Key));
@@ -129,7 +129,7 @@ impl Task for ReadAgain {
     /// With how many were read, which is fewer than all if they are large.
     type Output = (Vec<ExportedRecord>, usize);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let named = |view: FieldView| Some((FieldName::parse(view.path.rsplit('/').next()?).ok()?, view));
         let (mut records, mut read, mut bytes) = (Vec::new(), 0, 0);
         for stale in self.0 {
@@ -143,7 +143,7 @@ impl Task for ReadAgain {
             };
             let Some(record) = path else { continue };
             let fields = match record::fields(tx, &record) {
-                Err(Stop::Refused(_)) => Vec::new(),
+                Err(StepError::Refused(_)) => Vec::new(),
                 fields => fields?.into_iter().filter_map(named).collect(),
             };
             let mut exported = ExportedRecord::new(record, fields);

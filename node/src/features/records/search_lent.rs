@@ -13,7 +13,7 @@ use allod_protocol::{
     step::{
         command::{Answer, Command, FieldView, Page, Why},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -42,7 +42,7 @@ impl std::fmt::Debug for LentSearch {
 impl Task for LentSearch {
     type Output = (Vec<(usize, FieldPath)>, Option<String>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let (peer, purpose) = (Relationship::named(tx, &self.peer)?, self.purpose.as_ref());
         let page = Page { limit: RECORDS_PER_STEP, after: self.after };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;

@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 
 use super::{routes::WrittenJson, sender::ADDRESS};
 use crate::{
-    cli::{Done, Ending, Session, asking, forms},
+    cli::{CliError, Done, Session, asking, forms},
     client::Url,
     messages::Facts,
     page::json::{items, list, text},
@@ -90,7 +90,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     let size_bytes = request.to_string().len();
     if size_bytes > REQUEST_MAX_BYTES {
         let facts = Facts::none().number("most", REQUEST_MAX_BYTES as u64);
-        return Err(Ending::failed(Code::TooLarge, "cli-too-much-at-once", facts));
+        return Err(CliError::failed(Code::TooLarge, "cli-too-much-at-once", facts));
     }
     let answer = session.post(&Url::new("/v1/set"), request).await?;
     let Some(answer) = session.screen.json_or::<WrittenJson>(&answer)? else { return Ok(()) };
@@ -155,7 +155,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
         }
         Err(_) => {
             let meant = format!("contact/me/{}", meant(path));
-            Err(Ending::usage("cli-set-path", Facts::none().text("typed", path).text("path", meant)))
+            Err(CliError::usage("cli-set-path", Facts::none().text("typed", path).text("path", meant)))
         }
     }
 }
@@ -185,7 +185,7 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<Value> {
     })))
 }
 
-fn too_large(item: &Item, size_bytes: usize) -> Ending {
+fn too_large(item: &Item, size_bytes: usize) -> CliError {
     Refusal::ValueTooLarge { path: item.path.clone(), bytes: size_bytes as u64 }.into()
 }
 
@@ -206,7 +206,7 @@ fn content(item: &Item, bytes: Vec<u8>) -> Content {
 }
 
 fn read_file(item: &Item, path: &Path) -> Done<Content> {
-    let file = File::open(path).map_err(|error| Ending::file(path, &error))?;
+    let file = File::open(path).map_err(|error| CliError::file(path, &error))?;
     Ok(content(item, read_value(file, path, item)?))
 }
 
@@ -214,7 +214,7 @@ fn read_file(item: &Item, path: &Path) -> Done<Content> {
 fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     // Two more than the limit: a last line end does not count.
     let (most, mut bytes) = (VALUE_MAX_BYTES + 2, Vec::new());
-    let read = source.take(most as u64 + 1).read_to_end(&mut bytes).map_err(|error| Ending::file(name, &error))?;
+    let read = source.take(most as u64 + 1).read_to_end(&mut bytes).map_err(|error| CliError::file(name, &error))?;
     if read > most { Err(too_large(item, read)) } else { Ok(bytes) }
 }
 
@@ -225,7 +225,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
     }
     if io::stdin().is_terminal() {
         if !asking::has_terminal() {
-            return Err(Ending::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));
+            return Err(CliError::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));
         }
         let mut contents = Vec::with_capacity(asked.len());
         for item in asked {
@@ -237,7 +237,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
     let bytes = read_value(io::stdin().lock(), Path::new("-"), asked[0])?;
     // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty one.
     if bytes.is_empty() {
-        return Err(Ending::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));
+        return Err(CliError::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));
     }
     if let [item] = asked[..] {
         return Ok(vec![content(item, bytes)]);
@@ -246,7 +246,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
     let lines: Vec<&[u8]> = whole.split(|byte| *byte == b'\n').collect();
     if lines.len() != asked.len() {
         let facts = Facts::none().number("paths", asked.len() as u64).number("lines", lines.len() as u64);
-        return Err(Ending::usage("cli-lines-and-paths", facts));
+        return Err(CliError::usage("cli-lines-and-paths", facts));
     }
     Ok(asked
         .iter()

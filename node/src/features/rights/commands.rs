@@ -12,7 +12,7 @@ use super::{
     right::RightWord,
 };
 use crate::{
-    cli::{Consent, Done, Ending, Page, Pages, Row, Screen, Session, answers, asking, forms},
+    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     features::{
         companies::who::CompanyJson,
@@ -147,7 +147,7 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
         confirm(session, &new, is_by_id, args.yes).await?;
         new.who.clone_from(relationship);
         match session.post(&Url::new("/v1/rights"), json!(new)).await {
-            Err(Ending::Failed(failure)) if failure.id() == "peer-too-old" => {}
+            Err(CliError::Failed(failure)) if failure.id() == "peer-too-old" => {}
             answer => return say_sent(screen, &answer?, "rights-requested"),
         }
         screen.remark("letter-too-old", &Facts::none().text("peer", peer));
@@ -162,7 +162,7 @@ async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: 
     let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
     // A correction carries values, and the name of a forgotten peer may be that of a company which the person means.
     if new.right == RightWord::Rectify && peer.state == "closed" && !is_by_id {
-        return Err(Ending::failed(Code::Usage, "rights-forgotten", facts.text("id", &peer.id)));
+        return Err(CliError::failed(Code::Usage, "rights-forgotten", facts.text("id", &peer.id)));
     }
     if consent.required()? == Consent::Asked || !screen.is_json() {
         screen.note(&format!("{} {}", screen.text("leaving", &facts), shown::unproven(screen, &peer)));

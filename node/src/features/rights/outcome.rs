@@ -8,7 +8,7 @@ use allod_protocol::{
         rights::{COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
     },
     operations::fulfil,
-    step::command::Told,
+    step::command::DeliveryStatus,
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
@@ -74,7 +74,11 @@ pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
 }
 
 /// Answers a request that came over Allod.
-pub async fn answer(api: &Api, request: String, answer: RightAnswerRequest) -> Result<(View, Vec<Told>), Failure> {
+pub async fn answer(
+    api: &Api,
+    request: String,
+    answer: RightAnswerRequest,
+) -> Result<(View, Vec<DeliveryStatus>), Failure> {
     let step = match answer.outcome {
         OutcomeWord::Done => Step::Done,
         OutcomeWord::Partly => Step::Partly,

@@ -13,7 +13,7 @@ use super::{
     right::RightWord,
 };
 use crate::{
-    cli::{Consent, Done, Ending, Screen, Session, Table, answers, asking, forms},
+    cli::{CliError, Consent, Done, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
         grants::commands::{Whom, say_granted, show_leaving},
@@ -171,7 +171,11 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
         );
     }
     if values.is_empty() {
-        return Err(Ending::failed(Code::NotFound, "rights-nothing-to-lend", Facts::none().text("id", &args.request)));
+        return Err(CliError::failed(
+            Code::NotFound,
+            "rights-nothing-to-lend",
+            Facts::none().text("id", &args.request),
+        ));
     }
     let peer = session.fetch(&Url::new("/v1/peers").part(&args.peer)).await?;
     shown::can_be_lent_to(&peer)?;

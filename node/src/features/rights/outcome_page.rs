@@ -20,8 +20,8 @@ use crate::{
     client::Url,
     features::{domain::page::identity, records::routes::FieldJson},
     page::{
-        Choice, Guest, Page, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, get_post, go, items, marked,
-        record_path, text, things,
+        Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, items,
+        marked, record_path, text, things,
         things::{ME, field_label, kind_label, of_fields, parts},
     },
 };
@@ -40,17 +40,17 @@ pub fn routes() -> Router<Page> {
 }
 
 /// A list of what was given, erased, corrected or kept.
-pub fn tallies(speech: &Speech, heading: &str, tallies: &[RightTallyJson]) -> Markup {
+pub fn tallies(locale: &Locale, heading: &str, tallies: &[RightTallyJson]) -> Markup {
     html! {
         section.part {
-            h2 { (speech.word(heading)) }
-            @if tallies.is_empty() { p { (speech.word("rights-list-nothing")) } } @else {
+            h2 { (locale.word(heading)) }
+            @if tallies.is_empty() { p { (locale.word("rights-list-nothing")) } } @else {
                 ul.ledger {
                     @for tally in tallies {
                         @let fields = tally.fields.iter().filter(|field| !field.ends_with(CONCLUDED));
-                        @let labels: Vec<String> = fields.map(|field| field_label(speech, &tally.kind, field)).collect();
+                        @let labels: Vec<String> = fields.map(|field| field_label(locale, &tally.kind, field)).collect();
                         li {
-                            div.row { b { (bdi(&kind_label(speech, &tally.kind))) @if tally.lent { " " (speech.word("page-answer-lent")) } } span.end { (speech.say("page-answer-records", [("count", tally.records.into())])) } }
+                            div.row { b { (bdi(&kind_label(locale, &tally.kind))) @if tally.lent { " " (locale.word("page-answer-lent")) } } span.end { (locale.say("page-answer-records", [("count", tally.records.into())])) } }
                             @if !is_annex(&tally.kind) { p.soft { (bdi(&labels.join(", "))) } }
                         }
                     }
@@ -61,27 +61,27 @@ pub fn tallies(speech: &Speech, heading: &str, tallies: &[RightTallyJson]) -> Ma
 }
 
 /// What the answer to a request did, and on the person's side what it brought.
-pub async fn outcome(guest: &Guest, request: &RequestJson) -> Result<Markup, Trouble> {
-    let (speech, outcome, is_ours) = (&guest.speech, &request.outcome, request.direction == "out");
-    let say = |id| speech.about(id, &request.who);
-    let until = |id, at: &str| speech.say(id, [("until", speech.day(at).into())]);
-    let values = if is_ours && outcome.given.is_some() { values(guest, &request.request).await? } else { Vec::new() };
+pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Markup, Trouble> {
+    let (locale, outcome, is_ours) = (&context.locale, &request.outcome, request.direction == "out");
+    let say = |id| locale.about(id, &request.who);
+    let until = |id, at: &str| locale.say(id, [("until", locale.day(at).into())]);
+    let values = if is_ours && outcome.given.is_some() { values(context, &request.request).await? } else { Vec::new() };
     let mut lists = outcome.lists();
     // The values themselves say more than their count.
     lists.retain(|(heading, _)| values.is_empty() || *heading != "rights-list-given");
     Ok(html! {
         @if let Some(id) = request.transfer_message() { p { (say(id)) } }
-        @if !values.is_empty() { (brought(guest, request, &values)) }
-        @for (heading, list) in lists { (tallies(speech, heading, list)) }
+        @if !values.is_empty() { (brought(context, request, &values)) }
+        @for (heading, list) in lists { (tallies(locale, heading, list)) }
         @if let Some(at) = &outcome.kept_until { p { b { (until("rights-kept-until", at)) } } }
         @if outcome.keeps_without_end() { p { b { (say("rights-kept-no-end")) } } }
         @if !values.is_empty() {
             section.part {
-                h2 { (speech.word("page-answer-now")) }
+                h2 { (locale.word("page-answer-now")) }
                 div.actions {
-                    @if !lendable(values).is_empty() { a.button href={ "/requests/" (request.request) "/lend" } { (speech.word("page-answer-lend")) } }
-                    a.button.second href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str()) { (speech.word("page-answer-erase")) }
-                    a href="/requests" { (speech.word("page-answer-enough")) }
+                    @if !lendable(values).is_empty() { a.button href={ "/requests/" (request.request) "/lend" } { (locale.word("page-answer-lend")) } }
+                    a.button.second href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str()) { (locale.word("page-answer-erase")) }
+                    a href="/requests" { (locale.word("page-answer-enough")) }
                 }
             }
         }
@@ -91,22 +91,22 @@ pub async fn outcome(guest: &Guest, request: &RequestJson) -> Result<Markup, Tro
     })
 }
 
-async fn values(guest: &Guest, id: &str) -> Result<Vec<FieldJson>, Trouble> {
-    let answer = guest.get(&Url::new("/v1/rights").part(id).word("values")).await?;
+async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, Trouble> {
+    let answer = context.get(&Url::new("/v1/rights").part(id).word("values")).await?;
     Ok(items(&answer).iter().flat_map(FieldJson::deserialize).collect())
 }
 
-fn written(speech: &Speech, field: &FieldJson) -> String {
-    things::shortened(&things::value(speech, &json!(field)))
+fn written(locale: &Locale, field: &FieldJson) -> String {
+    things::shortened(&things::value(locale, &json!(field)))
 }
 
 fn record_of(field: &FieldJson) -> &str {
     field.path.rsplit_once('/').unwrap_or_default().0
 }
 
-fn brought(guest: &Guest, request: &RequestJson, values: &[FieldJson]) -> Markup {
-    let speech = &guest.speech;
-    let say = |id| speech.about(id, &request.who);
+fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -> Markup {
+    let locale = &context.locale;
+    let say = |id| locale.about(id, &request.who);
     let by_path: BTreeMap<&str, &FieldJson> = values.iter().map(|one| (one.path.as_str(), one)).collect();
     let concluded: Vec<_> =
         values.iter().filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why))).collect();
@@ -126,9 +126,9 @@ fn brought(guest: &Guest, request: &RequestJson, values: &[FieldJson]) -> Markup
                     @for (one, why) in concluded {
                         @let (kind, _, field) = parts(&one.path);
                         div {
-                            dt { (bdi(&field_label(speech, kind, field))) }
-                            dd.value { (marked(bdi(&written(speech, one)))) }
-                            dd { (speech.word("page-answer-criteria")) " " q { (bdi(&things::value(speech, &json!(why)))) } }
+                            dt { (bdi(&field_label(locale, kind, field))) }
+                            dd.value { (marked(bdi(&written(locale, one)))) }
+                            dd { (locale.word("page-answer-criteria")) " " q { (bdi(&things::value(locale, &json!(why)))) } }
                         }
                     }
                 }
@@ -138,21 +138,21 @@ fn brought(guest: &Guest, request: &RequestJson, values: &[FieldJson]) -> Markup
             h2 { (say("page-answer-has")) }
             p { (say("page-answer-yours")) }
             ul.ledger {
-                @for fields in guest.paged(&records) {
+                @for fields in context.paged(&records) {
                     @let (kind, record) = (parts(&fields[0].path).0, record_of(&fields[0]));
                     @let original = by_path.get(format!("{record}/copy_of").as_str()).map_or(kind, |of| parts(text(&of.value)).0);
                     @let shown = fields.iter().filter(|one| !one.path.ends_with(CONCLUDED) && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2));
                     li {
                         div.row {
-                            h3.name { a href=(record_path(record)) { (bdi(&kind_label(speech, kind))) } }
-                            @if kind != LENT_COPY { a.end href=(correct_path(&request.who, record)) { (speech.word("page-answer-wrong")) } }
+                            h3.name { a href=(record_path(record)) { (bdi(&kind_label(locale, kind))) } }
+                            @if kind != LENT_COPY { a.end href=(correct_path(&request.who, record)) { (locale.word("page-answer-wrong")) } }
                         }
-                        @for one in shown { p { (bdi(&field_label(speech, original, parts(&one.path).2))) " " mark.yours { (bdi(&written(speech, one))) } } }
+                        @for one in shown { p { (bdi(&field_label(locale, original, parts(&one.path).2))) " " mark.yours { (bdi(&written(locale, one))) } } }
                     }
                 }
-                @for kind in annexes { li { a href={ "/data/" (kind) } { (kind_label(speech, kind)) } } }
+                @for kind in annexes { li { a href={ "/data/" (kind) } { (kind_label(locale, kind)) } } }
             }
-            (guest.pager(records.len()))
+            (context.pager(records.len()))
         }
     }
 }
@@ -163,131 +163,132 @@ fn column_of(field: &FieldJson) -> String {
 }
 
 /// One thing that leaves if it is ticked.
-fn tick(speech: &Speech, value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
+fn tick(locale: &Locale, value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
     let id = value.replace(' ', "+");
     html! {
         div.item {
             input type="checkbox" id=(id) name="what" value=(value) checked[is_ticked];
             label for=(id) {
-                span.what { (bdi(label)) } " " span.value { (marked(bdi(shown))) } " " span.stays { (speech.word("page-ask-stays")) }
+                span.what { (bdi(label)) } " " span.value { (marked(bdi(shown))) } " " span.stays { (locale.word("page-ask-stays")) }
             }
         }
     }
 }
 
-async fn choose_loan(guest: Guest, id: String) -> Shown {
+async fn choose_loan(context: PageContext, id: String) -> Shown {
     let (request, peers) =
-        (guest.get(&Url::new("/v1/rights").part(&id)).await?, guest.get(&Url::new("/v1/peers")).await?);
-    let (speech, here) = (&guest.speech, Url::new("/requests").part(&id));
+        (context.get(&Url::new("/v1/rights").part(&id)).await?, context.get(&Url::new("/v1/peers")).await?);
+    let (locale, here) = (&context.locale, Url::new("/requests").part(&id));
     let is_other =
         |peer: &&Value| peer["kind"] == "vendor" && peer["state"] == "paired" && peer["peer"] != request["who"];
     let others: Vec<&Value> = items(&peers).iter().filter(is_other).collect();
     let mut columns: BTreeMap<String, Vec<FieldJson>> = BTreeMap::new();
-    for one in lendable(values(&guest, &id).await?) {
+    for one in lendable(values(&context, &id).await?) {
         columns.entry(column_of(&one)).or_default().push(one);
     }
     let content = html! {
-        (back(here.as_str(), speech.word("page-answer-back")))
-        div.top { h1 { (speech.about("page-answer-lend-title", text(&request["who"]))) } }
-        @if others.is_empty() { p { a href="/connect" { (speech.word("page-answer-lend-nobody")) } } } @else {
-            form.stack method="post" action=(guest.to(&format!("{}/lend", here.as_str()))) {
+        (back(here.as_str(), locale.word("page-answer-back")))
+        div.top { h1 { (locale.about("page-answer-lend-title", text(&request["who"]))) } }
+        @if others.is_empty() { p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } } } @else {
+            form.stack method="post" action=(context.to(&format!("{}/lend", here.as_str()))) {
                 fieldset.part {
-                    legend { (speech.word("page-answer-lend-to")) }
+                    legend { (locale.word("page-answer-lend-to")) }
                     div.choices {
                         @for peer in others {
-                            (Choice::new("radio", "peer", text(&peer["id"]), text(&peer["peer"])).required(true).titled(bdi(text(&peer["peer"])), identity(speech, peer)))
+                            (Choice::new("radio", "peer", text(&peer["id"]), text(&peer["peer"])).required(true).titled(bdi(text(&peer["peer"])), identity(locale, peer)))
                         }
                     }
                 }
                 fieldset.part {
-                    legend { (speech.word("page-answer-lend-what")) }
-                    p { (speech.word("page-answer-lend-stays")) }
+                    legend { (locale.word("page-answer-lend-what")) }
+                    p { (locale.word("page-answer-lend-stays")) }
                     div.asked {
                         @for (column, fields) in &columns {
                             @let (kind, _, name) = parts(column);
-                            @let more = (fields.len() > SAMPLES).then(|| speech.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
-                            @let shown: Vec<String> = fields.iter().take(SAMPLES).map(|one| written(speech, one)).chain(more).collect();
+                            @let more = (fields.len() > SAMPLES).then(|| locale.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
+                            @let shown: Vec<String> = fields.iter().take(SAMPLES).map(|one| written(locale, one)).chain(more).collect();
                             @let is_delicate = fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
-                            @let label = format!("{} ({})", field_label(speech, kind, name), kind_label(speech, kind));
-                            (tick(speech, column, &label, &shown.join(" · "), !is_delicate))
+                            @let label = format!("{} ({})", field_label(locale, kind, name), kind_label(locale, kind));
+                            (tick(locale, column, &label, &shown.join(" · "), !is_delicate))
                         }
                     }
                 }
                 fieldset.part {
-                    legend { (speech.word("page-answer-lend-for")) }
+                    legend { (locale.word("page-answer-lend-for")) }
                     div.choices {
                         @for purpose in PURPOSES {
-                            (Choice::new("radio", "purpose", purpose, purpose).checked(purpose == PURPOSES[0]).label(html! { b { (speech.word(&format!("purpose-{purpose}"))) } }))
+                            (Choice::new("radio", "purpose", purpose, purpose).checked(purpose == PURPOSES[0]).label(html! { b { (locale.word(&format!("purpose-{purpose}"))) } }))
                         }
                     }
                 }
                 div.field {
-                    label for="day" { (speech.word("page-ask-until")) }
-                    input #day type="date" name="day" required min=(speech.day_ahead(0).to_string()) value=(speech.day_ahead(LENT_DAYS).to_string());
+                    label for="day" { (locale.word("page-ask-until")) }
+                    input #day type="date" name="day" required min=(locale.day_ahead(0).to_string()) value=(locale.day_ahead(LENT_DAYS).to_string());
                 }
-                section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.word("page-ask-once")) " " (speech.word("page-may-remember")) } }
-                div.actions { button { (speech.word("page-ask-lend")) } a href=(here.as_str()) { (speech.word("page-not-now")) } }
+                section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-ask-once")) " " (locale.word("page-may-remember")) } }
+                div.actions { button { (locale.word("page-ask-lend")) } a href=(here.as_str()) { (locale.word("page-not-now")) } }
             }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("page-answer-lend", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-answer-lend", []), &content))
 }
 
-async fn lend(mut guest: Guest, id: String, sent: Sent) -> Shown {
-    let (all, ticked, peer) = (lendable(values(&guest, &id).await?), sent.all("what"), sent.one("peer"));
+async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
+    let (all, ticked, peer) = (lendable(values(&context, &id).await?), sent.all("what"), sent.one("peer"));
     let paths: Vec<&str> =
         all.iter().filter(|one| ticked.contains(&column_of(one).as_str())).map(|one| one.path.as_str()).collect();
-    let Some(until) = guest.speech.end_of_day(sent.one("day")).filter(|_| !paths.is_empty()) else {
-        guest.said = Some(guest.speech.word(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
-        return choose_loan(guest, id).await;
+    let Some(until) = context.locale.end_of_day(sent.one("day")).filter(|_| !paths.is_empty()) else {
+        context.said =
+            Some(context.locale.word(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
+        return choose_loan(context, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {
         let grant = json!({ "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once" });
-        guest.post(&Url::new("/v1/grants"), grant).await?;
+        context.post(&Url::new("/v1/grants"), grant).await?;
     }
-    let said = guest.speech.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]);
-    Ok(guest.tell(&company_path(peer), said))
+    let said = context.locale.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]);
+    Ok(context.tell(&company_path(peer), said))
 }
 
-async fn choose_corrections(guest: Guest, sent: Sent) -> Shown {
-    let (speech, who, record) = (&guest.speech, sent.one("who"), sent.some("record").unwrap_or(ME));
-    let peer = guest.peer(who).await?;
-    let mut fields = things::in_order(items(&guest.get(&Url::new("/v1/fields").with("path", record)).await?));
+async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
+    let (locale, who, record) = (&context.locale, sent.one("who"), sent.some("record").unwrap_or(ME));
+    let peer = context.peer(who).await?;
+    let mut fields = things::in_order(items(&context.get(&Url::new("/v1/fields").with("path", record)).await?));
     fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| text(&field["path"]).ends_with(end)));
-    let all = of_fields(speech, &fields);
+    let all = of_fields(locale, &fields);
     let content = html! {
-        (back("/requests", speech.word("page-requests")))
-        form.stack method="post" action=(guest.to("/requests/correct")) {
+        (back("/requests", locale.word("page-requests")))
+        form.stack method="post" action=(context.to("/requests/correct")) {
             input type="hidden" name="who" value=(who);
             input type="hidden" name="record" value=(record);
             fieldset.part {
-                legend { h1 { (speech.about("page-correct-title", who)) } }
-                p.soft { (identity(speech, &peer)) }
-                p { (speech.about("page-correct-how", who)) " " a href=(record_path(record)) { (speech.word("page-correct-first")) } }
-                div.asked { @for thing in &all { (tick(speech, &thing.selectors.join(" "), &thing.label, &thing.value, false)) } }
+                legend { h1 { (locale.about("page-correct-title", who)) } }
+                p.soft { (identity(locale, &peer)) }
+                p { (locale.about("page-correct-how", who)) " " a href=(record_path(record)) { (locale.word("page-correct-first")) } }
+                div.asked { @for thing in &all { (tick(locale, &thing.selectors.join(" "), &thing.label, &thing.value, false)) } }
             }
-            div.field { label for="text" { (speech.word("page-request-text")) } input #text type="text" name="text" maxlength="500"; }
-            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.about("page-correct-keeps", who)) } }
-            div.actions { button { (speech.word("page-request-send")) } a href="/requests" { (speech.word("page-not-now")) } }
+            div.field { label for="text" { (locale.word("page-request-text")) } input #text type="text" name="text" maxlength="500"; }
+            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-correct-keeps", who)) } }
+            div.actions { button { (locale.word("page-request-send")) } a href="/requests" { (locale.word("page-not-now")) } }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("right-rectify", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("right-rectify", []), &content))
 }
 
-async fn correct(guest: Guest, sent: Sent) -> Shown {
+async fn correct(context: PageContext, sent: Sent) -> Shown {
     let paths: Vec<&str> = sent.all("what").into_iter().flat_map(|paths| paths.split(' ')).collect();
     if paths.is_empty() && sent.one("text").is_empty() {
         let form = correct_path(sent.one("who"), sent.one("record"));
-        return Ok(guest.tell(&form, guest.speech.word("page-answer-tick-one")));
+        return Ok(context.tell(&form, context.locale.word("page-answer-tick-one")));
     }
-    let mut new = json!({ "who": guest.peer(sent.one("who")).await?["id"], "right": "rectify", "paths": paths, "text": sent.one("text") });
-    let answer = match guest.try_post(&Url::new("/v1/rights"), new.clone()).await {
+    let mut new = json!({ "who": context.peer(sent.one("who")).await?["id"], "right": "rectify", "paths": paths, "text": sent.one("text") });
+    let answer = match context.try_post(&Url::new("/v1/rights"), new.clone()).await {
         Err(crate::client::ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
-            guest.say_next(guest.speech.about("letter-too-old", sent.one("who")));
-            new["lang"] = guest.speech.lang().as_str().into();
-            guest.post(&Url::new("/v1/letters"), new).await?
+            context.say_next(context.locale.about("letter-too-old", sent.one("who")));
+            new["lang"] = context.locale.lang().as_str().into();
+            context.post(&Url::new("/v1/letters"), new).await?
         }
-        other => other.map_err(|error| guest.trouble(&error))?,
+        other => other.map_err(|error| context.trouble(&error))?,
     };
     Ok(go(&super::shown::path(text(&answer["request"]))))
 }

@@ -13,8 +13,8 @@ use super::{
 use crate::{
     client::Url,
     page::{
-        Guest, Page, Room, Shown, Speech, back, bdi, company_places, get, get_post, go, mention_own, nothing_there,
-        post,
+        Locale, Page, PageContext, Shown, Tab, back, bdi, company_places, get, get_post, go, mention_own,
+        nothing_there, post,
         things::{kind_label, parts},
     },
 };
@@ -32,8 +32,8 @@ pub fn routes() -> Router<Page> {
         .merge(super::queue_page::routes())
 }
 
-async fn all(guest: Guest) -> Shown {
-    let listed = guest.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
+async fn all(context: PageContext) -> Shown {
+    let listed = context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
     let mut requests: Vec<RequestJson> = listed.iter().rev().flat_map(RequestJson::deserialize).collect();
     // A draft that was dropped was never a request.
     requests.retain(|one| {
@@ -41,64 +41,64 @@ async fn all(guest: Guest) -> Shown {
     });
     // Open requests come first, the most urgent on top.
     requests.sort_by_cached_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on.clone())));
-    let (speech, open) =
-        (&guest.speech, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
+    let (locale, open) =
+        (&context.locale, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
     let content = html! {
-        div.top { h1 { (speech.say("page-requests-title", [("count", open.into())])) } (company_places(speech, "/requests")) }
-        (super::queue_page::link(&guest).await?)
-        @if requests.is_empty() { p { (speech.word("page-requests-none")) } }
-        @for group in guest.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
+        div.top { h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests")) }
+        (super::queue_page::link(&context).await?)
+        @if requests.is_empty() { p { (locale.word("page-requests-none")) } }
+        @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
             section.part {
-                @if group[0].next.is_none() { h2 { (speech.word("letter-list-closed")) } }
+                @if group[0].next.is_none() { h2 { (locale.word("letter-list-closed")) } }
                 ul.ledger {
                     @for request in group {
-                        @let link = html! { a href=(path(&request.request)) { (speech.word(&request.right.message("right"))) } };
+                        @let link = html! { a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) } };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
-                            p.late[request.state == "overdue"] { (standing(speech, request)) }
+                            p.late[request.state == "overdue"] { (standing(locale, request)) }
                         }
                     }
                 }
             }
         }
-        (guest.pager(requests.len()))
-        div.actions { a.button href="/requests/new" { (speech.word("page-request-new")) } }
+        (context.pager(requests.len()))
+        div.actions { a.button href="/requests/new" { (locale.word("page-request-new")) } }
     };
-    Ok(guest.screen(Room::Companies, &speech.text("page-requests", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-requests", []), &content))
 }
 
-async fn one(guest: Guest, id: String) -> Shown {
-    let found = RequestJson::deserialize(&guest.get(&Url::new("/v1/rights").part(&id)).await?);
-    let Ok(request) = found else { return Ok(nothing_there(guest).await) };
+async fn one(context: PageContext, id: String) -> Shown {
+    let found = RequestJson::deserialize(&context.get(&Url::new("/v1/rights").part(&id)).await?);
+    let Ok(request) = found else { return Ok(nothing_there(context).await) };
     if request.direction == "in" {
-        return super::queue_page::one(&guest, &request, None).await;
+        return super::queue_page::one(&context, &request, None).await;
     }
     if let Some(letter) = &request.letter {
-        return Ok(letters::one(&guest, letter));
+        return Ok(letters::one(&context, letter));
     }
-    let (speech, is_open) = (&guest.speech, request.next.is_some());
-    let say = |id| speech.say(id, [("peer", (&request.who).into()), ("day", last_day(speech, &request).into())]);
-    let day = |at: &str| html! { span.soft { (speech.day(at)) } };
+    let (locale, is_open) = (&context.locale, request.next.is_some());
+    let say = |id| locale.say(id, [("peer", (&request.who).into()), ("day", last_day(locale, &request).into())]);
+    let day = |at: &str| html! { span.soft { (locale.day(at)) } };
     let quoted = |words: &str| html! { @if !words.is_empty() { p { q { (bdi(words)) } } } };
     let explained = |one: &ExplanationJson| {
         html! {
             (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
-            @if !one.passed_to.is_empty() { p { (speech.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) } }
+            @if !one.passed_to.is_empty() { p { (locale.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) } }
         }
     };
     let content = html! {
-        (back("/requests", speech.word("page-requests")))
+        (back("/requests", locale.word("page-requests")))
         div.top {
-            h1 { (standing(speech, &request)) }
-            p.lead { (speech.word(&request.right.message("right"))) }
-            @if !request.paths.is_empty() { p { (speech.say("rights-only", [("paths", in_words(speech, &request.paths).into())])) } }
+            h1 { (standing(locale, &request)) }
+            p.lead { (locale.word(&request.right.message("right"))) }
+            @if !request.paths.is_empty() { p { (locale.say("rights-only", [("paths", in_words(locale, &request.paths).into())])) } }
         }
         ol.way {
             li { b { (say("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
             @if let Some(at) = &request.received { li { b { (say("page-request-received")) } (day(at)) } }
             @if let Some(extension) = &request.extension { li { b { (say("page-request-longer")) } (explained(extension)) } }
             @if let Some(answer) = &request.answer {
-                li { b { (standing(speech, &request)) } (explained(answer)) }
+                li { b { (standing(locale, &request)) } (explained(answer)) }
             } @else {
                 li.now {
                     b { (say("page-request-today")) }
@@ -107,27 +107,27 @@ async fn one(guest: Guest, id: String) -> Shown {
                 li.ahead { b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) } }
             }
         }
-        (super::outcome_page::outcome(&guest, &request).await?)
-        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) { (letters::follow_ups(&guest, &request.request, false)) }
+        (super::outcome_page::outcome(&context, &request).await?)
+        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) { (letters::follow_ups(&context, &request.request, false)) }
         @if is_open {
             @let what = html! { p { (say("page-request-withdraw-what")) } };
-            (guest.drawer(say("page-request-withdraw"), &format!("{}/withdraw", path(&request.request)), "page-request-withdraw-do", what))
+            (context.drawer(say("page-request-withdraw"), &format!("{}/withdraw", path(&request.request)), "page-request-withdraw-do", what))
         }
     };
-    Ok(guest.screen(Room::Companies, &speech.text(&request.right.message("right"), []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))
 }
 
 /// What the paths of our own request are called.
-fn in_words(speech: &Speech, paths: &[String]) -> Markup {
+fn in_words(locale: &Locale, paths: &[String]) -> Markup {
     let named = paths.iter().map(|path| match parts(path) {
-        (kind, "" | "*" | "me", "") => bdi(&kind_label(speech, kind)),
-        (kind, id, "") => bdi(&format!("{} ({id})", kind_label(speech, kind))),
-        _ => mention_own(speech, &[path.as_str()]),
+        (kind, "" | "*" | "me", "") => bdi(&kind_label(locale, kind)),
+        (kind, id, "") => bdi(&format!("{} ({id})", kind_label(locale, kind))),
+        _ => mention_own(locale, &[path.as_str()]),
     });
-    speech.list(&named.collect::<Vec<_>>())
+    locale.list(&named.collect::<Vec<_>>())
 }
 
-async fn withdraw(guest: Guest, id: String) -> Shown {
-    guest.post(&Url::new("/v1/rights").part(&id).word("withdraw"), json!({})).await?;
+async fn withdraw(context: PageContext, id: String) -> Shown {
+    context.post(&Url::new("/v1/rights").part(&id).word("withdraw"), json!({})).await?;
     Ok(go(&path(&id)))
 }

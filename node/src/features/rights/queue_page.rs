@@ -16,8 +16,8 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     page::{
-        Choice, Field, Guest, Item, NEAR, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, get, go,
-        post, things, things::kind_label,
+        Choice, Field, Item, Locale, NEAR, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, get,
+        go, post, things, things::kind_label,
     },
 };
 
@@ -29,29 +29,29 @@ pub fn routes() -> Router<Page> {
     Router::new().route(QUEUE, get(queue)).route("/requests/{id}/reply", post(reply))
 }
 
-async fn received(guest: &Guest) -> Result<Vec<RequestJson>, Trouble> {
-    let listed = guest.all(&Url::new("/v1/rights").with("direction", "in"), LISTED_MAX).await?;
+async fn received(context: &PageContext) -> Result<Vec<RequestJson>, Trouble> {
+    let listed = context.all(&Url::new("/v1/rights").with("direction", "in"), LISTED_MAX).await?;
     Ok(listed.iter().flat_map(RequestJson::deserialize).collect())
 }
 
-fn title(speech: &Speech, requests: &[RequestJson]) -> Markup {
-    speech.say("page-queue-title", [("count", requests.iter().filter(|one| one.next.is_some()).count().into())])
+fn title(locale: &Locale, requests: &[RequestJson]) -> Markup {
+    locale.say("page-queue-title", [("count", requests.iter().filter(|one| one.next.is_some()).count().into())])
 }
 
 /// The way to the queue, where a customer has ever asked for something.
-pub async fn link(guest: &Guest) -> Result<Markup, Trouble> {
-    let requests = received(guest).await?;
-    Ok(html! { @if !requests.is_empty() { p.lead { a href=(QUEUE) { (title(&guest.speech, &requests)) } } } })
+pub async fn link(context: &PageContext) -> Result<Markup, Trouble> {
+    let requests = received(context).await?;
+    Ok(html! { @if !requests.is_empty() { p.lead { a href=(QUEUE) { (title(&context.locale, &requests)) } } } })
 }
 
 /// For Today: the most urgent request to us, and the answers that we got in the last days.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (speech, listed) = (&reader.speech, reader.all(&Url::new("/v1/rights")).await?);
+    let (locale, listed) = (&reader.locale, reader.all(&Url::new("/v1/rights")).await?);
     let (ours, theirs): (Vec<_>, Vec<_>) =
         listed.iter().flat_map(RequestJson::deserialize).partition(|one| one.direction == "out");
     let urgent = theirs.iter().filter(|one| one.next.is_some()).min_by_key(|one| &one.due).map(|one| {
         let rank = if one.state == "overdue" { Rank::Overdue } else { Rank::Due };
-        Item::new(rank, title(speech, &theirs), QUEUE.to_owned(), standing(speech, one))
+        Item::new(rank, title(locale, &theirs), QUEUE.to_owned(), standing(locale, one))
     });
     let is_new = |one: &&RequestJson| {
         let at = one.answer.as_ref().and_then(|answer| time_text::parse_rfc3339(&answer.at));
@@ -63,82 +63,82 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let answers = ours.iter().filter(is_new).map(|one| {
         let (id, right, peer) =
             (format!("page-request-is-{}", one.state), one.right.message("right"), || [("peer", (&one.who).into())]);
-        Item::new(Rank::Waits, speech.say(&id, peer()), format!("/requests/{}", one.request), speech.word(&right))
-            .notice(speech.text(&id, peer()), speech.text(&right, []))
+        Item::new(Rank::Waits, locale.say(&id, peer()), format!("/requests/{}", one.request), locale.word(&right))
+            .notice(locale.text(&id, peer()), locale.text(&right, []))
     });
     Ok(urgent.into_iter().chain(answers).collect())
 }
 
-fn standing(speech: &Speech, request: &RequestJson) -> Markup {
+fn standing(locale: &Locale, request: &RequestJson) -> Markup {
     let state = if request.state == "extended" { "waiting" } else { &request.state };
-    let parts = [("peer", (&request.who).into()), ("day", last_day(speech, request).into())];
-    speech.say(&format!("page-queue-is-{state}"), parts)
+    let parts = [("peer", (&request.who).into()), ("day", last_day(locale, request).into())];
+    locale.say(&format!("page-queue-is-{state}"), parts)
 }
 
-async fn queue(guest: Guest) -> Shown {
-    let (speech, requests) = (&guest.speech, received(&guest).await?);
+async fn queue(context: PageContext) -> Shown {
+    let (locale, requests) = (&context.locale, received(&context).await?);
     let content = html! {
-        (back("/requests", speech.word("page-requests")))
-        div.top { h1 { (title(speech, &requests)) } }
+        (back("/requests", locale.word("page-requests")))
+        div.top { h1 { (title(locale, &requests)) } }
         ul.ledger {
-            @for request in guest.paged(&requests) {
+            @for request in context.paged(&requests) {
                 li {
-                    h2.name { a href={ "/requests/" (request.request) } { (speech.word(&request.right.message("right"))) } }
-                    p.late[request.state == "overdue"] { (standing(speech, request)) }
+                    h2.name { a href={ "/requests/" (request.request) } { (locale.word(&request.right.message("right"))) } }
+                    p.late[request.state == "overdue"] { (standing(locale, request)) }
                 }
             }
         }
-        (guest.pager(requests.len()))
+        (context.pager(requests.len()))
     };
-    Ok(guest.screen(Room::Companies, &speech.text("page-queue", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-queue", []), &content))
 }
 
 /// One request to us. `typed` is an answer that was turned down, so that nothing has to be typed again.
-pub async fn one(guest: &Guest, request: &RequestJson, typed: Option<&Sent>) -> Shown {
-    let (speech, is_open) = (&guest.speech, request.next.is_some());
-    let preview = guest.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;
+pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Sent>) -> Shown {
+    let (locale, is_open) = (&context.locale, request.next.is_some());
+    let preview = context.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;
     let (preview, outcome) =
-        (RightPreviewJson::deserialize(&preview).unwrap_or_default(), outcome(guest, request).await?);
-    let value = |value: &Value| bdi(&things::shortened(&things::value(speech, &json!({ "value": value }))));
+        (RightPreviewJson::deserialize(&preview).unwrap_or_default(), outcome(context, request).await?);
+    let value = |value: &Value| bdi(&things::shortened(&things::value(locale, &json!({ "value": value }))));
     let content = html! {
-        (back(QUEUE, speech.word("page-queue")))
+        (back(QUEUE, locale.word("page-queue")))
         div.top {
-            h1 { (standing(speech, request)) }
-            p.lead { q { (speech.word(&request.right.message("right"))) } }
-            @if !request.paths.is_empty() && preview.corrections.is_empty() { p { (speech.say("rights-only", [("paths", request.paths.join(", ").into())])) } }
+            h1 { (standing(locale, request)) }
+            p.lead { q { (locale.word(&request.right.message("right"))) } }
+            @if !request.paths.is_empty() && preview.corrections.is_empty() { p { (locale.say("rights-only", [("paths", request.paths.join(", ").into())])) } }
             @if !request.text.is_empty() { p { q { (bdi(&request.text)) } } }
         }
-        @if is_open && request.in_doubt { section.note { p { (speech.about("rights-in-doubt", &request.who)) } } }
+        @if is_open && request.in_doubt { section.note { p { (locale.about("rights-in-doubt", &request.who)) } } }
         @for said in request.extension.iter().chain(&request.answer) {
             @for (label, words) in [("rights-column-ground", &said.ground), ("rights-column-text", &said.text), ("rights-column-passed", &said.passed_to.join(", "))] {
-                @if !words.is_empty() { p { b { (speech.word(label)) } br; (bdi(words)) } }
+                @if !words.is_empty() { p { b { (locale.word(label)) } br; (bdi(words)) } }
             }
         }
         (outcome)
         @if !preview.corrections.is_empty() {
             table {
-                caption { (speech.word("rights-would-rectify")) }
-                thead { tr { @for id in ["column-what", "rights-column-old", "rights-column-new"] { th scope="col" { (speech.word(id)) } } } }
+                caption { (locale.word("rights-would-rectify")) }
+                thead { tr { @for id in ["column-what", "rights-column-old", "rights-column-new"] { th scope="col" { (locale.word(id)) } } } }
                 tbody {
                     @for one in &preview.corrections {
                         tr {
-                            th scope="row" { (bdi(&things::selector_label(speech, &one.path))) }
-                            td { (one.old.as_ref().map_or_else(|| speech.word("rights-not-found"), value)) }
+                            th scope="row" { (bdi(&things::selector_label(locale, &one.path))) }
+                            td { (one.old.as_ref().map_or_else(|| locale.word("rights-not-found"), value)) }
                             td { (value(&one.new)) }
                         }
                     }
                 }
             }
-        } @else if let Some(touches) = &preview.touches { (tallies(speech, &request.right.message("rights-would"), touches)) }
-        @if is_open { (form(guest, request, &preview, typed)) }
+        } @else if let Some(touches) = &preview.touches { (tallies(locale, &request.right.message("rights-would"), touches)) }
+        @if is_open { (form(context, request, &preview, typed)) }
     };
-    Ok(guest.screen(Room::Companies, &speech.text(&request.right.message("right"), []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))
 }
 
-fn form(guest: &Guest, request: &RequestJson, preview: &RightPreviewJson, typed: Option<&Sent>) -> Markup {
-    let speech = &guest.speech;
+fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson, typed: Option<&Sent>) -> Markup {
+    let locale = &context.locale;
     let field = |name: &'static str, kind: &'static str| {
-        let (label, value) = (speech.word(&format!("page-queue-{name}")), typed.map_or("", |sent| sent.one(name)));
+        let (label, value) = (locale.word(&format!("page-queue-{name}")), typed.map_or("", |sent| sent.one(name)));
         html! { (Field { name, label, kind, complete: "off", value }) }
     };
     let choice = |kind: &str, name: &str, value: &str, label: Markup| {
@@ -151,44 +151,44 @@ fn form(guest: &Guest, request: &RequestJson, preview: &RightPreviewJson, typed:
     let kinds = preview.touches.iter().flatten().map(|tally| tally.kind.as_str());
     let kinds: std::collections::BTreeSet<&str> = kinds.filter(|kind| !super::outcome::is_annex(kind)).collect();
     html! {
-        form.stack method="post" action=(guest.to(&format!("/requests/{}/reply", request.request))) {
+        form.stack method="post" action=(context.to(&format!("/requests/{}/reply", request.request))) {
             fieldset.part {
-                legend { (speech.word("page-queue-answer")) }
-                p { (speech.word(if preview.touches.is_some() { "page-queue-elsewhere" } else { "page-queue-only-words" })) }
-                div.choices { @for word in outcomes { (choice("radio", "outcome", word, html! { b { (speech.word(&format!("page-queue-{word}"))) } })) } }
+                legend { (locale.word("page-queue-answer")) }
+                p { (locale.word(if preview.touches.is_some() { "page-queue-elsewhere" } else { "page-queue-only-words" })) }
+                div.choices { @for word in outcomes { (choice("radio", "outcome", word, html! { b { (locale.word(&format!("page-queue-{word}"))) } })) } }
             }
             @if !kinds.is_empty() {
                 fieldset.part {
-                    legend { (speech.word("page-queue-keep")) }
-                    div.choices { @for kind in kinds { (choice("checkbox", "keep", kind, bdi(&kind_label(speech, kind)))) } }
+                    legend { (locale.word("page-queue-keep")) }
+                    div.choices { @for kind in kinds { (choice("checkbox", "keep", kind, bdi(&kind_label(locale, kind)))) } }
                     @if request.right == RightWord::Erase { (field("until", "date")) }
                 }
             }
             div.part {
                 (field("ground", "text")) (field("told", "text")) (field("text", "text"))
-                @if preview.touches.is_some() { (choice("checkbox", "by_hand", "yes", speech.word("page-queue-by-hand"))) }
+                @if preview.touches.is_some() { (choice("checkbox", "by_hand", "yes", locale.word("page-queue-by-hand"))) }
             }
-            section.note { h2 { (speech.word("page-ask-cannot-undo")) } p { (speech.word("page-queue-final")) } }
-            div.actions { button { (speech.word("page-queue-send")) } a href=(QUEUE) { (speech.word("page-not-now")) } }
+            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-queue-final")) } }
+            div.actions { button { (locale.word("page-queue-send")) } a href=(QUEUE) { (locale.word("page-not-now")) } }
         }
     }
 }
 
-async fn reply(mut guest: Guest, id: String, sent: Sent) -> Shown {
+async fn reply(mut context: PageContext, id: String, sent: Sent) -> Shown {
     let told: Vec<&str> = sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
     let answer = json!({
         "outcome": sent.one("outcome"), "ground": sent.one("ground"), "text": sent.one("text"), "told": told,
-        "keep": sent.all("keep"), "until": guest.speech.end_of_day(sent.one("until")), "by_hand": sent.one("by_hand") == "yes",
+        "keep": sent.all("keep"), "until": context.locale.end_of_day(sent.one("until")), "by_hand": sent.one("by_hand") == "yes",
     });
     let url = || Url::new("/v1/rights").part(&id);
-    let Err(error) = guest.try_post(&url().word("answer"), answer).await else {
+    let Err(error) = context.try_post(&url().word("answer"), answer).await else {
         return Ok(go(Url::new("/requests").part(&id).as_str()));
     };
-    match (&error, RequestJson::deserialize(&guest.get(&url()).await?)) {
+    match (&error, RequestJson::deserialize(&context.get(&url()).await?)) {
         (ClientError::Answered(error), Ok(request)) => {
-            guest.said = Some(html! { (guest.reason(error)) });
-            one(&guest, &request, Some(&sent)).await
+            context.said = Some(html! { (context.reason(error)) });
+            one(&context, &request, Some(&sent)).await
         }
-        _ => Err(guest.trouble(&error)),
+        _ => Err(context.trouble(&error)),
     }
 }

@@ -5,7 +5,7 @@ use allod_protocol::{
         rights,
         rights::{Explanation, Step, View},
     },
-    step::command::Told,
+    step::command::DeliveryStatus,
 };
 use axum::Json;
 
@@ -25,7 +25,7 @@ pub fn routes() -> Routes {
         .merge(letters::routes())
 }
 
-fn sent((view, peers): (View, Vec<Told>)) -> Json<SentRequestJson> {
+fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> Json<SentRequestJson> {
     Json(SentRequestJson { request: view.into(), via: "allod".to_owned(), files: Vec::new(), told: told(peers) })
 }
 

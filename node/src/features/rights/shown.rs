@@ -5,20 +5,20 @@ use std::time::Duration;
 use allod_formats::time_text::parse_rfc3339;
 
 use super::json::RequestJson;
-use crate::{client::Url, page::Speech};
+use crate::{client::Url, page::Locale};
 
 /// The state of a request in one line.
-pub fn standing(speech: &Speech, request: &RequestJson) -> String {
+pub fn standing(locale: &Locale, request: &RequestJson) -> String {
     if let Some(letter) = &request.letter {
-        return letter.title(speech.lang());
+        return letter.title(locale.lang());
     }
-    let parts = [("peer", (&request.who).into()), ("day", last_day(speech, request).into())];
-    speech.text(&format!("page-request-is-{}", request.state), parts)
+    let parts = [("peer", (&request.who).into()), ("day", last_day(locale, request).into())];
+    locale.text(&format!("page-request-is-{}", request.state), parts)
 }
 
 /// The deadline is a day in UTC. Its noon has the same date in local time.
-pub fn last_day(speech: &Speech, request: &RequestJson) -> String {
-    parse_rfc3339(&request.due).map(|due| speech.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
+pub fn last_day(locale: &Locale, request: &RequestJson) -> String {
+    parse_rfc3339(&request.due).map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
 }
 
 /// The screen of a request.

@@ -14,7 +14,7 @@ use super::{
     routes::TermsAnswerWord,
 };
 use crate::{
-    cli::{Done, Ending, Page, Pages, Screen, Session, answers, forms},
+    cli::{CliError, Done, Page, Pages, Screen, Session, answers, forms},
     client::{ClientError, Url},
     features::{
         companies::{commands::say_how_to_address, who::CompanyJson},
@@ -108,7 +108,7 @@ pub async fn terms(session: &Session, args: TermsArgs) -> Done {
         Some(Action::Proposals(args)) => proposals(session, args).await,
         Some(Action::Answer { proposal, answer, set }) => {
             if set.is_some() != matches!(answer, TermsAnswerWord::Counter) {
-                return Err(Ending::usage("terms-counter-with-what", Facts::none().text("id", proposal)));
+                return Err(CliError::usage("terms-counter-with-what", Facts::none().text("id", proposal)));
             }
             let url = Url::new("/v1/proposals").part(&proposal).word("answer");
             show_proposal(
@@ -285,7 +285,7 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
         Err(error) => return Err(session.explain(error)),
     }
     if until.is_some() {
-        return Err(Ending::usage("terms-letter-has-no-end", Facts::none().text("peer", args.who)));
+        return Err(CliError::usage("terms-letter-has-no-end", Facts::none().text("peer", args.who)));
     }
     let url = Url::new("/v1/terms").part(&args.set).word("letter").with("who", &args.who);
     let letter: Letter = answers::read(&session.get(&url.with("lang", screen.lang().as_str())).await?)?;

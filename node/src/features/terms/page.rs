@@ -18,8 +18,8 @@ use crate::{
     features::{companies::page as register, domain::page::identity},
     letter::Letter,
     page::{
-        Choice, Guest, Item, Page, Rank, Reader, Room, Sent, Shown, Speech, Trouble, back, bdi, company_places, get,
-        get_post, go, items, list, marked, mention_own, nothing_there, post, text, texts, things::purpose,
+        Choice, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company_places,
+        get, get_post, go, items, list, marked, mention_own, nothing_there, post, text, texts, things::purpose,
     },
 };
 
@@ -45,25 +45,25 @@ fn path(id: &str) -> String {
 }
 
 /// Own words stand in quotation marks, since a company may have written them.
-fn sentence(speech: &Speech, clause: &ClauseJson) -> Markup {
-    let said = clause.said(speech.lang());
+fn sentence(locale: &Locale, clause: &ClauseJson) -> Markup {
+    let said = clause.said(locale.lang());
     html! { @if clause.is_own() { q { (bdi(&said)) } } @else { (said) } }
 }
 
-fn numbered(speech: &Speech, clauses: &[ClauseJson]) -> Markup {
-    html! { ol.terms { @for clause in clauses { li { span { (sentence(speech, clause)) } } } } }
+fn numbered(locale: &Locale, clauses: &[ClauseJson]) -> Markup {
+    html! { ol.terms { @for clause in clauses { li { span { (sentence(locale, clause)) } } } } }
 }
 
-fn standing(speech: &Speech, one: &ProposalJson) -> Markup {
-    speech.about(&one.standing(), &one.who)
+fn standing(locale: &Locale, one: &ProposalJson) -> Markup {
+    locale.about(&one.standing(), &one.who)
 }
 
 fn choice(kind: &str, name: &str, value: &str, is_checked: bool, label: Markup, hint: Markup) -> Markup {
     Choice::new(kind, name, value, value).checked(is_checked).required(kind == "radio").titled(label, hint)
 }
 
-async fn all_sets(guest: &Guest) -> Result<Vec<TermsJson>, Trouble> {
-    Ok(items(&guest.get(&Url::new("/v1/terms")).await?).iter().flat_map(TermsJson::deserialize).collect())
+async fn all_sets(context: &PageContext) -> Result<Vec<TermsJson>, Trouble> {
+    Ok(items(&context.get(&Url::new("/v1/terms")).await?).iter().flat_map(TermsJson::deserialize).collect())
 }
 
 /// The person's default. A company has none.
@@ -71,76 +71,76 @@ fn default_of(sets: &[TermsJson]) -> Option<&TermsJson> {
     sets.iter().find(|set| set.default_for.iter().any(|scope| scope == sets::ALL))
 }
 
-async fn mine(guest: Guest) -> Shown {
-    let (speech, sets) = (&guest.speech, all_sets(&guest).await?);
-    let listed = guest.all(&Url::new("/v1/proposals"), LISTED_MAX).await?;
+async fn mine(context: PageContext) -> Shown {
+    let (locale, sets) = (&context.locale, all_sets(&context).await?);
+    let listed = context.all(&Url::new("/v1/proposals"), LISTED_MAX).await?;
     let mut proposals: Vec<ProposalJson> = listed.iter().rev().flat_map(ProposalJson::deserialize).collect();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
     let companies =
-        if default.is_some() { items(&guest.get(&Url::new("/v1/companies")).await?).to_vec() } else { Vec::new() };
+        if default.is_some() { items(&context.get(&Url::new("/v1/companies")).await?).to_vec() } else { Vec::new() };
     let content = html! {
         div.top {
-            h1 { (speech.say("terms-page-title", [("count", default.map_or(0, |set| set.clauses.len()).into())])) }
-            (company_places(speech, "/terms"))
-            @if default.is_some() { p.lead { (speech.word("terms-page-lead")) } }
+            h1 { (locale.say("terms-page-title", [("count", default.map_or(0, |set| set.clauses.len()).into())])) }
+            (company_places(locale, "/terms"))
+            @if default.is_some() { p.lead { (locale.word("terms-page-lead")) } }
         }
         @if let Some(set) = default {
             ul.ledger {
                 @for clause in &set.clauses {
-                    @let kept = speech.word(&format!("terms-kept-{}", clause.kept_by));
+                    @let kept = locale.word(&format!("terms-kept-{}", clause.kept_by));
                     li {
                         div.row {
-                            h2.name { (sentence(speech, clause)) }
+                            h2.name { (sentence(locale, clause)) }
                             p.end { @match clause.kept_by.as_str() { "software" => span.best { (kept) }, "check" => b { (kept) }, _ => span.soft { (kept) } } }
                         }
-                        p { (speech.word(&format!("terms-behind-{}", clause.clause))) }
+                        p { (locale.word(&format!("terms-behind-{}", clause.clause))) }
                     }
                 }
             }
             @for other in sets.iter().filter(|other| other.terms != set.terms && !other.default_for.is_empty()) {
                 details {
-                    summary { span { (speech.say("terms-page-other", [("name", title(&other.terms, speech.lang()).into())])) } }
-                    div.opened { (numbered(speech, &other.clauses)) }
+                    summary { span { (locale.say("terms-page-other", [("name", title(&other.terms, locale.lang()).into())])) } }
+                    div.opened { (numbered(locale, &other.clauses)) }
                 }
             }
-            div.actions { a.button href="/terms/choose" { (speech.word("terms-page-choose")) } }
+            div.actions { a.button href="/terms/choose" { (locale.word("terms-page-choose")) } }
         }
         section.part {
-            h2 { (speech.word("terms-page-who")) }
-            @if proposals.is_empty() { p { (speech.word("terms-no-agreements")) } } @else {
+            h2 { (locale.word("terms-page-who")) }
+            @if proposals.is_empty() { p { (locale.word("terms-no-agreements")) } } @else {
                 ul.ledger {
-                    @for one in guest.paged(&proposals) {
-                        li { div.row { a href=(path(&one.proposal)) { (standing(speech, one)) } span.end.until { b { (speech.day(&one.at)) } } } }
+                    @for one in context.paged(&proposals) {
+                        li { div.row { a href=(path(&one.proposal)) { (standing(locale, one)) } span.end.until { b { (locale.day(&one.at)) } } } }
                     }
                 }
-                (guest.pager(proposals.len()))
+                (context.pager(proposals.len()))
             }
             @if let Some(set) = default.filter(|_| !companies.is_empty()) {
                 details {
-                    summary { (speech.word("terms-page-propose")) }
-                    form.opened method="post" action=(guest.to("/terms/propose")) {
+                    summary { (locale.word("terms-page-propose")) }
+                    form.opened method="post" action=(context.to("/terms/propose")) {
                         input type="hidden" name="terms" value=(set.terms);
                         div.field {
-                            label for="who" { (speech.word("terms-page-which")) " " span.hint { (speech.word("terms-page-which-hint")) } }
+                            label for="who" { (locale.word("terms-page-which")) " " span.hint { (locale.word("terms-page-which-hint")) } }
                             select #who name="who" {
-                                @for one in &companies { option value=(text(&one["who"])) { (register::told_apart(speech, one)) } }
+                                @for one in &companies { option value=(text(&one["who"])) { (register::told_apart(locale, one)) } }
                             }
                         }
-                        div.actions { button { (speech.word("terms-page-propose-do")) } }
+                        div.actions { button { (locale.word("terms-page-propose-do")) } }
                     }
                 }
             }
         }
         @if default.is_some() {
-            section.part { h2 { (speech.word("terms-page-rules")) } p { a href="/rules" { (speech.word("terms-page-rules-see")) } } }
+            section.part { h2 { (locale.word("terms-page-rules")) } p { a href="/rules" { (locale.word("terms-page-rules-see")) } } }
         }
     };
-    Ok(guest.screen(Room::Companies, &speech.text("terms-page", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("terms-page", []), &content))
 }
 
-async fn choose(guest: Guest) -> Shown {
-    let (speech, sets) = (&guest.speech, all_sets(&guest).await?);
+async fn choose(context: PageContext) -> Shown {
+    let (locale, sets) = (&context.locale, all_sets(&context).await?);
     let now = default_of(&sets).map_or(&[][..], |set| &set.clauses);
     let has = |word: &str| now.iter().any(|clause| clause.clause == word);
     let ready = &sets[..sets::READY.len().min(sets.len())];
@@ -153,151 +153,151 @@ async fn choose(guest: Guest) -> Shown {
     let own = now.iter().filter(|clause| clause.is_own());
     let own: Vec<String> = own.map(|one| one.sentences.values().cloned().collect::<Vec<_>>().join(" | ")).collect();
     let content = html! {
-        (back("/terms", speech.word("terms-page")))
-        form.stack method="post" action=(guest.to("/terms/choose")) {
+        (back("/terms", locale.word("terms-page")))
+        form.stack method="post" action=(context.to("/terms/choose")) {
             fieldset.part {
-                legend { h1 { (speech.word("terms-page-what")) } }
-                p { (speech.word("terms-page-what-lead")) }
+                legend { h1 { (locale.word("terms-page-what")) } }
+                p { (locale.word("terms-page-what-lead")) }
                 div.choices {
                     @for set in ready {
-                        @let hint = speech.word(&format!("terms-hint-{}", set.terms.to_lowercase()));
-                        (choice("radio", "set", &set.terms, base.is_some_and(|base| base.terms == set.terms), bdi(&title(&set.terms, speech.lang())), hint))
+                        @let hint = locale.word(&format!("terms-hint-{}", set.terms.to_lowercase()));
+                        (choice("radio", "set", &set.terms, base.is_some_and(|base| base.terms == set.terms), bdi(&title(&set.terms, locale.lang())), hint))
                     }
                 }
             }
             fieldset.part {
-                legend { (speech.word("terms-page-more")) }
+                legend { (locale.word("terms-page-more")) }
                 div.choices {
                     @for ready in EXTRAS.into_iter().chain(added).filter_map(Ready::named) {
                         @let clause = ClauseJson::from(&ready.clause());
-                        @let hint = html! { (speech.word(&format!("terms-hint-{}", clause.kept_by))) " " (speech.word(&format!("terms-behind-{}", ready.word))) };
-                        (choice("checkbox", "clause", ready.word, has(ready.word), sentence(speech, &clause), hint))
+                        @let hint = html! { (locale.word(&format!("terms-hint-{}", clause.kept_by))) " " (locale.word(&format!("terms-behind-{}", ready.word))) };
+                        (choice("checkbox", "clause", ready.word, has(ready.word), sentence(locale, &clause), hint))
                     }
                 }
                 details open[!own.is_empty()] {
-                    summary { (speech.word("terms-page-own")) }
+                    summary { (locale.word("terms-page-own")) }
                     div.opened {
                         @for (place, words) in own.iter().map(String::as_str).chain([""]).enumerate() {
                             div.field {
-                                label for={ "own" (place) } { (speech.word("terms-page-own-label")) " " span.hint { (speech.word("terms-behind-own")) } }
+                                label for={ "own" (place) } { (locale.word("terms-page-own-label")) " " span.hint { (locale.word("terms-behind-own")) } }
                                 input id={ "own" (place) } name="clause" value=(words) maxlength="500" pattern=r".*\S +\S.*";
                             }
                         }
-                        p.soft { (speech.word("terms-own-words")) }
+                        p.soft { (locale.word("terms-own-words")) }
                     }
                 }
             }
-            div.actions { button { (speech.word("terms-page-use")) } a href="/terms" { (speech.word("terms-page-leave")) } }
+            div.actions { button { (locale.word("terms-page-use")) } a href="/terms" { (locale.word("terms-page-leave")) } }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("terms-page-what", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("terms-page-what", []), &content))
 }
 
-async fn keep(guest: Guest, sent: Sent) -> Shown {
+async fn keep(context: PageContext, sent: Sent) -> Shown {
     let mut clauses = vec![sent.one("set")];
     clauses.extend(sent.all("clause").into_iter().map(str::trim).filter(|clause| !clause.is_empty()));
     let name = if let [ready] = clauses[..] {
         ready
     } else {
-        guest.post(&Url::new("/v1/terms"), json!({ "name": CHOSEN, "clauses": clauses, "replace": true })).await?;
+        context.post(&Url::new("/v1/terms"), json!({ "name": CHOSEN, "clauses": clauses, "replace": true })).await?;
         CHOSEN
     };
-    guest.post(&Url::new("/v1/terms").part(name).word("default"), json!({})).await?;
+    context.post(&Url::new("/v1/terms").part(name).word("default"), json!({})).await?;
     let said = if name == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" };
-    Ok(guest.tell("/terms", guest.speech.word(said)))
+    Ok(context.tell("/terms", context.locale.word(said)))
 }
 
-async fn propose(guest: Guest, sent: Sent) -> Shown {
+async fn propose(context: PageContext, sent: Sent) -> Shown {
     let (who, terms) = (sent.one("who"), sent.one("terms"));
-    match guest.try_post(&Url::new("/v1/proposals"), json!({ "who": who, "terms": terms })).await {
+    match context.try_post(&Url::new("/v1/proposals"), json!({ "who": who, "terms": terms })).await {
         Ok(answer) => Ok(go(&path(text(&answer["proposal"])))),
         Err(ClientError::Answered(error)) if letter::is_needed(&error) => {
             Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms).as_str()))
         }
-        Err(error) => Err(guest.trouble(&error)),
+        Err(error) => Err(context.trouble(&error)),
     }
 }
 
-async fn by_letter(guest: Guest, wanted: Sent) -> Shown {
-    let (speech, who, terms) = (&guest.speech, wanted.one("who"), wanted.one("terms"));
-    let url = Url::new("/v1/terms").part(terms).word("letter").with("who", who).with("lang", speech.lang().as_str());
-    let letter = Letter::deserialize(&guest.get(&url).await?).unwrap_or_default();
+async fn by_letter(context: PageContext, wanted: Sent) -> Shown {
+    let (locale, who, terms) = (&context.locale, wanted.one("who"), wanted.one("terms"));
+    let url = Url::new("/v1/terms").part(terms).word("letter").with("who", who).with("lang", locale.lang().as_str());
+    let letter = Letter::deserialize(&context.get(&url).await?).unwrap_or_default();
     if let Some(format) = wanted.some("format") {
         return Ok(letter.download(&letter::stem(who), format, &[]));
     }
-    let company = register::read(&guest, who).await?.who;
+    let company = register::read(&context, who).await?.who;
     let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
     let content = html! {
-        (back("/terms", speech.word("terms-page")))
-        div.top { h1 { (speech.about("terms-page-letter", &company.company)) } p.lead { (speech.word("terms-page-letter-lead")) } }
+        (back("/terms", locale.word("terms-page")))
+        div.top { h1 { (locale.about("terms-page-letter", &company.company)) } p.lead { (locale.word("terms-page-letter-lead")) } }
         (letter.markup())
-        @if company.guessed { p.note { (speech.about("letter-guessed", &company.company)) } }
+        @if company.guessed { p.note { (locale.about("letter-guessed", &company.company)) } }
         div.actions {
-            a.button href=(file("eml").as_str()) { (speech.word("terms-page-letter-mail")) }
-            a.button.second href=(file("pdf").as_str()) { (speech.word("terms-page-letter-print")) }
+            a.button href=(file("eml").as_str()) { (locale.word("terms-page-letter-mail")) }
+            a.button.second href=(file("pdf").as_str()) { (locale.word("terms-page-letter-print")) }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("terms-page", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("terms-page", []), &content))
 }
 
-async fn one(guest: Guest, id: String, wanted: Sent) -> Shown {
+async fn one(context: PageContext, id: String, wanted: Sent) -> Shown {
     if id.starts_with(AskId::PREFIX) {
-        let ask = guest.get(&Url::new("/v1/asks").part(&id)).await?;
+        let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
         return Ok(match choice_of(&ask).filter(|choice| choice.state == "differs") {
-            Some(choice) => question(&guest, &id, text(&ask["peer"]), &choice.changes, &ask).await?,
+            Some(choice) => question(&context, &id, text(&ask["peer"]), &choice.changes, &ask).await?,
             None => go(Url::new("/asks").part(&id).as_str()),
         });
     }
-    let Ok(one) = ProposalJson::deserialize(&guest.get(&Url::new("/v1/proposals").part(&id)).await?) else {
-        return Ok(nothing_there(guest).await);
+    let Ok(one) = ProposalJson::deserialize(&context.get(&Url::new("/v1/proposals").part(&id)).await?) else {
+        return Ok(nothing_there(context).await);
     };
     if one.direction == "out" && !one.answers.is_empty() {
         let ask = match wanted.some("ask") {
-            Some(ask) => guest.get(&Url::new("/v1/asks").part(ask)).await?,
+            Some(ask) => context.get(&Url::new("/v1/asks").part(ask)).await?,
             None => Value::Null,
         };
-        return question(&guest, &id, &one.who, &one.changes, &ask).await;
+        return question(&context, &id, &one.who, &one.changes, &ask).await;
     }
-    let mut loans = guest.all(&Url::new("/v1/grants").with("peer", &one.who), LISTED_MAX).await?;
+    let mut loans = context.all(&Url::new("/v1/grants").with("peer", &one.who), LISTED_MAX).await?;
     loans.retain(|loan| loan["agreement"].as_str() == one.hash.as_deref());
-    let speech = &guest.speech;
+    let locale = &context.locale;
     let content = html! {
-        (back("/terms", speech.word("terms-page")))
-        div.top { h1 { (standing(speech, &one)) } p.lead { (speech.day(&one.at)) } }
-        (numbered(speech, &one.clauses))
-        @if let Some(until) = &one.until { p { (speech.say("terms-until", [("day", speech.day(until).into())])) } }
-        (machine_lines(speech, one.clauses.iter().collect()))
+        (back("/terms", locale.word("terms-page")))
+        div.top { h1 { (standing(locale, &one)) } p.lead { (locale.day(&one.at)) } }
+        (numbered(locale, &one.clauses))
+        @if let Some(until) = &one.until { p { (locale.say("terms-until", [("day", locale.day(until).into())])) } }
+        (machine_lines(locale, one.clauses.iter().collect()))
         @if !one.answers.is_empty() {
-            form.actions method="post" action=(guest.to(&path(&id))) {
-                button name="answer" value="accept" { (speech.word("terms-page-sign")) }
-                button.second name="answer" value="decline" { (speech.word("page-ask-no")) }
+            form.actions method="post" action=(context.to(&path(&id))) {
+                button name="answer" value="accept" { (locale.word("terms-page-sign")) }
+                button.second name="answer" value="decline" { (locale.word("page-ask-no")) }
             }
         }
         @if !loans.is_empty() {
             section.part {
-                h2 { (speech.word("terms-page-receipts")) }
-                p { (speech.word("terms-page-receipts-lead")) }
+                h2 { (locale.word("terms-page-receipts")) }
+                p { (locale.word("terms-page-receipts-lead")) }
                 ul.ledger {
-                    @for loan in guest.paged(&loans) {
+                    @for loan in context.paged(&loans) {
                         @let file = format!("/receipts/{}", text(&loan["grant"]));
                         li { div.row {
-                            a href=(file) { (speech.say("terms-page-receipt", [("day", speech.day(text(&loan["from"])).into()), ("things", mention_own(speech, &texts(&loan["selectors"])).into())])) }
-                            a.end href={ (file) "?format=iso27560" } { (speech.word("terms-page-receipt-data")) }
+                            a href=(file) { (locale.say("terms-page-receipt", [("day", locale.day(text(&loan["from"])).into()), ("things", mention_own(locale, &texts(&loan["selectors"])).into())])) }
+                            a.end href={ (file) "?format=iso27560" } { (locale.word("terms-page-receipt-data")) }
                         } }
                     }
                 }
-                (guest.pager(loans.len()))
+                (context.pager(loans.len()))
             }
         }
     };
-    Ok(guest.screen(Room::Companies, &speech.text("terms-page", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("terms-page", []), &content))
 }
 
-fn machine_lines(speech: &Speech, clauses: Vec<&ClauseJson>) -> Markup {
+fn machine_lines(locale: &Locale, clauses: Vec<&ClauseJson>) -> Markup {
     html! {
         @if !clauses.is_empty() {
             details {
-                summary { (speech.word("terms-page-machine")) }
+                summary { (locale.word("terms-page-machine")) }
                 div.opened { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }
             }
         }
@@ -305,74 +305,74 @@ fn machine_lines(speech: &Speech, clauses: Vec<&ClauseJson>) -> Markup {
 }
 
 /// Shows how a company's terms differ, and asks what the person answers. `ask` is null if no ask waits for it.
-async fn question(guest: &Guest, id: &str, peer: &str, changes: &[TermsChangeJson], ask: &Value) -> Shown {
-    let known = guest.peer(peer).await?;
-    let speech = &guest.speech;
-    let say = |id: &str| speech.say(id, [("peer", peer.into()), ("count", changes.len().into())]);
+async fn question(context: &PageContext, id: &str, peer: &str, changes: &[TermsChangeJson], ask: &Value) -> Shown {
+    let known = context.peer(peer).await?;
+    let locale = &context.locale;
+    let say = |id: &str| locale.say(id, [("peer", peer.into()), ("count", changes.len().into())]);
     let side = |clause: &Option<ClauseJson>| match clause {
-        Some(clause) => sentence(speech, clause),
-        None => html! { span.soft { (speech.word("terms-says-nothing")) } },
+        Some(clause) => sentence(locale, clause),
+        None => html! { span.soft { (locale.word("terms-says-nothing")) } },
     };
     let heading = |change: &TermsChangeJson| match (&change.person, &change.company) {
-        (_, Some(new)) if speech.has(&format!("terms-wants-{}", new.clause)) => format!("terms-wants-{}", new.clause),
+        (_, Some(new)) if locale.has(&format!("terms-wants-{}", new.clause)) => format!("terms-wants-{}", new.clause),
         (Some(_), Some(_)) => "terms-page-changed".to_owned(),
         (None, _) => "terms-page-added".to_owned(),
         (_, None) => "terms-page-dropped".to_owned(),
     };
     let asked: Vec<&str> = list(&ask["selectors"]).iter().map(|one| text(&one["selector"])).collect();
     let content = html! {
-        (back("/terms", speech.word("terms-page")))
+        (back("/terms", locale.word("terms-page")))
         div.top {
             h1 { (say("terms-page-differs")) }
             @if !ask.is_null() {
                 p.lead {
-                    (speech.say("terms-page-asks", [("things", marked(mention_own(speech, &asked)).into())])) " "
-                    (speech.say("page-ask-purpose", [("purpose", purpose(speech, ask).into())]))
+                    (locale.say("terms-page-asks", [("things", marked(mention_own(locale, &asked)).into())])) " "
+                    (locale.say("page-ask-purpose", [("purpose", purpose(locale, ask).into())]))
                 }
             }
-            p.soft { (identity(speech, &known)) }
+            p.soft { (identity(locale, &known)) }
         }
         @for change in changes {
             section.part {
-                h2 { (speech.word(&heading(change))) }
+                h2 { (locale.word(&heading(change))) }
                 dl.record {
-                    div { dt { (speech.word("terms-page-you-say")) } dd { (side(&change.person)) } }
-                    div { dt { (speech.word("terms-page-it-says")) } dd { (side(&change.company)) } }
+                    div { dt { (locale.word("terms-page-you-say")) } dd { (side(&change.person)) } }
+                    div { dt { (locale.word("terms-page-it-says")) } dd { (side(&change.company)) } }
                 }
             }
         }
-        (machine_lines(speech, changes.iter().filter_map(|change| change.company.as_ref()).collect()))
-        form.stack method="post" action=(guest.to(&path(id))) {
+        (machine_lines(locale, changes.iter().filter_map(|change| change.company.as_ref()).collect()))
+        form.stack method="post" action=(context.to(&path(id))) {
             input type="hidden" name="ask" value=(text(&ask["ask"]));
             fieldset.part {
-                legend { (speech.word("terms-page-answer")) }
+                legend { (locale.word("terms-page-answer")) }
                 div.choices {
                     @for answer in ["accept", "decline"].into_iter().chain((!ask.is_null()).then_some("no")) {
                         (choice("radio", "answer", answer, false, say(&format!("terms-page-{answer}")), say(&format!("terms-page-{answer}-hint"))))
                     }
                 }
             }
-            div.actions { button { span { (say("terms-page-answer-do")) } } a href="/" { (speech.word("page-ask-later")) } }
+            div.actions { button { span { (say("terms-page-answer-do")) } } a href="/" { (locale.word("page-ask-later")) } }
         }
     };
-    Ok(guest.question(Room::Companies, &speech.text("terms-is-countered-out", [("peer", peer.into())]), &content))
+    Ok(context.question(Tab::Companies, &locale.text("terms-is-countered-out", [("peer", peer.into())]), &content))
 }
 
-async fn answer(guest: Guest, id: String, sent: Sent) -> Shown {
+async fn answer(context: PageContext, id: String, sent: Sent) -> Shown {
     let ask = Url::new("/asks").part(sent.one("ask"));
     if sent.one("answer") == "no" {
         return Ok(go(ask.word("no").as_str()));
     }
     let url = Url::new("/v1/proposals").part(&id).word("answer");
-    let proposal = guest.post(&url, json!({ "answer": sent.one("answer") })).await?;
+    let proposal = context.post(&url, json!({ "answer": sent.one("answer") })).await?;
     Ok(if sent.one("ask").is_empty() { go(&path(text(&proposal["proposal"]))) } else { go(ask.as_str()) })
 }
 
-async fn download_receipt(guest: Guest, id: String, wanted: Sent) -> Shown {
-    let data = guest.get(&Url::new("/v1/grants").part(&id).word("receipt")).await?;
+async fn download_receipt(context: PageContext, id: String, wanted: Sent) -> Shown {
+    let data = context.get(&Url::new("/v1/grants").part(&id).word("receipt")).await?;
     let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
-        _ => ("text/plain; charset=utf-8", "txt", receipt::as_text(&data, guest.speech.lang())),
+        _ => ("text/plain; charset=utf-8", "txt", receipt::as_text(&data, context.locale.lang())),
     };
     Ok(crate::letter::attachment(&format!("{}.{extension}", text(&data["dct:identifier"])), kind, body))
 }
@@ -394,13 +394,13 @@ pub fn holds_back(ask: &Value) -> bool {
 }
 
 /// The part of an ask's form that shows the terms.
-pub fn in_ask(speech: &Speech, ask: &Value) -> Markup {
+pub fn in_ask(locale: &Locale, ask: &Value) -> Markup {
     let Some(under) = choice_of(ask) else { return html! {} };
-    let say = |id: &str| speech.about(id, text(&ask["peer"]));
+    let say = |id: &str| locale.about(id, text(&ask["peer"]));
     html! {
         section.part {
-            h2 { (speech.word("terms-page-go-with")) }
-            (numbered(speech, &under.clauses))
+            h2 { (locale.word("terms-page-go-with")) }
+            (numbered(locale, &under.clauses))
             p { b { (say(&under.standing())) } }
             @if holds_back(ask) { (choice("checkbox", "terms", sets::BUILT_IN, false, say("terms-page-anyway"), say("terms-hint-built-in"))) }
             details { summary { (say("terms-page-broken")) } div.opened { p { (say("terms-page-broken-then")) } } }
@@ -410,14 +410,14 @@ pub fn in_ask(speech: &Speech, ask: &Value) -> Markup {
 
 /// Terms that wait for our answer, for Today.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (speech, mut news) = (&reader.speech, Vec::new());
+    let (locale, mut news) = (&reader.locale, Vec::new());
     for state in ["countered", "proposed"] {
         let listed = reader.all(&Url::new("/v1/proposals").with("state", state)).await?;
         for one in listed.iter().flat_map(ProposalJson::deserialize).filter(|one| !one.answers.is_empty()) {
             let item =
-                Item::new(Rank::Waits, standing(speech, &one), path(&one.proposal), speech.word("terms-page-waits"));
-            let title = speech.text(&one.standing(), [("peer", (&one.who).into())]);
-            news.push(item.notice(title, speech.text("terms-page-waits", [])));
+                Item::new(Rank::Waits, standing(locale, &one), path(&one.proposal), locale.word("terms-page-waits"));
+            let title = locale.text(&one.standing(), [("peer", (&one.who).into())]);
+            news.push(item.notice(title, locale.text("terms-page-waits", [])));
         }
     }
     Ok(news)

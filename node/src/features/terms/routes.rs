@@ -12,7 +12,7 @@ use allod_protocol::{
             sets::Sets,
         },
     },
-    step::command::{Answer, Command, Told},
+    step::command::{Answer, Command, DeliveryStatus},
 };
 use axum::Json;
 use clap::ValueEnum;
@@ -183,7 +183,7 @@ async fn accept_terms(api: Api, Body(request): Body<AcceptTermsRequest>) -> Repl
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
-async fn sent(api: &Api, (view, peers): (View, Vec<Told>)) -> Reply<ProposalJson> {
+async fn sent(api: &Api, (view, peers): (View, Vec<DeliveryStatus>)) -> Reply<ProposalJson> {
     let now = api.run(terms::Show(view.proposal.shown.long())).await?.0;
     Ok(Json(ProposalJson { told: told(peers), ..now.into() }))
 }

@@ -12,13 +12,13 @@ use crate::{
         questions,
         questions::{Question, is_payments, map_of},
     },
-    page::{Choice, Guest, Room, Sent, Shown, Speech, Trouble, back, bdi, go, late, locked, text},
+    page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked, text},
 };
 
 /// The table at this place among the last files. A form names its file, since another tab may have brought others.
-fn table_at(guest: &Guest, place: &str, sent: Option<&Sent>) -> Option<(usize, Outcome, Table)> {
+fn table_at(context: &PageContext, place: &str, sent: Option<&Sent>) -> Option<(usize, Outcome, Table)> {
     let place: usize = place.parse().ok()?;
-    let outcome = last_outcomes(guest).into_iter().nth(place)?;
+    let outcome = last_outcomes(context).into_iter().nth(place)?;
     let table = outcome.table.clone()?;
     let is_it = |sent: &Sent| {
         sent.one("file") == outcome.name.trim() && sent.one("map").lines().eq(table.understood.map.trim().lines())
@@ -26,31 +26,31 @@ fn table_at(guest: &Guest, place: &str, sent: Option<&Sent>) -> Option<(usize, O
     sent.is_none_or(is_it).then_some((place, outcome, table))
 }
 
-fn keep(guest: &Guest, place: usize, outcome: Outcome) {
-    if let Some(known) = locked(&guest.page.kept::<Brought>().outcomes).get_mut(place) {
+fn keep(context: &PageContext, place: usize, outcome: Outcome) {
+    if let Some(known) = locked(&context.page.kept::<Brought>().outcomes).get_mut(place) {
         *known = outcome;
     }
 }
 
 /// The first payments, as they come in.
-pub(super) fn payments(speech: &Speech, table: &Understood) -> Markup {
+pub(super) fn payments(locale: &Locale, table: &Understood) -> Markup {
     html! {
         ul.ledger.payments { @for payment in &table.rows {
-            @let [day, payee, what] = questions::in_words(payment, speech.lang());
+            @let [day, payee, what] = questions::in_words(payment, locale.lang());
             li { div.row { span { span.soft { (day) } " " span.yours { (bdi(&payee)) } } " " b.end { (what) } } }
         } }
-        p.soft { (questions::counts(table, speech.lang())) }
+        p.soft { (questions::counts(table, locale.lang())) }
     }
 }
 
 /// The first rows as they stand in the file.
-fn cells(speech: &Speech, table: &Understood) -> Markup {
+fn cells(locale: &Locale, table: &Understood) -> Markup {
     let columns = || {
         table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
     };
     html! {
         div.scroll tabindex="0" role="region" aria-labelledby="cells" { table.cells {
-            thead { tr { @for (index, column) in columns() { th scope="col" { (bdi(&questions::column_name(index, column, speech.lang()))) } } } }
+            thead { tr { @for (index, column) in columns() { th scope="col" { (bdi(&questions::column_name(index, column, locale.lang()))) } } } }
             tbody { @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
                 tr { @for (_, column) in columns() { td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) } } }
             } }
@@ -87,49 +87,49 @@ fn hidden(outcome: &Outcome, table: &Understood) -> Markup {
     html! { input type="hidden" name="file" value=(outcome.name); input type="hidden" name="map" value=(table.map); }
 }
 
-pub(super) async fn ask(guest: Guest, place: String) -> Shown {
-    let Some((place, outcome, Table { understood: table, .. })) = table_at(&guest, &place, None) else {
+pub(super) async fn ask(context: PageContext, place: String) -> Shown {
+    let Some((place, outcome, Table { understood: table, .. })) = table_at(&context, &place, None) else {
         return Ok(go("/import"));
     };
-    let (speech, all) = (&guest.speech, questions::questions(&table, guest.speech.lang()));
+    let (locale, all) = (&context.locale, questions::questions(&table, context.locale.lang()));
     let (open, others): (Vec<_>, Vec<_>) =
         all.iter().partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
     let content = html! {
-        (back("/import/done", speech.word("page-import-title")))
+        (back("/import/done", locale.word("page-import-title")))
         div.top {
-            h1 { (speech.say("page-table-title", [("file", (&outcome.name).into())])) }
-            p.lead { (speech.word(if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" })) }
+            h1 { (locale.say("page-table-title", [("file", (&outcome.name).into())])) }
+            p.lead { (locale.word(if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" })) }
         }
-        section.part { h2 #cells { (speech.word("page-table-cells")) } (cells(speech, &table)) }
+        section.part { h2 #cells { (locale.word("page-table-cells")) } (cells(locale, &table)) }
         @if !table.rows.is_empty() {
             section.part {
-                h2 { (speech.word(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" })) }
-                (payments(speech, &table))
+                h2 { (locale.word(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" })) }
+                (payments(locale, &table))
             }
         }
-        form.part method="post" action=(guest.to(&format!("/import/table/{place}"))) {
-            h2 { (speech.word("page-table-questions")) }
+        form.part method="post" action=(context.to(&format!("/import/table/{place}"))) {
+            h2 { (locale.word("page-table-questions")) }
             (hidden(&outcome, &table))
             @for question in &open { (field(question, &table)) }
             @if !others.is_empty() {
                 details {
-                    summary { (speech.word("page-table-others")) }
+                    summary { (locale.word("page-table-others")) }
                     div.opened { @for question in &others { (field(question, &table)) } }
                 }
             }
-            div.actions { button { (speech.word("page-table-show")) } a href="/import/done" { (speech.word("page-ask-later")) } }
+            div.actions { button { (locale.word("page-table-show")) } a href="/import/done" { (locale.word("page-ask-later")) } }
         }
     };
-    Ok(guest.question(Room::Data, &speech.text("page-import-title", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
 }
 
 /// Has the file read by the answers, without importing it.
-pub(super) async fn answer(guest: Guest, place: String, sent: Sent) -> Shown {
-    let Some((place, outcome, Table { bytes, understood: table })) = table_at(&guest, &place, Some(&sent)) else {
+pub(super) async fn answer(context: PageContext, place: String, sent: Sent) -> Shown {
+    let Some((place, outcome, Table { bytes, understood: table })) = table_at(&context, &place, Some(&sent)) else {
         return Ok(go("/import/done"));
     };
     let mut map = map_of(&table);
-    for question in questions::questions(&table, guest.speech.lang()) {
+    for question in questions::questions(&table, context.locale.lang()) {
         let answers = sent.all(&question.topic.key());
         if table.unsure.contains(&question.topic) || answers != question.chosen {
             questions::answer(&table, &mut map, question.topic, &answers);
@@ -137,59 +137,60 @@ pub(super) async fn answer(guest: Guest, place: String, sent: Sent) -> Shown {
     }
     let url = Url::new("/v1/import").with("map", &map.to_text(&[])).with("ask", "true").with("dry_run", "true");
     let read =
-        bring(&guest, url, outcome.name.clone(), bytes.clone(), "").await.map_err(|error| guest.trouble(&error))?;
+        bring(&context, url, outcome.name.clone(), bytes.clone(), "").await.map_err(|error| context.trouble(&error))?;
     if read.read.is_ok() {
         // A file that is no table has no rows to show.
-        return bring_by(&guest, place, outcome, bytes, &map.to_text(&[])).await;
+        return bring_by(&context, place, outcome, bytes, &map.to_text(&[])).await;
     }
     let here = format!("/import/table/{place}");
-    let Some(table) = read.table else { return Ok(guest.tell(&here, late(read.read.err().unwrap_or_default()))) };
+    let Some(table) = read.table else { return Ok(context.tell(&here, late(read.read.err().unwrap_or_default()))) };
     let is_sure = table.understood.unsure.is_empty();
-    keep(&guest, place, Outcome { table: Some(table), ..outcome });
-    Ok(if is_sure { go(&format!("{here}/check")) } else { guest.tell(&here, guest.speech.word("page-table-more")) })
+    keep(&context, place, Outcome { table: Some(table), ..outcome });
+    Ok(if is_sure { go(&format!("{here}/check")) } else { context.tell(&here, context.locale.word("page-table-more")) })
 }
 
-pub(super) async fn check(guest: Guest, place: String) -> Shown {
-    let found = table_at(&guest, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
+pub(super) async fn check(context: PageContext, place: String) -> Shown {
+    let found = table_at(&context, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
     let Some((place, outcome, Table { understood: table, .. })) = found else { return Ok(go("/import/done")) };
-    let (speech, here, has_payments) = (&guest.speech, format!("/import/table/{place}"), is_payments(&map_of(&table)));
+    let (locale, here, has_payments) =
+        (&context.locale, format!("/import/table/{place}"), is_payments(&map_of(&table)));
     let content = html! {
-        (back(&here, speech.word("page-table-questions")))
+        (back(&here, locale.word("page-table-questions")))
         div.top {
-            h1 { (speech.word(if has_payments { "page-table-check" } else { "page-table-no-payments" })) }
-            p.lead { (speech.say("page-table-remembers", [("file", (&outcome.name).into())])) }
+            h1 { (locale.word(if has_payments { "page-table-check" } else { "page-table-no-payments" })) }
+            p.lead { (locale.say("page-table-remembers", [("file", (&outcome.name).into())])) }
         }
-        @if has_payments { div.part { (payments(speech, &table)) } }
-        form.actions method="post" action=(guest.to(&format!("{here}/check"))) {
+        @if has_payments { div.part { (payments(locale, &table)) } }
+        form.actions method="post" action=(context.to(&format!("{here}/check"))) {
             (hidden(&outcome, &table))
-            button { (speech.word("page-table-confirm")) }
-            a href=(here) { (speech.word("page-table-change")) }
+            button { (locale.word("page-table-confirm")) }
+            a href=(here) { (locale.word("page-table-change")) }
         }
     };
-    Ok(guest.question(Room::Data, &speech.text("page-import-title", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
 }
 
-pub(super) async fn confirm(guest: Guest, place: String, sent: Sent) -> Shown {
-    let found = table_at(&guest, &place, Some(&sent)).filter(|(_, _, table)| table.understood.unsure.is_empty());
+pub(super) async fn confirm(context: PageContext, place: String, sent: Sent) -> Shown {
+    let found = table_at(&context, &place, Some(&sent)).filter(|(_, _, table)| table.understood.unsure.is_empty());
     let Some((place, outcome, table)) = found else { return Ok(go("/import/done")) };
-    bring_by(&guest, place, outcome, table.bytes, &table.understood.map).await
+    bring_by(&context, place, outcome, table.bytes, &table.understood.map).await
 }
 
-async fn bring_by(guest: &Guest, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> Shown {
-    let url = after_undoing(guest, &outcome).await?.with("map", map);
-    let read = bring(guest, url, outcome.name, bytes, "").await.map_err(|error| guest.trouble(&error))?;
-    keep(guest, place, Outcome { is_packed: outcome.is_packed, ..read });
+async fn bring_by(context: &PageContext, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> Shown {
+    let url = after_undoing(context, &outcome).await?.with("map", map);
+    let read = bring(context, url, outcome.name, bytes, "").await.map_err(|error| context.trouble(&error))?;
+    keep(context, place, Outcome { is_packed: outcome.is_packed, ..read });
     Ok(go("/import/done"))
 }
 
 /// Where the file goes. If it was an import of its own, that is undone first, so that no wrong value stays behind.
 /// Among others, its records are changed in place.
-async fn after_undoing(guest: &Guest, outcome: &Outcome) -> Result<Url, Trouble> {
-    let outcomes = last_outcomes(guest);
+async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<Url, Trouble> {
+    let outcomes = last_outcomes(context);
     let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
     match &outcome.read {
         Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
-            guest.post(&Url::new("/v1/imports").part(text(&answer["import"])).word("undo"), json!({})).await?;
+            context.post(&Url::new("/v1/imports").part(text(&answer["import"])).word("undo"), json!({})).await?;
             Ok(Url::new("/v1/import"))
         }
         _ => Ok(next_of(&outcomes)),

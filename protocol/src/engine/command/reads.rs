@@ -15,7 +15,7 @@ use crate::{
     sharing::{grant, grant::Grant, reading, reading::ReadOutcome},
     step::{
         command::{Answer, Concern, FieldView, Page, PeerState, Ticket, Why},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Read,
@@ -32,7 +32,7 @@ impl Live {
         paths: Vec<Path>,
         peer: String,
         why: Why,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         Refusal::check_length("reason", &why.reason, SHORT_TEXT_MAX_BYTES)?;
         if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
             tx.reply(ticket, Ok(Answer::Fields(views)));
@@ -50,7 +50,7 @@ impl Live {
             return Ok(());
         }
         match self.get_from(tx, ticket, &paths, &peer, &why) {
-            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if self.sessions.is_live(id) => {
+            Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. })) if self.sessions.is_live(id) => {
                 match Noted::of(tx, id)?.clock {
                     Some(Concern::ClockAhead { minutes } | Concern::ClockBehind { minutes }) => {
                         Err(Refusal::ClocksDiffer { peer, minutes }.into())
@@ -58,7 +58,7 @@ impl Live {
                     _ => Err(refusal.into()),
                 }
             }
-            Err(Stop::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked => {
+            Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked => {
                 // The lender may be online with nothing to send. Any message from it renews the lease.
                 self.dialler.want(id, tx.now.running);
                 self.dial(tx)?;
@@ -81,7 +81,7 @@ impl Live {
         paths: &[Path],
         peer: &str,
         why: &Why,
-    ) -> Result<Option<Vec<FieldView>>, Stop> {
+    ) -> Result<Option<Vec<FieldView>>, StepError> {
         let Some(known) = self.cache.peer(tx, peer)? else { return Ok(None) };
         if known.can_be_asked && self.first_word.is_awaited(known.id) {
             return Ok(None);
@@ -102,10 +102,10 @@ impl Live {
     }
 
     /// Answers the reads that waited for a peer, once it has synced or proved unreachable.
-    pub(in crate::engine) fn release_reads_of(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), Stop> {
+    pub(in crate::engine) fn release_reads_of(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         for read in self.first_word.had(id) {
             match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
-                Err(Stop::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
+                Err(StepError::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
                 other => other?,
             }
         }
@@ -113,7 +113,14 @@ impl Live {
     }
 
     /// Reads what a peer lends: from our copy where there is one, live where the grant allows no copy.
-    fn get_from(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: &[Path], peer: &str, why: &Why) -> Result<(), Stop> {
+    fn get_from(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        paths: &[Path],
+        peer: &str,
+        why: &Why,
+    ) -> Result<(), StepError> {
         let relationship = Relationship::named(tx, peer)?;
         let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
         let mut wanted: Vec<FieldPath> = Vec::new();

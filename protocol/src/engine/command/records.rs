@@ -18,11 +18,11 @@ use crate::{
     sharing::{delivery, grant::Grant, reassign},
     step::{
         command::{
-            Answer, Consent, Direction, Gone, Happening, Hindrance, ImportPage, PeerState, Removed, SetItem, Ticket,
+            Answer, Consent, Direction, Gone, Hindrance, ImportPage, PeerState, Removed, SetItem, Ticket, WatchEvent,
             Whose, Written, WrittenView,
         },
         job::Job,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -33,9 +33,9 @@ impl Live {
         ticket: Ticket,
         items: &[SetItem],
         about: Vec<(RecordPath, String)>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let about = about.into_iter().map(|(record, name)| Ok((record, about::read(tx, &name, about::Origin::Typed)?)));
-        let about = about.collect::<Result<Vec<_>, Stop>>()?;
+        let about = about.collect::<Result<Vec<_>, StepError>>()?;
         let written = record::set(tx, items)?;
         let telling = self.tell_changes(tx, &written, &about)?;
         let views = written.into_iter().map(|one| WrittenView { path: one.path, version: one.version }).collect();
@@ -43,7 +43,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<Answer, Stop> {
+    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<Answer, StepError> {
         let items = std::mem::take(&mut page.items);
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
@@ -62,7 +62,7 @@ impl Live {
         import: &str,
         consent: Consent,
         after: Option<u32>,
-    ) -> Result<Answer, Stop> {
+    ) -> Result<Answer, StepError> {
         let import::Undone { view, written, gone } = import::undo(tx, import, consent, after)?;
         self.tell_changes(tx, &written, &[])?;
         self.withdraw(tx, gone)?;
@@ -70,7 +70,7 @@ impl Live {
     }
 
     /// Tells followers that these fields are gone.
-    fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> Result<(), Stop> {
+    fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> Result<(), StepError> {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
         for one in gone {
@@ -89,7 +89,7 @@ impl Live {
         tx: &mut Tx<'_>,
         written: &[Written],
         about: &[(RecordPath, Whose)],
-    ) -> Result<Vec<Telling>, Stop> {
+    ) -> Result<Vec<Telling>, StepError> {
         let mut marked = reassign::records(tx, about, written)?;
         self.wait_for_all(tx, &marked)?;
         let mut followers = delivery::Followers::of(tx)?;
@@ -101,13 +101,13 @@ impl Live {
             if one.made_record {
                 marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, has_it)?);
             }
-            tx.happened(Happening { path: Some(one.path.text()), ..Happening::new("field_changed", tx.wall()) });
+            tx.happened(WatchEvent { path: Some(one.path.text()), ..WatchEvent::new("field_changed", tx.wall()) });
         }
         self.cut_marked(tx, marked)
     }
 
     /// Keeps dialling these peers, since their updates may take something back.
-    fn wait_for_all(&mut self, tx: &mut Tx<'_>, marked: &BTreeSet<(RelationshipId, GrantId)>) -> Result<(), Stop> {
+    fn wait_for_all(&mut self, tx: &mut Tx<'_>, marked: &BTreeSet<(RelationshipId, GrantId)>) -> Result<(), StepError> {
         for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
             self.wait_for(tx, &Relationship::load(tx, peer)?)?;
         }
@@ -118,7 +118,7 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         marked: BTreeSet<(RelationshipId, GrantId)>,
-    ) -> Result<Vec<Telling>, Stop> {
+    ) -> Result<Vec<Telling>, StepError> {
         let mut telling: BTreeMap<RelationshipId, Telling> = BTreeMap::new();
         for (id, grant) in marked {
             let relationship = Relationship::load(tx, id)?;
@@ -156,7 +156,7 @@ impl Live {
         }
     }
 
-    pub(super) fn remove(&mut self, tx: &mut Tx<'_>, ticket: Ticket, path: &Path) -> Result<(), Stop> {
+    pub(super) fn remove(&mut self, tx: &mut Tx<'_>, ticket: Ticket, path: &Path) -> Result<(), StepError> {
         let (record, field) = match path {
             Path::Record(record) => (record, None),
             Path::Field(path) => (&path.record, Some(&path.field)),
@@ -170,7 +170,7 @@ impl Live {
     }
 
     /// Stops delivering removed fields, tells their holders, and makes the store's old bytes of them unreadable.
-    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> Result<Vec<Telling>, Stop> {
+    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> Result<Vec<Telling>, StepError> {
         if removed.is_empty() {
             return Ok(Vec::new());
         }

@@ -15,13 +15,13 @@ use crate::{
     step::{
         command::{Answer, Direction, PeerState, Purge, RevokedView, Ticket},
         job::Announce,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::body::Closed,
 };
 
 impl Live {
-    pub(super) fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> Result<(), Stop> {
+    pub(super) fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> Result<(), StepError> {
         let grant = give_back::held(tx, id)?;
         if grant.ended.is_some() {
             let state = if grant.given_back { "given_back" } else { grant.state(tx.wall()).as_str() };
@@ -40,7 +40,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> Result<(), Stop> {
+    pub(super) fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> Result<(), StepError> {
         if let Some(revoked) = suspended::end(tx, &grant, |_| true)? {
             let relationship = Relationship::load(tx, grant.relationship)?;
             return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
@@ -61,7 +61,7 @@ impl Live {
         ticket: Ticket,
         peer: &str,
         selectors: &[Selector],
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         if selectors.len() > SELECTORS_MAX {
             return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
         }
@@ -106,7 +106,7 @@ impl Live {
         ticket: Ticket,
         relationship: &Relationship,
         mut revoked: Vec<(Grant, crate::step::command::RevokedGrant)>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
         let still = still_lent(tx, relationship.id, &selectors)?;
         let their = log::theirs(tx, relationship)?;
@@ -144,7 +144,7 @@ impl Live {
     }
 
     /// Ends a relationship: takes back all that we lent, drops all that we hold, and says so.
-    pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> Result<(), Stop> {
+    pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> Result<(), StepError> {
         let mut relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
             if let Some((link, request)) = self.pairings.forgotten(tx, relationship.id) {

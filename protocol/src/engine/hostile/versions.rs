@@ -90,7 +90,7 @@ fn a_new_kind_extra_or_case_is_sent_only_once_the_peer_reads_it() {
     let sent = |ours: &mut Ours, peer: &Peer| {
         let row = relationship(ours, peer);
         news.each_ref().map(|(body, extras)| match ours.sees(|tx| log::append_with(tx, &row, body, extras, None)) {
-            Err(Stop::Refused(Refusal::PeerTooOld { .. })) => false,
+            Err(StepError::Refused(Refusal::PeerTooOld { .. })) => false,
             other => other.map(|_| true).unwrap(),
         })
     };

@@ -110,11 +110,11 @@ fn a_request_that_was_lost_with_a_connection_does_not_cut_off_the_peer_that_is_b
     assert_eq!(lost.len(), 1);
     ours.greeted_again_by(&mut peers[0]);
     says_a_word(&mut ours, &mut peers[0]);
-    let step = ours.takes(Event::Failed { errand: lost[0] });
+    let step = ours.takes(Event::Failed { outbound_id: lost[0] });
     assert_eq!(ours.lines.len(), 1);
     let probe = ours.sends(step);
     assert_eq!(probe.len(), 1, "it may be the line");
-    ours.takes(Event::Failed { errand: probe[0] });
+    ours.takes(Event::Failed { outbound_id: probe[0] });
     assert!(ours.lines.is_empty(), "and it was");
 }
 
@@ -146,8 +146,8 @@ fn unheard() -> (Ours, RelationshipId) {
 fn who_refuses_twice_and_was_away_in_between_has_not_refused_for_a_week() {
     let (mut ours, id) = unheard();
     for _ in 0..2 {
-        let (link, errand, _) = ours.calls();
-        ours.takes(Event::Failed { errand });
+        let (link, outbound_id, _) = ours.calls();
+        ours.takes(Event::Failed { outbound_id });
         ours.takes(Event::LinkDown { link });
         ours.late += Duration::from_secs(8 * 86_400);
     }
@@ -160,8 +160,8 @@ fn who_may_have_taken_our_word_is_called_for_days_although_it_refuses() {
     let (mut ours, id) = unheard();
     // Each call comes ten minutes after the one before.
     for _ in 0..100 {
-        let (link, errand, _) = ours.calls();
-        ours.takes(Event::Failed { errand });
+        let (link, outbound_id, _) = ours.calls();
+        ours.takes(Event::Failed { outbound_id });
         ours.takes(Event::LinkDown { link });
     }
     assert!(ours.sees(|tx| Relationship::find(tx, id).unwrap()).is_some());

@@ -13,14 +13,14 @@ use crate::{
     peer::{
         about,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         incarnation, log,
         relationship::Relationship,
         watch_event,
     },
     step::{
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::extras::WithinLimits,
 };
@@ -172,7 +172,7 @@ impl WithinLimits for Requested {
     }
 }
 
-impl Said for Requested {
+impl EntryHandler for Requested {
     type Row = ();
     const LINES: Lines = &[
         ("log-right-access", &[]),
@@ -193,7 +193,7 @@ impl Said for Requested {
         Ok((is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?).then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let (body, now) = (said.body().clone(), tx.wall());
         let earlier = if incarnation::is_resumed(tx, peer)? { body.received } else { None };
         let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
@@ -222,7 +222,7 @@ impl WithinLimits for Answered {
     }
 }
 
-impl Said for Answered {
+impl EntryHandler for Answered {
     type Row = Request;
     /// In the order of [`Step`].
     const LINES: Lines = &[
@@ -257,7 +257,7 @@ impl Said for Answered {
         mut request: Request,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), StepError> {
         let body = said.body().clone();
         // A company that calls our request withdrawn will not act on it, and we may never have withdrawn it.
         let step = if request.is_ours && body.step == Step::Withdrawn { Step::Refused } else { body.step };

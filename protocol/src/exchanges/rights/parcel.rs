@@ -21,7 +21,7 @@ use crate::{
     },
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
         watch_event,
@@ -30,7 +30,7 @@ use crate::{
     step::{
         command::PeerState,
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{extras::WithinLimits, statement::Open},
 };
@@ -95,7 +95,7 @@ pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Time
 }
 
 /// Sends the parts that were held back from a peer, if it may have them now.
-pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     let mut waiting = Parcel::open_with(tx, peer.id)?.into_iter().filter(|parcel| parcel.wanted.is_some());
     waiting.try_for_each(|parcel| parcel.serve(tx, peer))
 }
@@ -136,16 +136,16 @@ impl Parcel {
     }
 
     /// Begins to fetch the parts that the peer has for us.
-    pub(super) fn expect(tx: &mut Tx<'_>, peer: &Relationship, request: &Request, parts: u32) -> Result<(), Stop> {
+    pub(super) fn expect(tx: &mut Tx<'_>, peer: &Relationship, request: &Request, parts: u32) -> Result<(), StepError> {
         Self::new(request, true, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
     }
 
-    fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
         self.save(tx);
         offer(tx, peer, &Fetch { request: self.request, part: self.passed }, None).map(drop)
     }
 
-    fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Stop> {
+    fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
         self.held_until = held_until(tx, peer)?;
         if self.held_until.is_none()
             && let Some(part) = self.wanted.take()
@@ -186,7 +186,13 @@ impl Parcel {
     }
 
     /// Takes in the next part. Returns whether it could be read.
-    fn unpack(&self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request, payload: &[u8]) -> Result<bool, Stop> {
+    fn unpack(
+        &self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        request: &Request,
+        payload: &[u8],
+    ) -> Result<bool, StepError> {
         if !request.is_ours {
             let contents = Contents::read(payload);
             return Ok(contents.map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents)).is_some());
@@ -233,7 +239,7 @@ impl Case for Parcel {
         Some(self.held_until.map_or(self.until, |held| held.min(self.until)))
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if tx.wall() < self.until {
             return self.serve(tx, peer);
         }
@@ -248,7 +254,7 @@ impl Case for Parcel {
         Vec::new()
     }
 
-    fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if self.is_incoming && !self.is_over { self.fetch(tx, peer) } else { Ok(()) }
     }
 
@@ -263,7 +269,7 @@ impl WithinLimits for Fetch {
     }
 }
 
-impl Said for Fetch {
+impl EntryHandler for Fetch {
     type Row = ();
     const LINES: Lines = &[("log-right-fetch", &["id"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -272,7 +278,7 @@ impl Said for Fetch {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let Self { request, part } = *said.body();
         match Parcel::find(tx, peer.id, request)?.filter(|one| !one.is_incoming && !one.is_over && part < one.parts) {
             Some(parcel) => Parcel { wanted: Some(part), ..parcel }.serve(tx, peer),
@@ -291,7 +297,7 @@ impl WithinLimits for Part {
     }
 }
 
-impl Said for Part {
+impl EntryHandler for Part {
     type Row = (Request, Parcel);
     const LINES: Lines = &[("log-right-part", &["id"]), ("log-right-part-gone", &["id"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -303,7 +309,12 @@ impl Said for Part {
         Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
     }
 
-    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(
+        said: &Authorized<Self>,
+        row: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
         let (request, mut parcel) = row;
         let is_read = match said.payload() {
             _ if said.body().gone => false,

@@ -26,7 +26,7 @@ use crate::{
         secret::StoredKey,
         store::StoreFault,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{extras::Extras, kind::EntryKind},
 };
@@ -43,7 +43,7 @@ pub struct View {
     pub transfer: Option<Transfer>,
 }
 
-pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, Stop> {
+pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, StepError> {
     let peer = Relationship::load(tx, request.relationship)?;
     let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
     let in_doubt = peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored;
@@ -69,7 +69,7 @@ pub struct New {
 impl Task for New {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         let Self { peer: name, right, paths, text } = self;
         let peer = Relationship::named(tx, &name)?;
         if peer.state == PeerState::Pending {
@@ -103,7 +103,7 @@ impl Task for New {
 }
 
 /// The company's own name for a record that one of its answers brought. Any other record keeps its name.
-fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<RecordPath, Stop> {
+fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<RecordPath, StepError> {
     let their_id = ours.field(FieldName::known("their_id"));
     if gift::is_given(ours)
         && let Some(id) = record::present(tx, &their_id)?.and_then(|id| RecordId::parse(&id.value.to_string()).ok())
@@ -117,7 +117,7 @@ fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<Reco
     Ok(ours.clone())
 }
 
-fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> Result<String, Stop> {
+fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> Result<String, StepError> {
     Ok(match path.parse() {
         Ok(Path::Record(record)) => as_theirs(tx, peer, &record)?.to_string(),
         Ok(Path::Field(path)) => as_theirs(tx, peer, &path.record)?.field(path.field).to_string(),
@@ -126,7 +126,7 @@ fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> Result<String
 }
 
 /// Our present values of these records and fields, as the one part of a parcel.
-fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec<u8>, Stop> {
+fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec<u8>, StepError> {
     let mut items = Vec::new();
     for text in paths {
         let (record, fields) = match text.parse().map_err(|error| Refusal::bad_path(text, &error))? {
@@ -158,7 +158,7 @@ pub struct Reply {
 
 impl Reply {
     /// Its request, if our side may take this step now.
-    pub(crate) fn checked(&self, tx: &Tx<'_>) -> Result<Request, Stop> {
+    pub(crate) fn checked(&self, tx: &Tx<'_>) -> Result<Request, StepError> {
         let (step, explanation) = (self.step, &self.explanation);
         let request = Request::named(tx, &self.request)?;
         let (id, verb) = (request.shown.to_string(), VERB.to_owned());
@@ -182,12 +182,12 @@ impl Reply {
 impl Task for Reply {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         let mut request = self.checked(tx)?;
         let body = Answered { explanation: self.explanation, ..request.step(self.step, tx.wall()) };
         match log::append(tx, &Relationship::load(tx, request.relationship)?, &body, None) {
             // A company must not be able to keep a request open by no longer reading its steps.
-            Err(Stop::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
+            Err(StepError::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
             appended => drop(appended?),
         }
         request.take(tx, body)?;
@@ -202,10 +202,14 @@ pub struct Arrived(pub String);
 impl Task for Arrived {
     type Output = Vec<FieldView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<FieldView>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<FieldView>, StepError> {
         let paths = BTreeSet::from_iter(rows::arrived(tx, Request::named(tx, &self.0)?.key())?);
         // The person may have removed some since.
-        paths.iter().map(|path| record::field(tx, path)).filter(|one| !matches!(one, Err(Stop::Refused(_)))).collect()
+        paths
+            .iter()
+            .map(|path| record::field(tx, path))
+            .filter(|one| !matches!(one, Err(StepError::Refused(_))))
+            .collect()
     }
 }
 
@@ -216,7 +220,7 @@ pub struct Show(pub String);
 impl Task for Show {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         view(tx, Request::named(tx, &self.0)?)
     }
 }
@@ -232,7 +236,7 @@ pub struct List {
 impl Task for List {
     type Output = Listing<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
         let mut all = Request::all(tx)?;
         all.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
         all.sort_by_key(|request| (request.body.asked, request.shown));

@@ -20,7 +20,7 @@ use crate::{
     step::{
         command::{Mode, NodeKind},
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -111,7 +111,7 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
     // What the person lent under signed terms goes again only under the same ones.
     let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
         Ok(hash) if used.iter().all(|grant| [hash, agreement::built_in()].contains(&grant.agreement)) => Some(hash),
-        Ok(_) | Err(Stop::Refused(_)) => return Ok(None),
+        Ok(_) | Err(StepError::Refused(_)) => return Ok(None),
         Err(stop) => return Err(stop.into_fault()),
     };
     let as_long = |grant: &&Grant| grant.not_after.map(|end| tx.wall().after(end.since(grant.not_before)));

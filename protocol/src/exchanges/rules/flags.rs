@@ -9,7 +9,7 @@ use crate::{
         command::{AskState, NodeKind},
         store::StoreFault,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -94,7 +94,7 @@ pub struct FlagsOf(pub String);
 impl Task for FlagsOf {
     type Output = Flags;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Flags, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Flags, StepError> {
         let ask = Ask::named(tx, &self.0)?;
         // An assistant asks for something else with each task.
         let is_agent = Relationship::load(tx, ask.relationship)?.their_profile.kind == NodeKind::Agent;

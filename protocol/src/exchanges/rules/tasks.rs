@@ -18,7 +18,7 @@ use crate::{
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -44,9 +44,9 @@ fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> Result<Vec<Selecto
     Ok(selectors)
 }
 
-fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, Stop> {
+fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, StepError> {
     let peer = match rule.peer.as_ref().map(|peer| Relationship::named(tx, peer)).transpose() {
-        Err(Stop::Refused(_)) => None,
+        Err(StepError::Refused(_)) => None,
         found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
     };
     let lends = peer.as_ref().filter(|_| rule.lends).map(|peer| lendable(tx, peer, &rule)).transpose()?;
@@ -60,7 +60,7 @@ pub struct Add(pub Rule);
 impl Task for Add {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         let mut rule = self.0;
         if !rule.is_whole() {
             return Err(Refusal::EmptyRule {}.into());
@@ -118,7 +118,7 @@ pub struct List;
 impl Task for List {
     type Output = (Vec<View>, Vec<Deed>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut deeds = Vec::new();
         for (key, Ruled { rule, at, is_seen }) in tx.scan(&Key::table(Table::Ruled), None, usize::MAX)? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
@@ -146,7 +146,7 @@ pub struct Seen(pub String);
 impl Task for Seen {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let grant = Grant::named_among(tx, &self.0, Grant::is_ours)?;
         if let Some(key) = grant.ask.map(|ask| Ruled::prefix(grant.relationship).and(ask.as_bytes()))
             && let Some(row) = tx.get::<Ruled>(&key)?
@@ -164,7 +164,7 @@ pub struct Lendable;
 impl Task for Lendable {
     type Output = Vec<(String, Vec<Selector>)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut companies = Vec::new();
         for peer in Relationship::all(tx)? {
             let selectors = lendable(tx, &peer, &Rule::default())?;

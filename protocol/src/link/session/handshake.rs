@@ -8,7 +8,7 @@ use super::{Session, Sessions};
 use crate::{
     model::{
         codec::Coded,
-        id::{Errand, Link, RelationshipId, RouteId},
+        id::{Link, OutboundId, RelationshipId, RouteId},
         limits::SESSIONS_MAX,
     },
     peer::relationship::{KeySet, Relationship},
@@ -54,7 +54,7 @@ impl Sessions {
         relationship: &Relationship,
         keys: &KeySet,
         link: Link,
-        errand: Errand,
+        outbound_id: OutboundId,
     ) -> Option<Vec<u8>> {
         let prologue = prologue(keys.their_route, keys.my_route, relationship.side.role(), keys.generation);
         let (initiator, noise) = SessionInitiator::start(
@@ -69,7 +69,7 @@ impl Sessions {
         tx.rng.fill_bytes(&mut session);
         let session = SessionRef { id: SessionId(session), link };
         let hello = Hello { relationship: relationship.id, link, session, generation: keys.generation, initiator };
-        self.hellos.insert(errand, hello);
+        self.hellos.insert(outbound_id, hello);
         let request =
             SessionRequest::Hello { route: keys.their_route, generation: keys.generation, session: session.id, noise };
         Some(request.encode())
@@ -82,8 +82,8 @@ impl Sessions {
     }
 
     /// Takes out the hello of an errand, if it was one.
-    pub fn take_hello(&mut self, errand: Errand) -> Option<Hello> {
-        self.hellos.remove(&errand)
+    pub fn take_hello(&mut self, outbound_id: OutboundId) -> Option<Hello> {
+        self.hellos.remove(&outbound_id)
     }
 
     /// The answer to a hello: the session lives.

@@ -21,7 +21,7 @@ use crate::{
         command::{Direction, LogQuery, Mode, Page},
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -122,7 +122,7 @@ pub(super) fn as_copy(peer: &Relationship, grant: &Grant, Holding { record, mut 
 }
 
 /// The superseded values of a record's fields, each as a record of its own. Those from when it was about another peer stay here.
-pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, Stop> {
+pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, StepError> {
     let mut all = Vec::new();
     let anothers = record::last_about_another(tx, &holding.record)?;
     for path in holding.names().map(|field| holding.record.field(field.clone())) {
@@ -142,7 +142,7 @@ pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Res
 }
 
 /// The log of the relationship as the company keeps it, and the names and addresses under which it knows the person.
-pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stop> {
+pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, StepError> {
     let addresses = peer.their_profile.addresses.iter().cloned().map(Scalar::Text).collect();
     let fields = vec![
         (FieldName::known("known_as"), Value::text(&peer.petname)),

@@ -21,13 +21,13 @@ use crate::{
         about,
         petname::{EVERYBODY, NOBODY},
     },
-    record::{RecordRow, import_digests::Brought, load, row_of},
+    record::{RecordRow, import_digests::ImportDigests, load, row_of},
     sharing::grant::hex,
     step::{
         command::{Identity, ImportItem, Whose},
         store::StoreFault,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -102,7 +102,7 @@ impl Circumstances<'_> {
 }
 
 impl Who {
-    pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> Result<Self, Stop> {
+    pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> Result<Self, StepError> {
         let kind = &item.record.kind;
         let own_words;
         let identity = if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
@@ -296,7 +296,7 @@ fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
 
 /// Whether a removed record was brought with all of these values before. When it was revised last says nothing about anybody.
 fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
-    let brought = Brought::load(tx, record)?;
+    let brought = ImportDigests::load(tx, record)?;
     let mut telling = item.fields.iter().filter(|(name, _)| name.as_str() != "revised");
     Ok(!brought.is_empty() && telling.all(|(_, value)| brought.holds(tx, value)))
 }

@@ -19,9 +19,9 @@ use crate::{
     peer::about,
     record::{
         FieldRow, RecordRow, VersionRow,
-        import_digests::Brought,
+        import_digests::ImportDigests,
         load,
-        writing::{Graves, Writing, add, take_out},
+        writing::{Tombstones, Writing, add, take_out},
     },
     step::{
         command::{
@@ -29,7 +29,7 @@ use crate::{
         },
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -119,7 +119,7 @@ impl ImportRow {
 ///
 /// # Errors
 /// [`Refusal::NoSuchImport`] for a cursor that is none.
-pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, Stop> {
+pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, StepError> {
     let rows = tx.scan::<ImportRow>(&Key::table(Table::Imports), None, usize::MAX)?;
     let mut items: Vec<ImportView> =
         rows.into_iter().map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0)))).collect();
@@ -131,7 +131,7 @@ pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, Stop> {
     Ok(page.cut(items.into_iter(), |import| import.import.long()))
 }
 
-fn named(tx: &Tx<'_>, beginning: &str) -> Result<(ImportId, ImportRow), Stop> {
+fn named(tx: &Tx<'_>, beginning: &str) -> Result<(ImportId, ImportRow), StepError> {
     let unknown = || Refusal::NoSuchImport { id: beginning.to_owned() };
     let bytes = ImportId::beginning(beginning).ok_or_else(unknown)?;
     let mut fitting = tx.scan::<ImportRow>(&Key::imports(&bytes), None, usize::MAX)?;
@@ -153,7 +153,7 @@ pub struct Undone {
 }
 
 /// Undoes the newest page of an import after `after`. Changes to lent fields wait for the person's consent.
-pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> Result<Undone, Stop> {
+pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> Result<Undone, StepError> {
     let (id, mut import) = named(tx, beginning)?;
     if let Some(at) = import.undone {
         return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
@@ -214,7 +214,7 @@ struct Undoing {
 
 impl Undoing {
     /// Takes back what was done to one record; `false` if it has to wait.
-    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> Result<bool, Stop> {
+    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> Result<bool, StepError> {
         let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
         let Some(row) = tx.get::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
         let record = row.path();
@@ -229,7 +229,7 @@ impl Undoing {
             }
             let whose = about::whose(tx, &record)?;
             let fields = take_out(tx, &record, None)?;
-            let mut brought = Brought::load(tx, wrote.record)?;
+            let mut brought = ImportDigests::load(tx, wrote.record)?;
             brought.forget();
             brought.save(tx);
             self.gone.push(Gone { record, whose, fields });
@@ -260,8 +260,8 @@ impl Undoing {
             return Ok(false);
         }
         let mut added = Vec::new();
-        let mut writing = Writing::of(tx, &record, Some(row.clone()), Graves::None)?;
-        let mut brought = Brought::load(tx, wrote.record)?;
+        let mut writing = Writing::of(tx, &record, Some(row.clone()), Tombstones::None)?;
+        let mut brought = ImportDigests::load(tx, wrote.record)?;
         for (change, present, former) in changes {
             match former {
                 Some(former) => {
@@ -290,7 +290,7 @@ impl Undoing {
         tx: &Tx<'_>,
         record: &RecordPath,
         fields: Vec<(&FieldRow, Option<&FieldRow>)>,
-    ) -> Result<bool, Stop> {
+    ) -> Result<bool, StepError> {
         if self.consent == Consent::Given {
             return Ok(false);
         }

@@ -16,7 +16,7 @@ use crate::{
     peer::{
         capabilities::unless_too_old,
         doubts::{Doubts, WaitingOffer},
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         incarnation::Incarnation,
         log,
         relationship::{Freeze, Relationship},
@@ -25,7 +25,7 @@ use crate::{
     step::{
         command::PeerState,
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Acknowledged,
@@ -49,7 +49,7 @@ pub(crate) fn judge(
     offer: &Offer,
     first: &WireEntry,
     is_connected: bool,
-) -> Result<Result<Admitted, Objection>, Stop> {
+) -> Result<Result<Admitted, Objection>, StepError> {
     let named = log::acknowledged_by_first(relationship, offer, first)?;
     let is_contested = relationship.is_contested();
     if is_connected && !is_contested {
@@ -125,7 +125,7 @@ impl Admitted {
 }
 
 /// Our person says yes to the offer that waits. It is taken when it is next repeated.
-pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     let Some(waiting) = &mut relationship.doubts.waiting else {
         return Err(Refusal::NoBackupWaits { peer: relationship.petname.clone() }.into());
     };
@@ -135,7 +135,7 @@ pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result
 }
 
 /// Ends the pause, if there is one. Returns whether there was.
-pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<bool, Stop> {
+pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<bool, StepError> {
     if !is_open(relationship) || relationship.doubts.paused_until.take().is_none() {
         return Ok(false);
     }
@@ -150,7 +150,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<b
 }
 
 /// The connected peer answered after another node offered to take its place, so there are two.
-pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     if relationship.doubts.paused_until.is_some() {
         // The connected one has just come from a backup itself, and has no better claim.
         return contest(tx, relationship);
@@ -166,7 +166,7 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Re
 }
 
 /// Two nodes have proved to be the peer, and nothing tells which one is right.
-pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), Stop> {
+pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     if is_open(relationship) {
         say(tx, relationship, Doubt::Contested)?;
         (relationship.doubts.paused_until, relationship.doubts.rival_at) = (None, None);
@@ -195,7 +195,7 @@ pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Ob
 }
 
 /// Tells the peer, if it reads such entries. The rules hold either way.
-pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), Stop> {
+pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), StepError> {
     unless_too_old(log::append(tx, relationship, &doubt, None)).map(drop)
 }
 
@@ -208,7 +208,7 @@ fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
     watch_event::of_peer(tx, relationship, "doubt");
 }
 
-impl Said for Doubt {
+impl EntryHandler for Doubt {
     type Row = ();
     const LINES: Lines =
         &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
@@ -218,7 +218,7 @@ impl Said for Doubt {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let doubt = *said.body();
         peer.doubts.theirs = Some((doubt, tx.wall()));
         peer.save(tx);

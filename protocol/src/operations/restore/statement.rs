@@ -8,7 +8,7 @@ use crate::{
     peer::{
         capabilities,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
         watch_event,
@@ -17,7 +17,7 @@ use crate::{
     step::{
         command::{Direction, PeerState},
         store::StoreFault,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::{Closed, Resumed},
@@ -37,7 +37,7 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<
 
 /// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the restored side, nothing is
 /// lent until our person resumes.
-pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), Stop> {
+pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), StepError> {
     let is_restored = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
 
@@ -67,7 +67,7 @@ fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
 }
 
 /// Resumes the grants to a peer: they get fresh keys, and all their values are resent.
-pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, Stop> {
+pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, StepError> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);
     crate::exchanges::rights::parcel::release(tx, relationship)?;
@@ -82,7 +82,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result
     Ok(going)
 }
 
-impl Said for Resumed {
+impl EntryHandler for Resumed {
     type Row = ();
     const LINES: Lines = &[("log-resumed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
@@ -91,7 +91,7 @@ impl Said for Resumed {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
         resumed(tx, peer, said.body())
     }

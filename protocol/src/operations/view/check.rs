@@ -14,13 +14,13 @@ use crate::{
     step::{
         command::VerifiedView,
         table::{EntryPart, Key},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::header::{ENTRY_DOMAIN, Header},
 };
 
 /// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
-pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, Stop> {
+pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, StepError> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let facts = |peer: &str, log, sequence| vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)];
     let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };

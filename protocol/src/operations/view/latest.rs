@@ -7,7 +7,7 @@ use crate::{
     peer::{incarnation, log, relationship::Relationship},
     step::{
         command::EntryView,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -15,7 +15,7 @@ use crate::{
 const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-served", "log-profile", "log-rekey"];
 
 /// The entries of one relationship or of all, newest first, without routine ones.
-pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> Result<Vec<EntryView>, Stop> {
+pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> Result<Vec<EntryView>, StepError> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let mut logs = Vec::new();
     for relationship in &relationships {

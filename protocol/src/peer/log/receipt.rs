@@ -9,7 +9,7 @@ use crate::{
     step::{
         store::StoreFault,
         table::{EntryPart, Key},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::Acknowledged,
@@ -37,8 +37,8 @@ pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Resu
 /// Judges a `have`. The proof is read only if our own log does not bear it out.
 ///
 /// # Errors
-/// [`Stop::Misbehaved`] if it names a log that is not ours.
-pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proof: &[u8]) -> Result<Claim, Stop> {
+/// [`StepError::Misbehaved`] if it names a log that is not ours.
+pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proof: &[u8]) -> Result<Claim, StepError> {
     let own = own(tx, relationship)?;
     if have.log != own.log {
         return Err(Misbehaviour::NotAllowed.into());
@@ -90,7 +90,7 @@ pub(super) fn checked(
     relationship: &Relationship,
     their: &TheirLog,
     said: &Acknowledged,
-) -> Result<Option<(LogId, u64)>, Stop> {
+) -> Result<Option<(LogId, u64)>, StepError> {
     // Our own headers may be the wrong ones then, and revocations must still come in.
     if relationship.frozen.is_some() {
         return Ok(their.receipt);

@@ -26,7 +26,7 @@ use crate::{
         command::{InvitationView, PairingStage},
         store::StoreFault,
         table::{Key, Table},
-        tx::{Misbehaviour, Stop, Tx},
+        tx::{Misbehaviour, StepError, Tx},
     },
     wire::{
         body::Profile,
@@ -59,7 +59,7 @@ impl Pairings {
         addresses: &[String],
         lifetime: Duration,
         account: Option<String>,
-    ) -> Result<(InvitationId, String, Timestamp), Stop> {
+    ) -> Result<(InvitationId, String, Timestamp), StepError> {
         naming::check_account(account.as_deref().unwrap_or_default())?;
         let account = account.map(Account);
         self.forget_old(tx)?;
@@ -99,7 +99,7 @@ impl Pairings {
         link: Link,
         request: PairRequest,
         profile: &Profile,
-    ) -> Result<Option<PairAnswer>, Stop> {
+    ) -> Result<Option<PairAnswer>, StepError> {
         match request {
             PairRequest::First { noise } => self.first(tx, link, &noise),
             PairRequest::Third { attempt, noise } => {
@@ -163,13 +163,13 @@ impl Pairings {
     }
 
     /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw the failure.
-    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, Stop> {
+    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, StepError> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
         Ok(Some(PairAnswer::Failed))
     }
 
     /// The one place where an invitation is used up.
-    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<Option<PairAnswer>, Stop> {
+    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<Option<PairAnswer>, StepError> {
         let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
         if !pace.allows(tx.now.running) {
             return Ok(None);

@@ -21,7 +21,7 @@ use crate::{
     step::{
         store::StoreFault,
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Profile,
@@ -37,14 +37,14 @@ impl Pairings {
     /// Accepts an invitation, and returns the addresses to dial. `connected_at` names a connected peer that has these addresses.
     ///
     /// # Errors
-    /// [`Stop::Refused`] for each way in which a text is not an invitation to use.
+    /// [`StepError::Refused`] for each way in which a text is not an invitation to use.
     pub fn accept(
         &mut self,
         tx: &mut Tx<'_>,
         text: &str,
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
-    ) -> Result<(InvitationId, Vec<String>), Stop> {
+    ) -> Result<(InvitationId, Vec<String>), StepError> {
         self.forget_old(tx)?;
         let invitation = read_invitation(text)?;
         let now_s = tx.wall().as_millis() / 1_000;
@@ -76,7 +76,7 @@ impl Pairings {
     }
 
     /// The inviter's node is connected: the first message.
-    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, Stop> {
+    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, StepError> {
         let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials { secrets, invitation } => {
@@ -104,7 +104,7 @@ impl Pairings {
         id: InvitationId,
         answer: PairAnswer,
         profile: &Profile,
-    ) -> Result<Next, Stop> {
+    ) -> Result<Next, StepError> {
         let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
         let Some(link) = pairing.link else { return Ok(None) };
         pairing.deadline = tx.now.running + STEP_DEADLINE;
@@ -155,7 +155,7 @@ impl Pairings {
         }
     }
 
-    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<Next, Stop> {
+    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<Next, StepError> {
         self.end(tx, id, why);
         Ok(None)
     }

@@ -30,8 +30,8 @@ fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     }
     for (name, nearest) in [("a", "A"), ("grocre", "grocer"), ("shop", ""), ("c-", ""), ("", "")] {
         match named(&mut ours, name) {
-            Err(Stop::Refused(Refusal::NoPeer { nearest: found, .. })) => assert_eq!(found, nearest, "{name}"),
-            Err(Stop::Refused(Refusal::Ambiguous { .. })) => assert_eq!(name, "c-"),
+            Err(StepError::Refused(Refusal::NoPeer { nearest: found, .. })) => assert_eq!(found, nearest, "{name}"),
+            Err(StepError::Refused(Refusal::Ambiguous { .. })) => assert_eq!(name, "c-"),
             other => panic!("{name}: {other:?}"),
         }
     }

@@ -23,7 +23,7 @@ use crate::{
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{Note, Stop, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::extras::{AcceptedTerms, Clause},
 };
@@ -74,7 +74,7 @@ fn read(tx: &Tx<'_>, record: &str, field: &str) -> Result<Option<String>, StoreF
     }))
 }
 
-fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> Result<(), Stop> {
+fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> Result<(), StepError> {
     let path = path(record, field).ok_or_else(|| Refusal::BadTermsName { name: record.to_owned() })?;
     let value = Value::Scalar(Scalar::Text(text)).checked().map_err(|_| Refusal::TermsTooLong {})?;
     record::write(tx, &path, value, SOURCE_TYPED).map(drop)
@@ -106,7 +106,7 @@ fn find(tx: &Tx<'_>, name: &str) -> Result<Option<Set>, StoreFault> {
     Ok(ready(name).or(own.map(|clauses| Set { name: name.to_owned(), clauses })))
 }
 
-pub(crate) fn named(tx: &Tx<'_>, name: &str) -> Result<Set, Stop> {
+pub(crate) fn named(tx: &Tx<'_>, name: &str) -> Result<Set, StepError> {
     Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms { name: name.to_owned() })?)
 }
 
@@ -129,7 +129,7 @@ pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
     READY.iter().filter_map(|(code, _)| ready(code)).find(|set| are_same(&set.clauses, clauses)).map(|set| set.name)
 }
 
-pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, Stop> {
+pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, StepError> {
     let kind = Kind::parse("terms").expect("a kind");
     let records = record::export(tx, Some(&kind), &Page { limit: usize::MAX, after: None })?.items;
     let mut own: Vec<&str> = records.iter().map(|one| one.record.id.as_str()).collect();
@@ -139,7 +139,7 @@ pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, Stop> {
 }
 
 /// The default for a purpose. One whose set was removed is refused, so that nothing is lent under weaker terms unnoticed.
-pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, Stop> {
+pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, StepError> {
     for scope in [purpose.as_str(), class(purpose), ALL] {
         if let Some(name) = read(tx, DEFAULTS, scope)? {
             return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone { name, scope: scope.to_owned() })?);
@@ -215,7 +215,7 @@ pub enum Sets {
 impl Task for Sets {
     type Output = Vec<Listed>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Listed>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Listed>, StepError> {
         let is_company = about::is_companys(tx)?;
         let sets = match self {
             Self::List => all(tx)?,

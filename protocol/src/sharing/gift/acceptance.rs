@@ -25,7 +25,7 @@ use crate::{
         store::StoreFault,
         table::Key,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -250,7 +250,7 @@ impl Task for Decide {
     /// The decision, and the running gifts that a no leaves unwanted. The caller gives these back.
     type Output = (Decision, Vec<GrantId>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let (giver, kind) = (Relationship::named(tx, &self.peer)?, self.kind);
         if self.accepts && kind.is_reserved() {
             return Err(Refusal::ReservedKind { kind: kind.to_string() }.into());
@@ -285,7 +285,7 @@ pub struct Decided {
 impl Task for Decided {
     type Output = Decision;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Decision, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Decision, StepError> {
         let giver = Relationship::named(tx, &self.peer)?;
         let accepted = decision(tx, giver.id, &self.kind)?.map(|row| row.since.is_some());
         Ok(Decision { giver: giver.id, peer: giver.petname, kind: self.kind, accepted })
@@ -300,7 +300,7 @@ impl Task for Decisions {
     /// By name and kind.
     type Output = Vec<Decision>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut said: std::collections::BTreeMap<_, _> = self.0.into_iter().map(|of| (of, None)).collect();
         for (_, row) in tx.scan::<DecisionRow>(&Key::decisions(), None, usize::MAX)? {
             said.insert((row.giver, row.kind), Some(row.since.is_some()));

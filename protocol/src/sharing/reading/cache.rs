@@ -35,7 +35,7 @@ use crate::{
         command::{Direction, FieldView, PeerState},
         store::{Batch, StoreFault},
         table::{Key, Table},
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{body::CellPlace, header::Hash},
 };
@@ -188,7 +188,7 @@ impl ReadCache {
         let (position, stored) = match question.choose(tx, candidates) {
             Ok(Choice::Stored(position, stored)) => (position, stored),
             // Grants that ended are not cached, and one of them may explain a refusal better.
-            Ok(Choice::Live(_)) | Err(Stop::Refused(_)) => return Ok(None),
+            Ok(Choice::Live(_)) | Err(StepError::Refused(_)) => return Ok(None),
             Err(stop) => return Err(stop.into_fault()),
         };
         let (held, at, record) = found.nth(position).expect("the choice is one of the candidates");

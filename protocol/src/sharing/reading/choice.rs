@@ -21,7 +21,7 @@ use crate::{
     step::{
         command::Mode,
         table::Key,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -57,7 +57,7 @@ impl Question<'_> {
         &self,
         tx: &Tx<'_>,
         candidates: impl Iterator<Item = Candidate<'a>> + Clone,
-    ) -> Result<Choice, Stop> {
+    ) -> Result<Choice, StepError> {
         let (mut purpose, mut best, mut live) = (None, None, None);
         for (position, candidate) in candidates.clone().enumerate() {
             if !self.counts(&candidate) || self.barred(&candidate).is_some() {

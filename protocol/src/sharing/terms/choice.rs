@@ -15,7 +15,7 @@ use crate::{
     step::{
         command::NodeKind,
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         extras::{Clause, Extras},
@@ -55,7 +55,7 @@ pub(super) fn choose(
     purpose: &Purpose,
     ask: Option<&Ask>,
     named: Option<&str>,
-) -> Result<Choice, Stop> {
+) -> Result<Choice, StepError> {
     let theirs = ask.and_then(|ask| ask.terms.clone()).map(|text| text.clauses);
     if named.is_some_and(|name| name != BUILT_IN) {
         check_parties(tx, peer)?;
@@ -115,10 +115,10 @@ pub(crate) fn agreement_for(
     purpose: &Purpose,
     ask: Option<AskId>,
     named: Option<&str>,
-) -> Result<Hash, Stop> {
+) -> Result<Hash, StepError> {
     let ask = ask.map(|ask| Ask::find(tx, peer.id, ask)).transpose()?.flatten();
     let (choice, peer) = (choose(tx, peer, purpose, ask.as_ref(), named)?, peer.petname.clone());
-    Err(Stop::Refused(match choice.standing {
+    Err(StepError::Refused(match choice.standing {
         Standing::BuiltIn => return Ok(agreement::built_in()),
         Standing::Proposed(one) => match (one.agreement, one.body.state()) {
             (Some(hash), _) => return Ok(hash),
@@ -153,7 +153,7 @@ pub struct Choose {
 impl Task for Choose {
     type Output = Choice;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Choice, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Choice, StepError> {
         let (peer, purpose, ask) = match self.loan {
             Loan::Asked(id) => {
                 let ask = if self.propose { ask::open_to_us(tx, &id)? } else { Ask::named(tx, &id)? };

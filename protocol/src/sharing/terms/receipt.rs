@@ -10,7 +10,7 @@ use crate::{
     peer::{
         capabilities::unless_too_old,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, Lines, LogLine, Names, Said},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
     },
@@ -23,7 +23,7 @@ use crate::{
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
     wire::{body::Granted, extras::WithinLimits},
 };
@@ -64,7 +64,7 @@ fn ours(tx: &Tx<'_>, peer: &Relationship, loan: &Grant) -> Vec<u8> {
 }
 
 /// Sends our signature of a loan, if it is under signed terms.
-pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> Result<(), Stop> {
+pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> Result<(), StepError> {
     if loan.agreement == agreement::built_in() || !peer.may_be_told() {
         return Ok(());
     }
@@ -78,7 +78,7 @@ impl WithinLimits for LoanSigned {
     }
 }
 
-impl Said for LoanSigned {
+impl EntryHandler for LoanSigned {
     type Row = Grant;
     const LINES: Lines = &[("log-terms-receipt", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
@@ -92,7 +92,7 @@ impl Said for LoanSigned {
         Ok(may.then_some(loan))
     }
 
-    fn apply(said: &Authorized<Self>, loan: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), Stop> {
+    fn apply(said: &Authorized<Self>, loan: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         tx.put(&key(&loan), said.body());
         if loan.direction == Direction::Held { sign(tx, peer, &loan) } else { Ok(()) }
     }
@@ -132,7 +132,7 @@ pub struct Issue(pub String);
 impl Task for Issue {
     type Output = Receipt;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Receipt, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Receipt, StepError> {
         let loan = Grant::named(tx, &self.0)?;
         let (peer, we_lend) = (Relationship::load(tx, loan.relationship)?, loan.direction == Direction::Given);
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));

@@ -11,7 +11,7 @@ use crate::{
     step::{
         command::{Listing, Page, PeerState},
         task::Task,
-        tx::{Stop, Tx},
+        tx::{StepError, Tx},
     },
 };
 
@@ -26,7 +26,7 @@ pub struct View {
     pub has_ended: bool,
 }
 
-fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> Result<View, Stop> {
+fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> Result<View, StepError> {
     let peer = Relationship::load(tx, proposal.relationship)?;
     let name =
         sets.iter().find(|set| are_same(&set.clauses, &proposal.body.text().clauses)).map(|set| set.name.clone());
@@ -58,7 +58,7 @@ pub struct Propose {
 impl Task for Propose {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         let clauses = sets::named(tx, &self.terms)?.clauses;
         let proposal = propose(tx, &self.peer, clauses, None, self.until)?;
         view(tx, &sets::all(tx)?, proposal)
@@ -83,7 +83,7 @@ pub struct Reply {
 
 impl Reply {
     /// The terms of an ask are not signed, so the person proposes: either that text or their own.
-    fn answer_ask(self, tx: &mut Tx<'_>) -> Result<Proposal, Stop> {
+    fn answer_ask(self, tx: &mut Tx<'_>) -> Result<Proposal, StepError> {
         let ask = ask::open_to_us(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
         let theirs = ask.terms.clone().ok_or(Refusal::AskHasNoTerms { id: self.id })?;
@@ -95,7 +95,7 @@ impl Reply {
         propose(tx, &peer.petname, clauses, Some(ask.id), None)
     }
 
-    fn answer_proposal(self, tx: &mut Tx<'_>) -> Result<Proposal, Stop> {
+    fn answer_proposal(self, tx: &mut Tx<'_>) -> Result<Proposal, StepError> {
         let mut proposal = Proposal::named(tx, &self.id)?;
         let (id, verb) = (proposal.shown.to_string(), VERB.to_owned());
         if proposal.body.next_verbs().is_empty() || proposal.has_lapsed(tx.wall()) {
@@ -123,7 +123,7 @@ impl Reply {
 impl Task for Reply {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         let proposal = if self.id.starts_with(AskId::PREFIX) { self.answer_ask(tx) } else { self.answer_proposal(tx) }?;
         view(tx, &sets::all(tx)?, proposal)
     }
@@ -136,7 +136,7 @@ pub struct Show(pub String);
 impl Task for Show {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
         let proposal = if self.0.starts_with(AgreementId::PREFIX) {
             Proposal::by_agreement(Proposal::all(tx)?, &self.0)?
         } else {
@@ -157,7 +157,7 @@ pub struct List {
 impl Task for List {
     type Output = Listing<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, Stop> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
         let mut all = match self.peer {
             Some(name) => Proposal::with(tx, Relationship::named(tx, &name)?.id)?,
             None => Proposal::all(tx)?,

@@ -24,7 +24,7 @@ words! {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Told {
+pub struct DeliveryStatus {
     pub peer: String,
     pub state: Delivery,
     /// Why the peer has not received it; none if it has.

@@ -3,7 +3,7 @@
 use allod_protocol::{
     model::path::{FieldPath, Selector},
     sharing::grant::overlap,
-    step::command::{Delivery, Mode, PeerState, RevokedView, Told},
+    step::command::{Delivery, DeliveryStatus, Mode, PeerState, RevokedView},
     wire::header::Hash,
 };
 
@@ -12,7 +12,7 @@ use crate::{model::Span, network::NodeId};
 
 impl Actors<'_> {
     /// Whoever follows a field and was told of a change has it: this version, or none any more.
-    pub(super) fn check_copies(&self, owner: NodeId, path: &FieldPath, told: &[Told], text: Option<&str>) {
+    pub(super) fn check_copies(&self, owner: NodeId, path: &FieldPath, told: &[DeliveryStatus], text: Option<&str>) {
         for (peer, tag) in self.reached(owner, told) {
             let name = self.world.name(peer);
             // What is lent until some time may have ended while its owner was answered.
@@ -91,7 +91,7 @@ impl Actors<'_> {
     }
 
     /// The peers that were told, by an answer, each with its relationship: those that are honest, and take in what they hear.
-    fn reached(&self, node: NodeId, told: &[Told]) -> Vec<(NodeId, Hash)> {
+    fn reached(&self, node: NodeId, told: &[DeliveryStatus]) -> Vec<(NodeId, Hash)> {
         let as_it_was = |one: NodeId| !self.model.is_tampered(one) && !self.model.restored_us.contains_key(&one);
         let mut reached = Vec::new();
         for known in self.world.known_peers(node) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_protocol::{
-    model::id::{Errand, Exchange, Link},
+    model::id::{Exchange, Link, OutboundId},
     step::{effect::Channel, event::Event},
 };
 
@@ -14,12 +14,19 @@ use crate::network::{NodeId, OpenRequest, Process, Waiting};
 const REQUEST_TIMEOUT_US: u64 = 30_000_000;
 
 impl World {
-    pub(super) fn send(&mut self, from: Process, errand: Errand, link: Link, channel: Channel, bytes: Vec<u8>) {
-        let given_up = self.plan(REQUEST_TIMEOUT_US, Coming::GivenUp { to: from, errand });
-        self.network.waiting.insert((from, errand), Waiting { link, given_up });
+    pub(super) fn send(
+        &mut self,
+        from: Process,
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    ) {
+        let given_up = self.plan(REQUEST_TIMEOUT_US, Coming::GivenUp { to: from, outbound_id });
+        self.network.waiting.insert((from, outbound_id), Waiting { link, given_up });
         let Some(known) = self.network.links.get(&link).copied() else {
             let wait = self.chance.below(1_000);
-            self.plan(wait, Coming::GivenUp { to: from, errand });
+            self.plan(wait, Coming::GivenUp { to: from, outbound_id });
             return;
         };
         let to = known.other(from);
@@ -34,7 +41,7 @@ impl World {
             }
             let wait = self.network.lines.delay_us(&mut self.chance);
             let bytes = bytes.clone();
-            self.plan(wait, Coming::Request { link, to, asker: from, errand, channel, bytes });
+            self.plan(wait, Coming::Request { link, to, asker: from, outbound_id, channel, bytes });
         }
         if self.chance.happens(self.network.lines.broken) {
             self.note_fault("broken link");
@@ -64,26 +71,26 @@ impl World {
             return;
         }
         let wait = self.network.lines.delay_us(&mut self.chance);
-        self.plan(wait, Coming::Answer { to: known.asker, errand: known.errand, bytes });
+        self.plan(wait, Coming::Answer { to: known.asker, outbound_id: known.outbound_id, bytes });
     }
 
-    pub(super) fn answer_arrives(&mut self, to: Process, errand: Errand, bytes: Option<Vec<u8>>) {
+    pub(super) fn answer_arrives(&mut self, to: Process, outbound_id: OutboundId, bytes: Option<Vec<u8>>) {
         match bytes {
-            None => self.fail_errand(to, errand),
+            None => self.fail_errand(to, outbound_id),
             Some(bytes) => {
-                if let Some(waiting) = self.network.waiting.remove(&(to, errand)) {
+                if let Some(waiting) = self.network.waiting.remove(&(to, outbound_id)) {
                     self.queue.remove(&waiting.given_up);
-                    self.receive(to.node, Event::Answered { errand, bytes });
+                    self.receive(to.node, Event::Answered { outbound_id, bytes });
                 }
             }
         }
     }
 
-    pub(super) fn fail_errand(&mut self, to: Process, errand: Errand) {
-        if let Some(waiting) = self.network.waiting.remove(&(to, errand)) {
+    pub(super) fn fail_errand(&mut self, to: Process, outbound_id: OutboundId) {
+        if let Some(waiting) = self.network.waiting.remove(&(to, outbound_id)) {
             self.queue.remove(&waiting.given_up);
             if self.is_there(to) {
-                self.receive(to.node, Event::Failed { errand });
+                self.receive(to.node, Event::Failed { outbound_id });
             }
         }
     }
@@ -96,25 +103,25 @@ impl World {
 
     // Links.
 
-    pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, errand: Errand) {
+    pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, outbound_id: OutboundId) {
         if !self.is_there(from) {
             return;
         }
         let found = to.filter(|to| *to != from.node && self.runs(*to));
         let Some(to) = found else {
-            self.receive(from.node, Event::DialFailed { errand });
+            self.receive(from.node, Event::DialFailed { outbound_id });
             return;
         };
         if self.network.is_cut(from.node, to) || self.is_lost() {
             let wait = self.chance.between(2_000_000, 10_000_000);
-            self.plan(wait, Coming::Notice { to: from, event: Event::DialFailed { errand } });
+            self.plan(wait, Coming::Notice { to: from, event: Event::DialFailed { outbound_id } });
             return;
         }
         let other = self.nodes[to.0].process();
         // Each dial has a key of its own, and so it is a link of its own.
         let link = self.network.link(from, other);
-        self.receive(to, Event::LinkUp { link, errand: None });
-        self.receive(from.node, Event::LinkUp { link, errand: Some(errand) });
+        self.receive(to, Event::LinkUp { link, outbound_id: None });
+        self.receive(from.node, Event::LinkUp { link, outbound_id: Some(outbound_id) });
     }
 
     /// A link breaks: both ends hear of it, and their requests over it fail.
@@ -124,10 +131,10 @@ impl World {
             let wait = self.chance.between(100, 2_000_000);
             self.plan(wait, Coming::Notice { to: end, event: Event::LinkDown { link } });
             let waiting = self.network.waiting.iter().filter(|((asker, _), one)| *asker == end && one.link == link);
-            let errands: Vec<Errand> = waiting.map(|((_, errand), _)| *errand).collect();
-            for errand in errands {
+            let outbound_ids: Vec<OutboundId> = waiting.map(|((_, outbound_id), _)| *outbound_id).collect();
+            for outbound_id in outbound_ids {
                 let wait = self.chance.between(100, 2_000_000);
-                self.plan(wait, Coming::GivenUp { to: end, errand });
+                self.plan(wait, Coming::GivenUp { to: end, outbound_id });
             }
         }
     }
@@ -207,14 +214,14 @@ impl World {
     }
 
     pub(crate) fn link_from_outside(&mut self, to: NodeId, link: Link) {
-        self.receive(to, Event::LinkUp { link, errand: None });
+        self.receive(to, Event::LinkUp { link, outbound_id: None });
     }
 
     /// The same over a link that is there. Returns the exchange.
     pub fn inject_over(&mut self, to: NodeId, link: Link, channel: Channel, bytes: Vec<u8>) -> Exchange {
         let exchange = Exchange(self.network.number());
         let asker = Process { node: to, boot: u32::MAX };
-        self.network.exchanges.insert(exchange, OpenRequest { link, asker, errand: Errand(0) });
+        self.network.exchanges.insert(exchange, OpenRequest { link, asker, outbound_id: OutboundId(0) });
         self.receive(to, Event::Request { link, exchange, channel, bytes });
         exchange
     }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     engine::Step,
     step::{
-        command::Happening,
+        command::WatchEvent,
         effect::{Effect, Message},
         event::Event,
         store::{Batch, Overlay},
@@ -226,9 +226,9 @@ impl World {
                 self.answers.insert(ticket.0, outcome);
             }
             Effect::Happened(happening) => self.happens(id, happening),
-            Effect::Send { errand, link, channel, message } => {
+            Effect::Send { outbound_id, link, channel, message } => {
                 if let Some(bytes) = self.bytes_of(id, message)? {
-                    self.send(process, errand, link, channel, bytes);
+                    self.send(process, outbound_id, link, channel, bytes);
                 }
             }
             Effect::Answer { exchange, message } => {
@@ -236,14 +236,14 @@ impl World {
                 self.answer(process, exchange, bytes);
             }
             Effect::Refuse { exchange } => self.answer(process, exchange, None),
-            Effect::Dial { errand, addresses } => {
+            Effect::Dial { outbound_id, addresses } => {
                 let to = self
                     .nodes
                     .iter()
                     .find(|node| node.addresses().iter().chain(&node.took_over).any(|has| addresses.contains(has)));
                 let to = to.map(|node| node.id);
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
-                self.plan(wait, Coming::Dialled { from: process, to, errand });
+                self.plan(wait, Coming::Dialled { from: process, to, outbound_id });
             }
             Effect::Close { link } => self.break_link(link),
             Effect::Protect { .. } => {}
@@ -267,7 +267,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn happens(&mut self, id: NodeId, happening: Happening) {
+    pub(super) fn happens(&mut self, id: NodeId, happening: WatchEvent) {
         if happening.event == "field_changed"
             && let Some(peer) = &happening.peer
         {
@@ -312,14 +312,14 @@ fn in_words(event: &Event) -> String {
         Event::Tick => "a tick".to_owned(),
         Event::Listening { addresses } => format!("its addresses {addresses:?}"),
         Event::NetworkChanged => "a change of its network".to_owned(),
-        Event::LinkUp { link, errand } => format!("link {link} up for {errand:?}"),
+        Event::LinkUp { link, outbound_id } => format!("link {link} up for {outbound_id:?}"),
         Event::LinkDown { link } => format!("link {link} down"),
-        Event::DialFailed { errand } => format!("failed dial {errand}"),
+        Event::DialFailed { outbound_id } => format!("failed dial {outbound_id}"),
         Event::Request { link, exchange, channel, bytes } => {
             format!("request {exchange} on {channel:?} over link {link}, {} bytes", bytes.len())
         }
-        Event::Answered { errand, bytes } => format!("answer to {errand}, {} bytes", bytes.len()),
-        Event::Failed { errand } => format!("no answer to {errand}"),
+        Event::Answered { outbound_id, bytes } => format!("answer to {outbound_id}, {} bytes", bytes.len()),
+        Event::Failed { outbound_id } => format!("no answer to {outbound_id}"),
         Event::Hint { topic, .. } => format!("a hint on topic {topic}"),
         Event::Room { is_short } => {
             (if *is_short { "a disk that is nearly full" } else { "a disk with room" }).to_owned()
@@ -338,11 +338,11 @@ fn effect_in_words(effect: &Effect) -> String {
     match effect {
         Effect::Reply { ticket, .. } => format!("answers command {}", ticket.0),
         Effect::Happened(happening) => format!("tells its watchers: {} {:?}", happening.event, happening.peer),
-        Effect::Dial { errand, addresses } => format!("dials {addresses:?} for errand {errand}"),
+        Effect::Dial { outbound_id, addresses } => format!("dials {addresses:?} for errand {outbound_id}"),
         Effect::Close { link } => format!("closes link {link}"),
         Effect::Protect { link } => format!("protects link {link}"),
-        Effect::Send { errand, link, message: what, .. } => {
-            format!("sends {} over link {link} for errand {errand}", message(what))
+        Effect::Send { outbound_id, link, message: what, .. } => {
+            format!("sends {} over link {link} for errand {outbound_id}", message(what))
         }
         Effect::Answer { exchange, message: what } => format!("answers request {exchange} with {}", message(what)),
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),

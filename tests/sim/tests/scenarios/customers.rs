@@ -12,7 +12,7 @@ use allod_protocol::{
     },
     step::{
         command::{Answer, Command, Consent, ImportItem, ImportPage, ImportedView, PairingStage, Whose, WordsAre},
-        tx::Stop,
+        tx::StepError,
     },
 };
 use allod_sim::{World, network::NodeId};
@@ -58,7 +58,7 @@ impl Shop {
     fn reads(&self, word: &str) -> String {
         self.0.inspect(self.1, |tx| match about::read(tx, word, Origin::Typed) {
             Ok(Whose::Peer(peer)) => peer.long(),
-            Err(Stop::Refused(why)) => why.id().to_owned(),
+            Err(StepError::Refused(why)) => why.id().to_owned(),
             other => format!("{other:?}"),
         })
     }

@@ -14,7 +14,7 @@ use std::{
     time::Duration,
 };
 
-use allod_network::{Channel, Errand, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent};
+use allod_network::{Channel, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId};
 use allod_protocol::{
     model::codec::Coded,
     wire::{
@@ -204,9 +204,9 @@ struct Between {
     /// The other half of each link.
     other: HashMap<Link, Link>,
     /// Links that wait for one to the node, and what they said meanwhile.
-    waiting: HashMap<Errand, Link>,
+    waiting: HashMap<OutboundId, Link>,
     held: HashMap<Link, Vec<(Exchange, Channel, Vec<u8>)>>,
-    asked: HashMap<Errand, Asked>,
+    asked: HashMap<OutboundId, Asked>,
     last: u64,
 }
 
@@ -230,9 +230,9 @@ impl Between {
         let _ = self.network.send(command).await;
     }
 
-    fn errand(&mut self) -> Errand {
+    fn outbound_id(&mut self) -> OutboundId {
         self.last += 1;
-        Errand(self.last)
+        OutboundId(self.last)
     }
 
     async fn on(&mut self, event: NetworkEvent) {
@@ -241,13 +241,13 @@ impl Between {
                 self.seen.links.fetch_add(1, Relaxed);
                 self.command(NetworkCommand::Protect { link }).await;
                 self.held.insert(link, Vec::new());
-                let errand = self.errand();
-                self.waiting.insert(errand, link);
-                self.command(NetworkCommand::Dial { errand, addresses: vec![self.dial.clone()] }).await;
+                let outbound_id = self.outbound_id();
+                self.waiting.insert(outbound_id, link);
+                self.command(NetworkCommand::Dial { outbound_id, addresses: vec![self.dial.clone()] }).await;
             }
-            NetworkEvent::LinkUp { link, dialled: Some(errand) } => {
+            NetworkEvent::LinkUp { link, dialled: Some(outbound_id) } => {
                 self.command(NetworkCommand::Protect { link }).await;
-                if let Some(first) = self.waiting.remove(&errand) {
+                if let Some(first) = self.waiting.remove(&outbound_id) {
                     // One link to the node serves all who came: what it asks goes to the last.
                     self.other.insert(link, first);
                     self.other.insert(first, link);
@@ -265,8 +265,8 @@ impl Between {
                     self.command(NetworkCommand::Close { link: other }).await;
                 }
             }
-            NetworkEvent::DialFailed { errand, .. } => {
-                if let Some(link) = self.waiting.remove(&errand) {
+            NetworkEvent::DialFailed { outbound_id, .. } => {
+                if let Some(link) = self.waiting.remove(&outbound_id) {
                     self.command(NetworkCommand::Close { link }).await;
                 }
             }
@@ -277,9 +277,9 @@ impl Between {
                     None => self.command(NetworkCommand::Refuse { exchange }).await,
                 },
             },
-            NetworkEvent::Answered { errand, bytes } => self.answered(errand, bytes.into_bytes()).await,
-            NetworkEvent::Failed { errand, .. } => {
-                if let Some(Asked { exchange: Some(exchange), .. }) = self.asked.remove(&errand) {
+            NetworkEvent::Answered { outbound_id, bytes } => self.answered(outbound_id, bytes.into_bytes()).await,
+            NetworkEvent::Failed { outbound_id, .. } => {
+                if let Some(Asked { exchange: Some(exchange), .. }) = self.asked.remove(&outbound_id) {
                     self.command(NetworkCommand::Refuse { exchange }).await;
                 }
             }
@@ -290,11 +290,11 @@ impl Between {
     async fn pass(&mut self, exchange: Exchange, to: Link, channel: Channel, bytes: Vec<u8>) {
         self.seen.passed.fetch_add(1, Relaxed);
         for (number, (what, bytes)) in self.made_of(channel, bytes).into_iter().enumerate() {
-            let errand = self.errand();
+            let outbound_id = self.outbound_id();
             let exchange = (number == 0).then_some(exchange);
             let said = if what == What::Made { Vec::new() } else { bytes.clone() };
-            self.asked.insert(errand, Asked { exchange, channel, what, said });
-            self.command(NetworkCommand::Request { errand, link: to, channel, bytes }).await;
+            self.asked.insert(outbound_id, Asked { exchange, channel, what, said });
+            self.command(NetworkCommand::Request { outbound_id, link: to, channel, bytes }).await;
         }
     }
 
@@ -319,8 +319,8 @@ impl Between {
         }
     }
 
-    async fn answered(&mut self, errand: Errand, bytes: Vec<u8>) {
-        let Some(Asked { exchange, channel, what, said }) = self.asked.remove(&errand) else { return };
+    async fn answered(&mut self, outbound_id: OutboundId, bytes: Vec<u8>) {
+        let Some(Asked { exchange, channel, what, said }) = self.asked.remove(&outbound_id) else { return };
         match what {
             What::Honest => self.seen.keep(channel, said),
             What::Made => self.seen.judge("a frame that was changed or repeated", channel, &bytes),
@@ -352,13 +352,15 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
     let (mut said, mut last, mut failures) = (0, 0, 0);
     while said < count && failures < 200 {
         last += 1;
-        let dial = Errand(last);
+        let dial = OutboundId(last);
         let addresses = vec![nodes[rng.index(nodes.len())].clone()];
-        let _ = network.send(NetworkCommand::Dial { errand: dial, addresses }).await;
+        let _ = network.send(NetworkCommand::Dial { outbound_id: dial, addresses }).await;
         let link = loop {
             match timeout(DIAL_DEADLINE, events.recv()).await {
-                Ok(Some(NetworkEvent::LinkUp { link, dialled: Some(errand) })) if errand == dial => break Some(link),
-                Ok(Some(NetworkEvent::DialFailed { errand, .. })) if errand == dial => break None,
+                Ok(Some(NetworkEvent::LinkUp { link, dialled: Some(outbound_id) })) if outbound_id == dial => {
+                    break Some(link);
+                }
+                Ok(Some(NetworkEvent::DialFailed { outbound_id, .. })) if outbound_id == dial => break None,
                 Ok(Some(_)) => {}
                 _ => break None,
             }
@@ -382,9 +384,9 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
                 _ => changed(&mut rng, bytes, &other),
             };
             last += 1;
-            open.insert(Errand(last), channel);
+            open.insert(OutboundId(last), channel);
             said += 1;
-            let _ = network.send(NetworkCommand::Request { errand: Errand(last), link, channel, bytes }).await;
+            let _ = network.send(NetworkCommand::Request { outbound_id: OutboundId(last), link, channel, bytes }).await;
             waiting += 1;
             // The window of a link, and what a node takes in on one.
             if waiting >= 12 {
@@ -419,21 +421,21 @@ fn with_another_session(rng: &mut TestRng, channel: Channel, bytes: Vec<u8>) -> 
 /// Takes in so many answers; how many came.
 async fn settle(
     events: &mut mpsc::Receiver<NetworkEvent>,
-    open: &mut HashMap<Errand, Channel>,
+    open: &mut HashMap<OutboundId, Channel>,
     seen: &Seen,
     count: usize,
 ) -> usize {
     let mut came = 0;
     while came < count && !open.is_empty() {
         match timeout(ANSWER_DEADLINE, events.recv()).await {
-            Ok(Some(NetworkEvent::Answered { errand, bytes })) => {
-                if let Some(channel) = open.remove(&errand) {
+            Ok(Some(NetworkEvent::Answered { outbound_id, bytes })) => {
+                if let Some(channel) = open.remove(&outbound_id) {
                     came += 1;
                     seen.judge("a frame said again", channel, &bytes);
                 }
             }
-            Ok(Some(NetworkEvent::Failed { errand, .. })) => {
-                if open.remove(&errand).is_some() {
+            Ok(Some(NetworkEvent::Failed { outbound_id, .. })) => {
+                if open.remove(&outbound_id).is_some() {
                     came += 1;
                     seen.refused.fetch_add(1, Relaxed);
                 }

@@ -7,7 +7,7 @@ use std::{
     },
 };
 
-use allod_network::{Errand, Exchange, Link, NetworkCommand};
+use allod_network::{Exchange, Link, NetworkCommand, OutboundId};
 use allod_platform::rng;
 use allod_protocol::{
     model::{id::InvitationId, value::Value},
@@ -98,7 +98,7 @@ struct Rig {
     end: oneshot::Receiver<ThreadExit>,
     events: mpsc::Sender<NetworkEvent>,
     commands: mpsc::Receiver<NetworkCommand>,
-    ring: Arc<Ring>,
+    event_buffer: Arc<EventBuffer>,
     vault_file: Arc<VaultFile>,
     /// Free on a disk of a terabyte.
     free_bytes: Arc<AtomicU64>,
@@ -116,7 +116,7 @@ impl Rig {
         let store = Watched { pieces: Arc::new(Mutex::new(pieces.into_iter().collect())), ..Watched::default() };
         let (events, network) = mpsc::channel(1_024);
         let (commands_in, commands) = mpsc::channel(1_024);
-        let ring = Arc::new(Ring::new("run".to_owned()));
+        let event_buffer = Arc::new(EventBuffer::new("run".to_owned()));
         let vault_file = Arc::new(VaultFile::of(outside.path()));
         let free_bytes = Arc::new(AtomicU64::new(1 << 39));
         let free = Arc::clone(&free_bytes);
@@ -126,7 +126,7 @@ impl Rig {
             store: Box::new(store.clone()),
             bridge: Bridge::new(commands_in, Listening::default()),
             network,
-            ring: Arc::clone(&ring),
+            event_buffer: Arc::clone(&event_buffer),
             clock: Clock::start(),
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
@@ -141,7 +141,7 @@ impl Rig {
             end,
             events,
             commands,
-            ring,
+            event_buffer,
             vault_file,
             free_bytes,
             _outside: outside,
@@ -157,7 +157,7 @@ impl Rig {
 
     async fn command(&mut self) -> String {
         match self.commands.recv().await.unwrap() {
-            NetworkCommand::Dial { errand, .. } => format!("dial {}", errand.0 & 0xffff),
+            NetworkCommand::Dial { outbound_id, .. } => format!("dial {}", outbound_id.0 & 0xffff),
             NetworkCommand::Answer { exchange, bytes } => format!("answer {} with {} bytes", exchange.0, bytes.len()),
             NetworkCommand::Refuse { exchange } => format!("refuse {}", exchange.0),
             NetworkCommand::Close { link } => format!("close {}", link.0),
@@ -389,7 +389,7 @@ async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
         assert_eq!(rig.engine.ask(set()).await.unwrap_err().id, id);
-        assert_eq!(rig.ring.newest(), 0, "a watcher heard of what was not kept");
+        assert_eq!(rig.event_buffer.newest(), 0, "a watcher heard of what was not kept");
         assert!(rig.store.get(&row_key(1)).unwrap().is_none());
     }
 }
@@ -499,22 +499,22 @@ async fn locking_tells_those_who_wait() {
 async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
     let mut rig = Rig::open().await;
     rig.engine.ask(Command::Sync { peer: None }).await.unwrap();
-    let NetworkCommand::Dial { errand: former, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
+    let NetworkCommand::Dial { outbound_id: former, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
     rig.engine.lock().await.unwrap();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     rig.engine.ask(Command::Sync { peer: None }).await.unwrap();
     assert_eq!(rig.command().await, "subscribe []");
-    let NetworkCommand::Dial { errand, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
-    assert_ne!(errand, former);
+    let NetworkCommand::Dial { outbound_id, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
+    assert_ne!(outbound_id, former);
     rig.script.seen();
-    for errand in [former, errand, Errand(5)] {
-        rig.events.send(NetworkEvent::Answered { errand, bytes: vec![0; 8].into() }).await.unwrap();
+    for outbound_id in [former, outbound_id, OutboundId(5)] {
+        rig.events.send(NetworkEvent::Answered { outbound_id, bytes: vec![0; 8].into() }).await.unwrap();
     }
     rig.engine.ask(Command::Status).await.unwrap();
     rig.engine.ask(Command::Status).await.unwrap();
     let answered: Vec<_> = rig.script.seen().into_iter().filter(|seen| seen.starts_with("Answered")).collect();
     assert_eq!(answered.len(), 1);
-    assert!(answered[0].starts_with("Answered { errand: Errand(5),"));
+    assert!(answered[0].starts_with("Answered { outbound_id: OutboundId(5),"));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -622,7 +622,7 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
 async fn the_engine_writes_what_it_holds_before_it_goes() {
     let rig = Rig::open().await;
     rig.engine.ask(set()).await.unwrap();
-    assert_eq!(rig.ring.newest(), 1);
+    assert_eq!(rig.event_buffer.newest(), 1);
     rig.script.seen();
     rig.engine.lock().await.unwrap();
     assert_eq!(rig.script.seen(), ["Closing"]);

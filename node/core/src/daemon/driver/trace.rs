@@ -15,14 +15,16 @@ impl fmt::Display for Event<'_> {
             Event::Tick => f.write_str("tick"),
             Event::Listening { addresses } => write!(f, "listening at {} addresses", addresses.len()),
             Event::NetworkChanged => f.write_str("network changed"),
-            Event::LinkUp { link, errand } => write!(f, "link {link} up {errand:?}"),
+            Event::LinkUp { link, outbound_id } => write!(f, "link {link} up {outbound_id:?}"),
             Event::LinkDown { link } => write!(f, "link {link} down"),
-            Event::DialFailed { errand } => write!(f, "errand {errand}: dial failed"),
+            Event::DialFailed { outbound_id } => write!(f, "errand {outbound_id}: dial failed"),
             Event::Request { link, exchange, channel, bytes } => {
                 write!(f, "link {link} exchange {exchange}: {channel:?} request of {} bytes", bytes.len())
             }
-            Event::Answered { errand, bytes } => write!(f, "errand {errand}: answer of {} bytes", bytes.len()),
-            Event::Failed { errand } => write!(f, "errand {errand}: failed"),
+            Event::Answered { outbound_id, bytes } => {
+                write!(f, "errand {outbound_id}: answer of {} bytes", bytes.len())
+            }
+            Event::Failed { outbound_id } => write!(f, "errand {outbound_id}: failed"),
             Event::Hint { topic, .. } => write!(f, "hint in topic {topic}"),
             Event::Room { is_short } => write!(f, "room: short {is_short}"),
             Event::Full { is_full } => write!(f, "room: full {is_full}"),
@@ -42,10 +44,14 @@ impl fmt::Display for Effect<'_> {
             Effect::Reply { ticket, outcome: Ok(_) } => write!(f, "reply {}", ticket.0),
             Effect::Reply { ticket, outcome: Err(refusal) } => write!(f, "reply {}: {}", ticket.0, refusal.id()),
             Effect::Happened(happening) => write!(f, "happened {}", happening.event),
-            Effect::Dial { errand, addresses } => write!(f, "errand {errand}: dial {} addresses", addresses.len()),
+            Effect::Dial { outbound_id, addresses } => {
+                write!(f, "errand {outbound_id}: dial {} addresses", addresses.len())
+            }
             Effect::Close { link } => write!(f, "link {link}: close"),
             Effect::Protect { link } => write!(f, "link {link}: protect"),
-            Effect::Send { errand, link, channel, .. } => write!(f, "errand {errand} link {link}: {channel:?} request"),
+            Effect::Send { outbound_id, link, channel, .. } => {
+                write!(f, "errand {outbound_id} link {link}: {channel:?} request")
+            }
             Effect::Answer { exchange, .. } => write!(f, "exchange {exchange}: answer"),
             Effect::Refuse { exchange } => write!(f, "exchange {exchange}: refuse"),
             Effect::Publish { topic, .. } => write!(f, "publish in topic {topic}"),

@@ -10,68 +10,68 @@ use crate::{
         companies::who::{CompanyJson, Who},
         domain::page::identity,
     },
-    page::{Choice, Field, Guest, Room, Sent, Shown, Speech, Trouble, back, bdi, company_path, go, text},
+    page::{Choice, Field, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, go, text},
 };
 
 /// All that tells a company from another of its name: its evidence, its domains, and what its peers call themselves.
-pub async fn portrait(guest: &Guest, one: &CompanyJson) -> Result<Markup, Trouble> {
-    let (speech, mut peers) = (&guest.speech, Vec::new());
+pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
+    let (locale, mut peers) = (&context.locale, Vec::new());
     for peer in &one.peers {
-        peers.push(guest.peer(peer).await?);
+        peers.push(context.peer(peer).await?);
     }
     let senders: Vec<_> = one.mail.iter().map(|mail| bdi(&mail.sender)).collect();
     Ok(html! {
         @for peer in &peers {
             @let id = if peer["state"] == "closed" { "page-same-was-connected" } else { "page-same-connected" };
-            p { (speech.say(id, [("day", speech.day(text(&peer["since"])).into())])) " " (identity(speech, peer)) }
+            p { (locale.say(id, [("day", locale.day(text(&peer["since"])).into())])) " " (identity(locale, peer)) }
         }
         @if one.known_by != ["peer"] { p {
-            @if one.known_by.iter().any(|way| way == "typed") { (speech.word("page-same-typed")) " " }
-            (summary(speech, one))
-            @if !senders.is_empty() { (speech.say("page-same-senders", [("senders", speech.some_of(&senders).into())])) }
+            @if one.known_by.iter().any(|way| way == "typed") { (locale.word("page-same-typed")) " " }
+            (summary(locale, one))
+            @if !senders.is_empty() { (locale.say("page-same-senders", [("senders", locale.some_of(&senders).into())])) }
         } }
     })
 }
 
 /// Asks which company is meant, if that is what `error` says. `path` gives the screen for an id.
-pub async fn which(guest: &Guest, error: &ClientError, path: impl Fn(&str) -> String) -> Shown {
+pub async fn which(context: &PageContext, error: &ClientError, path: impl Fn(&str) -> String) -> Shown {
     let facts = match error {
         ClientError::Answered(error) if error["id"] == "node-several-companies" => &error["facts"],
-        other => return Err(guest.trouble(other)),
+        other => return Err(context.trouble(other)),
     };
-    let (speech, mut fits) = (&guest.speech, Vec::new());
+    let (locale, mut fits) = (&context.locale, Vec::new());
     for id in text(&facts["fits"]).split(", ") {
-        let one = read(guest, id).await?;
-        fits.push((path(id), portrait(guest, &one).await?, one));
+        let one = read(context, id).await?;
+        fits.push((path(id), portrait(context, &one).await?, one));
     }
-    let title = speech.text("page-which-title", [("name", text(&facts["name"]).into())]);
+    let title = locale.text("page-which-title", [("name", text(&facts["name"]).into())]);
     let content = html! {
-        (back("/companies", speech.word("page-place-companies")))
-        div.top { h1 { (title) } p.lead { (speech.word("page-which-lead")) } }
+        (back("/companies", locale.word("page-place-companies")))
+        div.top { h1 { (title) } p.lead { (locale.word("page-which-lead")) } }
         ul.ledger { @for (path, portrait, one) in &fits {
             li { h2.name { a href=(path) { (bdi(&one.who.company)) } } (portrait) }
         } }
     };
-    Ok(guest.question(Room::Companies, &title, &content))
+    Ok(context.question(Tab::Companies, &title, &content))
 }
 
 /// Allod's guesses as choices, none of them ticked. Each value is an email address, a space and a postal address.
-pub fn guesses(speech: &Speech, who: &Who) -> Markup {
+pub fn guesses(locale: &Locale, who: &Who) -> Markup {
     let mut all = Vec::new();
     if who.guessed && (who.email.is_some() || who.address.is_some()) {
         let from = if who.legal_name.is_some() { "page-guess-listed" } else { "page-guess-mail" };
-        let from = speech.say(from, [("name", who.legal_name.as_deref().unwrap_or_default().into())]);
+        let from = locale.say(from, [("name", who.legal_name.as_deref().unwrap_or_default().into())]);
         all.push((who.email.clone().unwrap_or_default(), who.address.clone().unwrap_or_default(), from));
     }
     for email in who.claims.iter().filter_map(|claim| claim.email.clone()) {
-        all.push((email, String::new(), speech.word("page-guess-mail")));
+        all.push((email, String::new(), locale.word("page-guess-mail")));
     }
     let senders: Vec<_> = who.claims.iter().map(|claim| bdi(&claim.sender)).collect();
-    let claims = [("name", (&who.company).into()), ("senders", speech.list(&senders).into())];
+    let claims = [("name", (&who.company).into()), ("senders", locale.list(&senders).into())];
     html! {
-        @if !senders.is_empty() { p { (speech.say("page-guess-claims", claims)) } }
+        @if !senders.is_empty() { p { (locale.say("page-guess-claims", claims)) } }
         @if !all.is_empty() {
-            p { (speech.say("page-guess-check", [("name", (&who.company).into())])) }
+            p { (locale.say("page-guess-check", [("name", (&who.company).into())])) }
             div.choices { @for (place, (email, address, from)) in all.into_iter().enumerate() {
                 @let between = if email.is_empty() || address.is_empty() { "" } else { " · " };
                 @let shown = bdi(&format!("{email}{between}{}", address.replace('\n', ", ")));
@@ -82,66 +82,66 @@ pub fn guesses(speech: &Speech, who: &Who) -> Markup {
 }
 
 /// Makes the guess that the person chose the recipient of the company with this id. Returns whether one was chosen.
-pub async fn confirm(guest: &Guest, id: &str, sent: &Sent) -> Result<bool, ClientError> {
+pub async fn confirm(context: &PageContext, id: &str, sent: &Sent) -> Result<bool, ClientError> {
     let Some((email, address)) = sent.exact("guess").split_once(' ') else { return Ok(false) };
     let chosen: Value = json!({ "name": id, "email": email, "address": address.replace('\r', "") });
-    guest.try_post(&Url::new("/v1/companies"), chosen).await.map(|_| true)
+    context.try_post(&Url::new("/v1/companies"), chosen).await.map(|_| true)
 }
 
 /// Where a company's letters go, and the ways to say so.
-pub fn recipient(guest: &Guest, who: &Who) -> Markup {
-    let (speech, here) = (&guest.speech, company_path(&who.id));
-    let guesses = guesses(speech, who);
-    let label = speech.word("page-register-country");
+pub fn recipient(context: &PageContext, who: &Who) -> Markup {
+    let (locale, here) = (&context.locale, company_path(&who.id));
+    let guesses = guesses(locale, who);
+    let label = locale.word("page-register-country");
     let country = Field { name: "country", label, kind: "text", complete: "country-name", value: "" };
     let search = Url::new("/companies/search").with("q", &who.company).with("name", &who.handle);
     html! {
         section.part {
-            h2 { (speech.word("page-register-where")) }
+            h2 { (locale.word("page-register-where")) }
             @if !guesses.0.is_empty() {
-                form.part method="post" action=(guest.to(&format!("{here}/recipient"))) {
+                form.part method="post" action=(context.to(&format!("{here}/recipient"))) {
                     (guesses)
                     @if who.guessed || who.claims.iter().any(|claim| claim.email.is_some()) {
-                        div.actions { button.second { (speech.word("page-guess-do")) } }
+                        div.actions { button.second { (locale.word("page-guess-do")) } }
                     }
                 }
             } @else { p {
                 @for line in [&who.legal_name, &who.email, &who.address, &who.web].into_iter().flatten() {
                     (bdi(&line.replace('\n', ", "))) br;
                 }
-                @if who.guessed { b { (speech.word("page-register-guessed")) } }
-                @else if !who.is_reachable() { (speech.word("page-register-nowhere")) }
+                @if who.guessed { b { (locale.word("page-register-guessed")) } }
+                @else if !who.is_reachable() { (locale.word("page-register-nowhere")) }
             } }
             @if who.needs_country {
-                form.part method="post" action=(guest.to(&format!("{here}/country"))) {
-                    p { (speech.word("page-register-country-why")) }
+                form.part method="post" action=(context.to(&format!("{here}/country"))) {
+                    p { (locale.word("page-register-country-why")) }
                     (country)
-                    div.actions { button.second { (speech.word("page-save")) } }
+                    div.actions { button.second { (locale.word("page-save")) } }
                 }
             }
             p.actions {
                 a href=(Url::new("/companies/add").with("name", &who.handle).as_str()) {
-                    (speech.word(if who.guessed { "page-register-confirm" } else { "page-register-say-where" }))
+                    (locale.word(if who.guessed { "page-register-confirm" } else { "page-register-say-where" }))
                 }
-                a href=(search.as_str()) { (speech.word("page-directory-search")) }
+                a href=(search.as_str()) { (locale.word("page-directory-search")) }
             }
         }
     }
 }
 
-pub async fn choose_recipient(guest: Guest, id: String, sent: Sent) -> Shown {
+pub async fn choose_recipient(context: PageContext, id: String, sent: Sent) -> Shown {
     let here = company_path(&id);
-    let is_chosen = confirm(&guest, &id, &sent).await.map_err(|error| guest.refused(&here, &error))?;
+    let is_chosen = confirm(&context, &id, &sent).await.map_err(|error| context.refused(&here, &error))?;
     Ok(match is_chosen {
-        true => guest.done(&here, guest.speech.word("page-guess-done")),
-        false => guest.tell(&here, guest.speech.word("page-guess-none")),
+        true => context.done(&here, context.locale.word("page-guess-done")),
+        false => context.tell(&here, context.locale.word("page-guess-none")),
     })
 }
 
-pub async fn say_country(guest: Guest, id: String, sent: Sent) -> Shown {
+pub async fn say_country(context: PageContext, id: String, sent: Sent) -> Shown {
     if let Some(country) = sent.some("country") {
         let items = json!({ "items": [{ "path": "contact/me/country", "value": country }] });
-        guest.post(&Url::new("/v1/set"), items).await?;
+        context.post(&Url::new("/v1/set"), items).await?;
     }
     Ok(go(&company_path(&id)))
 }

@@ -13,7 +13,8 @@ use crate::{
         who::{CompanyJson, HoldJson},
     },
     page::{
-        Field, Guest, Speech, bdi, company_path, items, marked, number, own_details, text, things::of_fields, time,
+        Field, Locale, PageContext, bdi, company_path, items, marked, number, own_details, text, things::of_fields,
+        time,
     },
 };
 
@@ -45,7 +46,7 @@ pub fn holders(list: &[CompanyJson], field: &Value) -> Holders {
 }
 
 /// The person's value when the company got it, and whether it has changed since.
-async fn value_then(guest: &Guest, one: &CompanyJson, hold: &HoldJson, mine: &[Value]) -> (String, bool) {
+async fn value_then(context: &PageContext, one: &CompanyJson, hold: &HoldJson, mine: &[Value]) -> (String, bool) {
     if let Some(mail) = one.mail.first().filter(|_| hold.by == "mail" && hold.what == "email") {
         return (mail.to.clone(), false);
     }
@@ -59,54 +60,54 @@ async fn value_then(guest: &Guest, one: &CompanyJson, hold: &HoldJson, mine: &[V
             continue;
         }
         let url = Url::new("/v1/history").with("path", text(&field["path"])).with("limit", "1000");
-        let mut versions = items(&guest.try_get(&url).await.unwrap_or_default()).to_vec();
+        let mut versions = items(&context.try_get(&url).await.unwrap_or_default()).to_vec();
         versions.sort_by_key(|version| number(&version["version"]));
         // The company may be older than anything that the person typed into Allod.
         let version = versions.iter().rfind(|version| time(&version["at"]) <= since).or(versions.first());
         is_former |= version.is_some_and(|version| version["value"] != field["value"]);
         then.extend(version.cloned());
     }
-    (of_fields(&guest.speech, &then).into_iter().next().map(|thing| thing.value).unwrap_or_default(), is_former)
+    (of_fields(&context.locale, &then).into_iter().next().map(|thing| thing.value).unwrap_or_default(), is_former)
 }
 
 /// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
-pub(super) async fn holdings(guest: &Guest, one: &CompanyJson) -> Markup {
+pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Markup {
     // Without own details there are no values to show.
-    let mine = own_details(guest).await.unwrap_or_default();
-    let (speech, name) = (&guest.speech, &one.who.company);
+    let mine = own_details(context).await.unwrap_or_default();
+    let (locale, name) = (&context.locale, &one.who.company);
     let mut values = Vec::new();
     for hold in &one.holds {
-        values.push(value_then(guest, one, hold, &mine).await);
+        values.push(value_then(context, one, hold, &mine).await);
     }
     let action = format!("{}/note", company_path(&one.who.handle));
     html! {
         @if !one.holds.is_empty() { dl.record { @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
-            @let value = Some(value).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(speech, &hold.what));
-            @let label = label(speech, &hold.what);
+            @let value = Some(value).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(locale, &hold.what));
+            @let label = label(locale, &hold.what);
             div {
-                dt { @if label == hold.what { (speech.word("page-register-other-thing")) } @else { (bdi(&label)) } }
+                dt { @if label == hold.what { (locale.word("page-register-other-thing")) } @else { (bdi(&label)) } }
                 dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
-                dd.small.soft { (evidence(speech, one, hold)) @if is_former { " " (speech.word("page-register-former")) } }
+                dd.small.soft { (evidence(locale, one, hold)) @if is_former { " " (locale.word("page-register-former")) } }
                 @if !hold.sure || hold.by == "typed" {
-                    dd.small { form.actions method="post" action=(guest.to(&action)) {
+                    dd.small { form.actions method="post" action=(context.to(&action)) {
                         input type="hidden" name="what" value=(hold.what);
                         @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
-                        @if !hold.sure { button.plain { (speech.word("page-register-yes")) span.unseen { " " (label) } } }
-                        button.plain name="not" value="true" { (speech.word("page-register-no")) span.unseen { " " (label) } }
+                        @if !hold.sure { button.plain { (locale.word("page-register-yes")) span.unseen { " " (label) } } }
+                        button.plain name="not" value="true" { (locale.word("page-register-no")) span.unseen { " " (label) } }
                     } }
                 }
             }
         } } }
-        @let what = Field::text("what", speech.say("page-register-note-what", [("name", name.into())]), "");
-        (guest.drawer(speech.word("page-register-note"), &action, "page-register-note-do", what.render()))
+        @let what = Field::text("what", locale.say("page-register-note-what", [("name", name.into())]), "");
+        (context.drawer(locale.word("page-register-note"), &action, "page-register-note-do", what.render()))
     }
 }
 
-fn evidence(speech: &Speech, one: &CompanyJson, hold: &HoldJson) -> Markup {
+fn evidence(locale: &Locale, one: &CompanyJson, hold: &HoldJson) -> Markup {
     let charges = |paid: &PaidJson| {
         html! {
             @if paid.payments > 0 {
-                a href=(Url::new("/insights").part(&paid.name).as_str()) { (speech.word("page-register-charges")) }
+                a href=(Url::new("/insights").part(&paid.name).as_str()) { (locale.word("page-register-charges")) }
             }
         }
     };
@@ -114,17 +115,17 @@ fn evidence(speech: &Speech, one: &CompanyJson, hold: &HoldJson) -> Markup {
         @match (hold.by.as_str(), &one.bank) {
             ("mail", _) if hold.what == "email" => {
                 @for mail in one.mail.iter().take(3) {
-                    (speech.say("page-register-mails", [("count", u64::from(mail.mails).into()), ("sender", (&mail.sender).into()), ("bills", u64::from(mail.purchases).into())])) " "
-                    @if !mail.last.is_empty() { (speech.say("page-register-last", [("day", speech.day(&mail.last).into())])) " " }
-                    @if !mail.proven { (speech.word("page-register-unproven")) " " }
+                    (locale.say("page-register-mails", [("count", u64::from(mail.mails).into()), ("sender", (&mail.sender).into()), ("bills", u64::from(mail.purchases).into())])) " "
+                    @if !mail.last.is_empty() { (locale.say("page-register-last", [("day", locale.day(&mail.last).into())])) " " }
+                    @if !mail.proven { (locale.word("page-register-unproven")) " " }
                 }
             }
             ("bank", Some(paid)) if hold.sure => {
-                (speech.word(if paid.salaries > 0 { "page-register-salary" } else { "page-register-debit" })) " "
+                (locale.word(if paid.salaries > 0 { "page-register-salary" } else { "page-register-debit" })) " "
                 (charges(paid))
             }
-            ("bank", Some(paid)) => { (speech.word("page-register-unproven-by-bank")) " " (charges(paid)) }
-            _ => (speech.word(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
+            ("bank", Some(paid)) => { (locale.word("page-register-unproven-by-bank")) " " (charges(paid)) }
+            _ => (locale.word(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
         }
     }
 }

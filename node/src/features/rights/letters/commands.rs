@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     cli::{
-        Consent, Done, Ending, Screen, Session, answers, asking, forms,
+        CliError, Consent, Done, Screen, Session, answers, asking, forms,
         new_file::{Former, NewFile},
     },
     client::Url,
@@ -161,7 +161,7 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
 }
 
 fn letter_of(answer: &Value) -> Done<LetterJson> {
-    answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| Ending::internal("the answer has no letter"))
+    answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| CliError::internal("the answer has no letter"))
 }
 
 fn save(screen: &Screen, LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
@@ -170,16 +170,16 @@ fn save(screen: &Screen, LetterJson { proceeding, .. }: &LetterJson, to: Option<
     letter.save(screen, to, &proceeding.stem(place), &proceeding.enclosed(place))
 }
 
-fn over_allod(id: &str) -> Ending {
+fn over_allod(id: &str) -> CliError {
     let refusal = LetterRefusal::OverAllod { id: id.to_owned() };
-    Ending::failed(refusal.code(), refusal.id(), refusal.facts().into())
+    CliError::failed(refusal.code(), refusal.id(), refusal.facts().into())
 }
 
 /// `rights show R --to FILE`: the newest letter again, or the deadline for a calendar.
 pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
     let (screen, view) = (&session.screen, by_letter(session, id).await?.ok_or_else(|| over_allod(id))?);
     let files = if to.extension().is_some_and(|ending| ending == "ics") {
-        let none = || Ending::usage("letter-not-running", Facts::none().text("id", id));
+        let none = || CliError::usage("letter-not-running", Facts::none().text("id", id));
         vec![write_new(to, &view.ics(screen.lang()).ok_or_else(none)?)?]
     } else {
         save(screen, &view, Some(to))?
@@ -200,7 +200,7 @@ pub async fn file_answer(
     };
     let mut files = Vec::new();
     for path in &options.file {
-        let bytes = std::fs::read(path).map_err(|error| Ending::file(path, &error))?;
+        let bytes = std::fs::read(path).map_err(|error| CliError::file(path, &error))?;
         files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), bytes.into()));
     }
     let step = LetterStepRequest {

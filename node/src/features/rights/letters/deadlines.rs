@@ -158,7 +158,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let listed = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
     let mut requests: Vec<RequestJson> = listed.iter().flat_map(RequestJson::deserialize).collect();
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
-    let (speech, now) = (&reader.speech, now());
+    let (locale, now) = (&reader.locale, now());
     let item = |request: &RequestJson| {
         let next = request.next.as_ref()?;
         let (on, letter) = (parse_rfc3339(&next.on)?, request.letter.as_ref());
@@ -170,9 +170,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ if is_late => Rank::Overdue,
             _ => Rank::Due,
         };
-        let title = crate::features::rights::shown::standing(speech, request);
-        let line = letter.filter(|_| is_late || next.what != "remind").and_then(|letter| letter.advice(speech.lang()));
-        let line = line.unwrap_or_else(|| speech.text("page-notice-no-answer", []));
+        let title = crate::features::rights::shown::standing(locale, request);
+        let line = letter.filter(|_| is_late || next.what != "remind").and_then(|letter| letter.advice(locale.lang()));
+        let line = line.unwrap_or_else(|| locale.text("page-notice-no-answer", []));
         let item = Item::new(rank, maud::html! { (title) }, path(&request.request), maud::html! { (line) });
         // Each title is notified once, so the steps after a reminder have their own.
         Some(match rank {

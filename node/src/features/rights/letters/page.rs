@@ -23,7 +23,9 @@ use crate::{
     client::Url,
     features::rights::shown::path,
     letter::attachment,
-    page::{Choice, Field, Guest, Page, Room, Sent, Shown, Trouble, back, bdi, get, go, late, nothing_there, post},
+    page::{
+        Choice, Field, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, get, go, late, nothing_there, post,
+    },
 };
 
 /// All files of one answer. Bytes.
@@ -37,20 +39,20 @@ pub fn routes() -> Router<Page> {
         .route("/requests/file/{id}", get(kept_file))
 }
 
-async fn load(guest: &Guest, id: &str) -> Result<LetterJson, Trouble> {
-    let request = guest.get(&Url::new("/v1/rights").part(id)).await?;
+async fn load(context: &PageContext, id: &str) -> Result<LetterJson, Trouble> {
+    let request = context.get(&Url::new("/v1/rights").part(id)).await?;
     LetterJson::deserialize(&request["letter"]).map_err(|_| go(&path(id)).into())
 }
 
 /// The step that a form describes.
-fn step_of(guest: &Guest, sent: &Sent) -> LetterStepRequest {
+fn step_of(context: &PageContext, sent: &Sent) -> LetterStepRequest {
     let [on, received, ground, text] = ["on", "received", "ground", "text"].map(|name| sent.one(name).to_owned());
     LetterStepRequest {
         what: What::deserialize(json!(sent.one("what"))).unwrap_or_default(),
         by: Deserialize::deserialize(json!(sent.one("by"))).ok(),
         found: Found { covers: sent.all("covers").into_iter().map(str::to_owned).collect(), ..Found::default() },
         named: !sent.one("named").is_empty(),
-        lang: guest.speech.lang().as_str().to_owned(),
+        lang: context.locale.lang().as_str().to_owned(),
         on,
         received,
         ground,
@@ -59,53 +61,53 @@ fn step_of(guest: &Guest, sent: &Sent) -> LetterStepRequest {
     }
 }
 
-async fn step(guest: Guest, id: String, sent: Sent) -> Shown {
-    let (step, home) = (step_of(&guest, &sent), path(&id));
+async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
+    let (step, home) = (step_of(&context, &sent), path(&id));
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
     let before = if step.what == What::Sent { sending.as_str() } else { &home };
-    guest.try_post(&steps_url(&id), json!(step)).await.map_err(|error| guest.refused(before, &error))?;
+    context.try_post(&steps_url(&id), json!(step)).await.map_err(|error| context.refused(before, &error))?;
     Ok(go(if step.what.is_letter() { sending.as_str() } else { &home }))
 }
 
-async fn file_answer(guest: Guest, Path(id): Path<String>, form: Multipart) -> Shown {
-    let view = load(&guest, &id).await?;
-    let broken = |_| guest.tell(&path(&id), late(guest.speech.word("letter-upload-failed")));
+async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipart) -> Shown {
+    let view = load(&context, &id).await?;
+    let broken = |_| context.tell(&path(&id), late(context.locale.word("letter-upload-failed")));
     let (sent, files) = Sent::with_files(form).await.map_err(broken)?;
-    let step = step_of(&guest, &sent);
-    let filed = answer::file(guest.page.client(), &view.proceeding, step, files).await;
-    filed.map_err(|error| guest.refused(&path(&id), &error))?;
+    let step = step_of(&context, &sent);
+    let filed = answer::file(context.page.client(), &view.proceeding, step, files).await;
+    filed.map_err(|error| context.refused(&path(&id), &error))?;
     Ok(go(&path(&id)))
 }
 
-async fn calendar(guest: Guest, id: String) -> Shown {
-    let view = load(&guest, &id).await?;
-    let Some(event) = view.ics(guest.speech.lang()) else { return Ok(nothing_there(guest).await) };
+async fn calendar(context: PageContext, id: String) -> Shown {
+    let view = load(&context, &id).await?;
+    let Some(event) = view.ics(context.locale.lang()) else { return Ok(nothing_there(context).await) };
     Ok(attachment(&format!("{}.ics", view.proceeding.reference()), "text/calendar; charset=utf-8", event))
 }
 
 /// A company wrote the file, so the browser must never show it as one of our screens.
-async fn kept_file(guest: Guest, id: String) -> Shown {
-    let kept = answer::kept(guest.page.client(), &format!("{}/{id}", answer::KEPT)).await;
-    let (name, bytes) = kept.map_err(|error| guest.trouble(&error))?;
+async fn kept_file(context: PageContext, id: String) -> Shown {
+    let kept = answer::kept(context.page.client(), &format!("{}/{id}", answer::KEPT)).await;
+    let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
 
 /// Links to a reminder and to a complaint.
-pub fn follow_ups(guest: &Guest, id: &str, complaint_first: bool) -> Markup {
+pub fn follow_ups(context: &PageContext, id: &str, complaint_first: bool) -> Markup {
     html! {
         div.actions {
-            a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } { (guest.speech.word("letter-do-remind")) }
-            a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } { (guest.speech.word("letter-do-complain")) }
+            a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } { (context.locale.word("letter-do-remind")) }
+            a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } { (context.locale.word("letter-do-complain")) }
         }
     }
 }
 
 /// The screen of one request. For a draft, that is its letter.
-pub fn one(guest: &Guest, view: &LetterJson) -> Response {
-    let (LetterJson { proceeding, standing, .. }, speech, lang) = (view, &guest.speech, guest.speech.lang());
+pub fn one(context: &PageContext, view: &LetterJson) -> Response {
+    let (LetterJson { proceeding, standing, .. }, locale, lang) = (view, &context.locale, context.locale.lang());
     let (home, state) = (path(&proceeding.request), standing.state.as_str());
     if state == "draft" {
-        return writing::stored(guest, view, 0);
+        return writing::stored(context, view, 0);
     }
     let (asked, say) = (proceeding.asked(), |id| view.say(lang, id, standing.due));
     let is_compared = ["answered", "partly"].contains(&state) && !asked.is_empty();
@@ -113,17 +115,17 @@ pub fn one(guest: &Guest, view: &LetterJson) -> Response {
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
         let parts = [("peer", (&proceeding.who).into()), ("found", found.into()), ("count", asked.len().into())];
-        speech.text("letter-compared", parts)
+        locale.text("letter-compared", parts)
     } else {
         view.title(lang)
     };
     let content = html! {
-        (back("/requests", speech.word("page-requests")))
-        div.top { h1 { (title) } p.lead { (speech.word(&proceeding.right.message("right"))) } }
-        @if is_compared { (compared(guest, view)) }
+        (back("/requests", locale.word("page-requests")))
+        div.top { h1 { (title) } p.lead { (locale.word(&proceeding.right.message("right"))) } }
+        @if is_compared { (compared(context, view)) }
         ol.way {
             @for (day, what, place) in view.history(lang) {
-                li { b { (what) } span.soft { (day.long(lang)) } @if let Some(place) = place { (details(guest, view, place)) } }
+                li { b { (what) } span.soft { (day.long(lang)) } @if let Some(place) = place { (details(context, view, place)) } }
             }
             @if is_running {
                 li.now { b { (say("page-request-today")) } span.soft { (say("letter-days-left")) } }
@@ -138,7 +140,7 @@ pub fn one(guest: &Guest, view: &LetterJson) -> Response {
         @if standing.next == "send" {
             div.actions { a.button href={ (home) "/letter/" (proceeding.newest()) } { (say("letter-read")) } }
         } @else if ["overdue", "refused", "partly"].contains(&state) || standing.next == "complain" {
-            (follow_ups(guest, &proceeding.request, standing.next == "complain"))
+            (follow_ups(context, &proceeding.request, standing.next == "complain"))
         }
         @if !["", "send"].contains(&standing.next.as_str()) {
             div.actions {
@@ -147,31 +149,31 @@ pub fn one(guest: &Guest, view: &LetterJson) -> Response {
             }
         }
         @if !standing.next.is_empty() {
-            section.part { h2 { (say("letter-did-it-answer")) } (answer_form(guest, view)) }
-            @if state == "paused" { (drawer(guest, view, What::Resumed)) }
-            @else if standing.next == "remind" && proceeding.law.clock(proceeding.right).pauses { (drawer(guest, view, What::Paused)) }
-            (drawer(guest, view, What::Withdrawn))
+            section.part { h2 { (say("letter-did-it-answer")) } (answer_form(context, view)) }
+            @if state == "paused" { (drawer(context, view, What::Resumed)) }
+            @else if standing.next == "remind" && proceeding.law.clock(proceeding.right).pauses { (drawer(context, view, What::Paused)) }
+            (drawer(context, view, What::Withdrawn))
         } @else if state != "withdrawn" {
-            details { summary { (say("letter-answered-again")) } div.opened { (answer_form(guest, view)) } }
+            details { summary { (say("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
         }
     };
-    guest.screen(Room::Companies, &title, &content)
+    context.screen(Tab::Companies, &title, &content)
 }
 
 /// The letter of a step, or the company's words and files.
-fn details(guest: &Guest, view: &LetterJson, place: usize) -> Markup {
-    let (Step { letter, ground, text, told, found, .. }, speech) = (&view.proceeding.steps[place], &guest.speech);
+fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
+    let (Step { letter, ground, text, told, found, .. }, locale) = (&view.proceeding.steps[place], &context.locale);
     html! {
-        @if letter.is_some() { p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (speech.word("letter-read")) } } }
+        @if letter.is_some() { p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (locale.word("letter-read")) } } }
         @for words in [ground, text] { @if !words.is_empty() { p { q { (bdi(words)) } } } }
-        @if !told.is_empty() { p { (speech.word("rights-column-passed")) " " (bdi(&told.join(", "))) } }
+        @if !told.is_empty() { p { (locale.word("rights-column-passed")) " " (bdi(&told.join(", "))) } }
         @for file in &found.files {
             p {
-                (speech.terminal("letter-file", &file.facts()).unwrap_or_default())
-                @if file.would_leave { " " (speech.word("node-import-would-leave")) }
-                @if let Some(why) = file.stopped { " " (speech.stopped(&file.name, why).0) }
+                (locale.terminal("letter-file", &file.facts()).unwrap_or_default())
+                @if file.would_leave { " " (locale.word("node-import-would-leave")) }
+                @if let Some(why) = file.stopped { " " (locale.stopped(&file.name, why).0) }
                 @if let Some((_, id)) = file.kept.split_once('/') {
-                    " " a href=(Url::new("/requests/file").part(id).as_str()) { (speech.word("letter-open-file")) span.unseen { " " (file.name) } }
+                    " " a href=(Url::new("/requests/file").part(id).as_str()) { (locale.word("letter-open-file")) span.unseen { " " (file.name) } }
                 }
             }
         }
@@ -179,8 +181,8 @@ fn details(guest: &Guest, view: &LetterJson, place: usize) -> Markup {
 }
 
 /// Each question of the request, and whether an answer deals with it.
-fn compared(guest: &Guest, view: &LetterJson) -> Markup {
-    let (proceeding, missing, speech) = (&view.proceeding, &view.standing.missing, &guest.speech);
+fn compared(context: &PageContext, view: &LetterJson) -> Markup {
+    let (proceeding, missing, locale) = (&view.proceeding, &view.standing.missing, &context.locale);
     let (home, asked) = (path(&proceeding.request), proceeding.asked());
     let things: Vec<&str> = proceeding.steps.iter().flat_map(|step| &step.found.things).map(String::as_str).collect();
     html! {
@@ -188,61 +190,61 @@ fn compared(guest: &Guest, view: &LetterJson) -> Markup {
             @for one in &asked {
                 li {
                     div.row {
-                        h2.name { (question(speech.lang(), one)) }
-                        p.end { @if missing.contains(one) { b { (speech.word("letter-question-open")) } } @else { span.best { (speech.word("letter-question-found")) } } }
+                        h2.name { (question(locale.lang(), one)) }
+                        p.end { @if missing.contains(one) { b { (locale.word("letter-question-open")) } } @else { span.best { (locale.word("letter-question-found")) } } }
                     }
                     @if one == "copy" && !things.is_empty() {
-                        p { (speech.say("letter-things", [("things", html! { mark { (things.join(", ")) } }.into())])) " " a href="/data" { (speech.word("page-place-data")) } }
+                        p { (locale.say("letter-things", [("things", html! { mark { (things.join(", ")) } }.into())])) " " a href="/data" { (locale.word("page-place-data")) } }
                     }
                 }
             }
         }
         details open[missing.len() == asked.len()] {
-            summary { (speech.word("letter-correct")) }
-            form.opened method="post" action=(guest.to(&format!("{home}/step"))) {
+            summary { (locale.word("letter-correct")) }
+            form.opened method="post" action=(context.to(&format!("{home}/step"))) {
                 fieldset.part {
-                    legend { (speech.word("letter-correct-which")) }
-                    p { (speech.word("letter-correct-why")) }
+                    legend { (locale.word("letter-correct-which")) }
+                    p { (locale.word("letter-correct-why")) }
                     div.choices {
                         @for (place, one) in asked.iter().enumerate() {
-                            (Choice::new("checkbox", "covers", &format!("q{place}"), one).checked(!missing.contains(one)).label(question(speech.lang(), one).render()))
+                            (Choice::new("checkbox", "covers", &format!("q{place}"), one).checked(!missing.contains(one)).label(question(locale.lang(), one).render()))
                         }
                     }
                 }
-                div.actions { button.second name="what" value="checked" { (speech.word("letter-note-it")) } }
+                div.actions { button.second name="what" value="checked" { (locale.word("letter-note-it")) } }
             }
         }
         @if view.standing.next.is_empty() {
             div.actions {
-                @if !missing.is_empty() { a.button href={ (home) "/write?what=reminder" } { (speech.word("letter-do-missing")) } }
-                a.button.second href=(Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase").as_str()) { (speech.word("letter-do-erase")) }
-                a href="/requests" { (speech.word("letter-enough")) }
+                @if !missing.is_empty() { a.button href={ (home) "/write?what=reminder" } { (locale.word("letter-do-missing")) } }
+                a.button.second href=(Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase").as_str()) { (locale.word("letter-do-erase")) }
+                a href="/requests" { (locale.word("letter-enough")) }
             }
         }
     }
 }
 
-fn answer_form(guest: &Guest, view: &LetterJson) -> Markup {
-    let (speech, today) = (&guest.speech, String::from(view.standing.today));
+fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
+    let (locale, today) = (&context.locale, String::from(view.standing.today));
     let outcomes = ["answered", "partly", "refused"].into_iter().chain(view.standing.extendable_to.map(|_| "extended"));
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(guest.to(&format!("{}/answer", path(&view.proceeding.request)))) {
-            div.field { label for="file" { (hinted(guest, "letter-answer-file")) } input type="file" id="file" name="file" multiple; }
-            (Field { name: "on", label: speech.word("letter-answer-on"), kind: "date", complete: "off", value: &today })
-            (Field::text("ground", hinted(guest, "letter-answer-ground"), ""))
-            div.actions { @for what in outcomes { button.second name="what" value=(what) { (speech.word(&format!("letter-it-{what}"))) } } }
+        form.part method="post" enctype="multipart/form-data" action=(context.to(&format!("{}/answer", path(&view.proceeding.request)))) {
+            div.field { label for="file" { (hinted(context, "letter-answer-file")) } input type="file" id="file" name="file" multiple; }
+            (Field { name: "on", label: locale.word("letter-answer-on"), kind: "date", complete: "off", value: &today })
+            (Field::text("ground", hinted(context, "letter-answer-ground"), ""))
+            div.actions { @for what in outcomes { button.second name="what" value=(what) { (locale.word(&format!("letter-it-{what}"))) } } }
         }
     }
 }
 
 /// A rare step, with what it means.
-fn drawer(guest: &Guest, view: &LetterJson, what: What) -> Markup {
+fn drawer(context: &PageContext, view: &LetterJson, what: What) -> Markup {
     let (word, today) = (what.word(), view.standing.today);
-    let say = |id: &str| view.say(guest.speech.lang(), id, today);
+    let say = |id: &str| view.say(context.locale.lang(), id, today);
     html! {
         details {
             summary { (say(&format!("letter-if-{word}"))) }
-            form.opened method="post" action=(guest.to(&format!("{}/step", path(&view.proceeding.request)))) {
+            form.opened method="post" action=(context.to(&format!("{}/step", path(&view.proceeding.request)))) {
                 p { (say(&format!("letter-if-{word}-hint"))) }
                 @if what != What::Withdrawn {
                     div.field { label for=(word) { (say("letter-which-day")) } input type="date" id=(word) name="on" value=(String::from(today)); }
@@ -254,6 +256,6 @@ fn drawer(guest: &Guest, view: &LetterJson, what: What) -> Markup {
 }
 
 /// A label with its hint.
-fn hinted(guest: &Guest, id: &str) -> Markup {
-    html! { (guest.speech.word(id)) " " span.hint { (guest.speech.word(&format!("{id}-hint"))) } }
+fn hinted(context: &PageContext, id: &str) -> Markup {
+    html! { (context.locale.word(id)) " " span.hint { (context.locale.word(&format!("{id}-hint"))) } }
 }

@@ -17,7 +17,7 @@ use crate::{
         records::sender::ADDRESS,
         rights::shown::path,
     },
-    page::{Choice, Guest, Trouble, bdi, company_path, items, list, locked, text},
+    page::{Choice, PageContext, Trouble, bdi, company_path, items, list, locked, text},
 };
 
 const LISTED_MAX: usize = 10_000;
@@ -27,22 +27,22 @@ const LISTED_MAX: usize = 10_000;
 struct Unaddressed(Mutex<Vec<String>>);
 
 /// A box to tick for each of them. `following` are those who need no letter.
-pub async fn choices(guest: &Guest, following: &[&str]) -> Result<Markup, Trouble> {
-    let mut companies = items(&guest.get(&Url::new("/v1/companies").with("has", ADDRESS)).await?).to_vec();
+pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup, Trouble> {
+    let mut companies = items(&context.get(&Url::new("/v1/companies").with("has", ADDRESS)).await?).to_vec();
     companies.retain(|company| !following.contains(&text(&company["peer"])));
-    let speech = &guest.speech;
+    let locale = &context.locale;
     Ok(html! {
         @if !companies.is_empty() {
             fieldset.part {
-                legend { (speech.word("letter-move-who")) }
-                p { (speech.word("letter-move-how")) }
+                legend { (locale.word("letter-move-who")) }
+                p { (locale.word("letter-move-how")) }
                 div.choices {
                     @for (place, company) in companies.iter().enumerate() {
                         @let (name, is_sure) = (text(&company["who"]), list(&company["holds"]).iter().any(|hold| hold["sure"] == true));
                         @let is_confirmed = Who::deserialize(company).is_ok_and(|who| who.is_confirmed());
-                        @let hint = html! { (speech.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" })) @if !is_confirmed { " " (speech.word("letter-move-ask-where")) } };
+                        @let hint = html! { (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" })) @if !is_confirmed { " " (locale.word("letter-move-ask-where")) } };
                         // A connected company that does not follow the address was left out by the person's own choice.
-                        (Choice::new("checkbox", "letter", &format!("letter{place}"), name).checked(is_sure && company["peer"].is_null()).titled(bdi(&told_apart(speech, company)), hint))
+                        (Choice::new("checkbox", "letter", &format!("letter{place}"), name).checked(is_sure && company["peer"].is_null()).titled(bdi(&told_apart(locale, company)), hint))
                     }
                 }
             }
@@ -51,41 +51,41 @@ pub async fn choices(guest: &Guest, following: &[&str]) -> Result<Markup, Troubl
 }
 
 /// Writes a draft for each. The person reads and sends them one by one.
-pub async fn write(guest: &Guest, companies: &[&str]) -> Result<(), Trouble> {
+pub async fn write(context: &PageContext, companies: &[&str]) -> Result<(), Trouble> {
     let mut unaddressed = Vec::new();
     for who in companies {
-        let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "lang": guest.speech.lang().as_str() });
-        match guest.try_post(&Url::new("/v1/letters"), new).await {
+        let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "lang": context.locale.lang().as_str() });
+        match context.try_post(&Url::new("/v1/letters"), new).await {
             Err(ClientError::Answered(error)) if error["id"] == "letter-unconfirmed" => {
-                unaddressed.push(register::read(guest, who).await?.who.id);
+                unaddressed.push(register::read(context, who).await?.who.id);
             }
-            written => drop(written.map_err(|error| guest.refused("/move/sent", &error))?),
+            written => drop(written.map_err(|error| context.refused("/move/sent", &error))?),
         }
     }
-    *locked(&guest.page.kept::<Unaddressed>().0) = unaddressed;
+    *locked(&context.page.kept::<Unaddressed>().0) = unaddressed;
     Ok(())
 }
 
 /// A row for each such letter that was written since the address changed, and one for each that lacks a recipient.
-pub async fn rows(guest: &Guest, changed: &str) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
-    let mut letters = guest.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
+pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
+    let mut letters = context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
     letters.retain(|one| one["right"] == "rectify" && one["paths"][0] == ADDRESS && one["state"] != "withdrawn");
     letters.retain(|one| text(&one["letter"]["proceeding"]["written"]) >= changed);
     let id =
         |letter: &serde_json::Value| addressee(text(&letter["letter"]["proceeding"]["company"]), text(&letter["who"]));
-    let (mut unaddressed, mut waiting) = (locked(&guest.page.kept::<Unaddressed>().0).clone(), Vec::new());
+    let (mut unaddressed, mut waiting) = (locked(&context.page.kept::<Unaddressed>().0).clone(), Vec::new());
     unaddressed.retain(|company| letters.iter().all(|letter| id(letter) != *company));
     for id in unaddressed {
-        let company = guest.get_or_null(&Url::new("/v1/companies").part(&id)).await?;
+        let company = context.get_or_null(&Url::new("/v1/companies").part(&id)).await?;
         let Some(name) = company["company"].as_str() else { continue };
         let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS);
         waiting.push(html! {
             li {
                 div.row {
                     h2.name { a href=(company_path(&id)) { (bdi(name)) } }
-                    p.end { a href=(form.as_str()) { (guest.speech.word("letter-move-say-where")) span.unseen { " " (name) } } }
+                    p.end { a href=(form.as_str()) { (context.locale.word("letter-move-say-where")) span.unseen { " " (name) } } }
                 }
-                p { (guest.speech.word("letter-move-unaddressed")) }
+                p { (context.locale.word("letter-move-unaddressed")) }
             }
         });
     }
@@ -95,9 +95,9 @@ pub async fn rows(guest: &Guest, changed: &str) -> Result<(Vec<Markup>, Vec<Mark
             li {
                 div.row {
                     h2.name { a href=(company_path(&id(one))) { (bdi(who)) } }
-                    p.end { a href=(path(text(&one["request"]))) { (guest.speech.word(if is_draft { "letter-read" } else { "letter-back" })) span.unseen { " " (who) } } }
+                    p.end { a href=(path(text(&one["request"]))) { (context.locale.word(if is_draft { "letter-read" } else { "letter-back" })) span.unseen { " " (who) } } }
                 }
-                p { (guest.speech.word(if is_draft { "letter-move-ready" } else { "letter-move-sent" })) }
+                p { (context.locale.word(if is_draft { "letter-move-ready" } else { "letter-move-sent" })) }
             }
         }
     });
