@@ -151,8 +151,11 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     let world = World::new(engine);
     let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
     // Something that is no file keeps the reserve from being made again.
-    fs::remove_file(alice.home.join("reserve")).unwrap();
-    fs::create_dir(alice.home.join("reserve")).unwrap();
+    let reserve = alice.home.join("reserve");
+    until("a folder takes its place before the node makes it again", 20, || {
+        drop(fs::remove_file(&reserve));
+        fs::create_dir(&reserve).is_ok()
+    });
     assert_eq!(examined(&alice), "doctor-disk-no-reserve");
     // Removing it writes more than the room that is left inside the store's files.
     let fields: String = (0..250).map(|number| format!(" thing/large/f{number}=value")).collect();
