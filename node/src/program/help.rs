@@ -1,7 +1,8 @@
 //! Help, completions and man pages: one source, the command's own description, with its texts from the catalogue.
 //!
-//! A verb's text is `help-VERB`, an option's `help-VERB-OPTION` or, where several verbs share it, `help-any-OPTION`. `--help` adds what
-//! a script has to know: the JSON keys, and that text may change and JSON may not. The exit codes stand below `allod --help` and on each page of the manual.
+//! A verb's text is `help-VERB`, an option's `help-VERB-OPTION` or, where several verbs share it, `help-any-OPTION`.
+//! `--help` adds what a script has to know: the JSON keys, and that text may change and JSON may not. The exit codes
+//! stand below `allod --help` and on each page of the manual.
 
 use std::{
     fs,
@@ -23,6 +24,19 @@ use crate::{
     nouns,
 };
 
+/// The headings of `allod --help`, each with the commands that stand under it.
+const HEADINGS: [(&str, &str); 9] = [
+    ("help-group-start", "open demo init run status stop lock unlock service doctor"),
+    ("help-group-data", "me set get list history remove search query insights"),
+    ("help-group-files", "import imports collect export"),
+    ("help-group-connect", "invite accept invitations peers sync forget domain"),
+    ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
+    ("help-group-watch", "access used log watch breaches breach"),
+    ("help-group-rights", "companies rights terms agreements receipt"),
+    ("help-group-safe", "backup restore resume passphrase"),
+    ("help-group-tools", "agent mcp completions man"),
+];
+
 /// The whole command with its texts in that language.
 #[must_use]
 pub fn command(lang: Lang) -> Command {
@@ -35,7 +49,9 @@ pub fn command(lang: Lang) -> Command {
             .help(messages.word("help-any-version")),
     );
     let verbs: Vec<String> = command.get_subcommands().map(|verb| verb.get_name().to_owned()).collect();
+    let template = overview(&command, messages);
     let mut command = texts(command, "allod", messages)
+        .help_template(template)
         .after_help(format!("{}\n\n{}", messages.word("help-first-steps"), messages.word("help-exit-codes")))
         .subcommand_value_name(messages.word("help-value-command"))
         .subcommand_help_heading(messages.word("help-heading-commands"));
@@ -61,6 +77,21 @@ pub fn long(lang: Lang) -> Command {
         let after = after_help(verb.get_name(), Messages::of(lang));
         verb.after_long_help(after)
     })
+}
+
+/// The template of `allod --help`. Clap lists all commands under one heading, so each group is rendered by itself.
+fn overview(command: &Command, messages: &Messages) -> String {
+    let style = command.get_styles().get_header();
+    let heading = |id: &str| format!("{style}{}:{style:#}", messages.word(id));
+    let width = command.get_subcommands().map(|verb| verb.get_name().len()).max().unwrap_or_default();
+    let row = |verb: &str| Command::new(format!("{verb:width$}")).about(messages.word(&format!("help-{verb}")));
+    let groups = HEADINGS.map(|(id, verbs)| {
+        let group = Command::new("allod").disable_help_subcommand(true).subcommands(verbs.split(' ').map(row));
+        let rows = group.help_template("{subcommands}").render_help();
+        format!("{}\n{}\n", heading(id), rows.ansi())
+    });
+    let (usage, options) = (messages.word("help-heading-usage"), heading("help-heading-options"));
+    format!("{{about-with-newline}}\n{usage} {{usage}}\n\n{}{options}\n{{options}}{{after-help}}", groups.concat())
 }
 
 fn texts(command: Command, id: &str, messages: &Messages) -> Command {
@@ -222,6 +253,27 @@ mod tests {
                 );
             });
             assert!(lacking.is_empty(), "{lang:?} lacks {lacking:#?}");
+        }
+    }
+
+    #[test]
+    fn each_command_stands_under_one_heading_in_both_languages() {
+        let mut listed: Vec<&str> = HEADINGS.into_iter().flat_map(|(_, verbs)| verbs.split(' ')).collect();
+        let arguments = Arguments::command();
+        let mut all: Vec<&str> = arguments.get_subcommands().map(Command::get_name).collect();
+        listed.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(listed, all, "HEADINGS must name each command once");
+        for lang in Lang::ALL {
+            let (messages, help) = (Messages::of(lang), command(lang).render_help().to_string());
+            for (id, verbs) in HEADINGS {
+                assert!(messages.has(id), "{lang:?} lacks {id}");
+                let heading = format!("{}:", messages.word(id));
+                let below = help.lines().skip_while(|line| *line != heading).skip(1);
+                let rows = below.take_while(|line| !line.is_empty()).filter(|line| !line.starts_with("   "));
+                let shown: Vec<&str> = rows.filter_map(|line| line.split_whitespace().next()).collect();
+                assert_eq!(shown.join(" "), verbs, "{help}");
+            }
         }
     }
 
