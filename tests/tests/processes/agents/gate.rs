@@ -47,8 +47,8 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     };
     let line = Vec::from_iter(usage.split_whitespace().map(value)).join(" ");
     let line = if help.contains(", --yes") { line + " --yes" } else { line };
-    let listed =
-        help.lines().skip_while(|line| !line.starts_with("Commands")).skip(1).take_while(|line| !line.is_empty());
+    let listed = help.lines().take_while(|line| !line.starts_with("Arguments") && !line.starts_with("Options"));
+    let listed = listed.filter(|line| line.starts_with("  "));
     let below = listed.filter(|line| !line.starts_with("   ")).filter_map(|line| line.split_whitespace().next());
     let own = (!usage.contains("<COMMAND>")).then_some(line);
     own.into_iter().chain(below.flat_map(|word| commands(node, &format!("{words} {word}"), ask))).collect()
