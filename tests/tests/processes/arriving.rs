@@ -10,7 +10,7 @@ use allod_tests::{
 const CITY: &str = "contact/me/city";
 
 /// A person whom nobody can dial, and a shop that reads her city.
-fn lent(world: &World, ana: Node, until: &str) -> (Node, Node) {
+pub fn lent(world: &World, ana: Node, until: &str) -> (Node, Node) {
     let (ana, shop) = (ana.only_dialling().started(), world.vendor("shop"));
     pair(&shop, &ana);
     ana.does("set contact/me/city=Lyon");
@@ -19,7 +19,7 @@ fn lent(world: &World, ana: Node, until: &str) -> (Node, Node) {
     (ana, shop)
 }
 
-fn moves(ana: &Node, shop: &mut Node) {
+pub fn moves(ana: &Node, shop: &mut Node) {
     shop.stop();
     shop.listen = shop.listen.iter().map(|address| address.replace("/400", "/500")).collect();
     shop.start();
@@ -27,7 +27,7 @@ fn moves(ana: &Node, shop: &mut Node) {
 }
 
 /// The text of an invitation that is withdrawn again: only its addresses matter.
-fn invitation(inviter: &Node) -> String {
+pub fn invitation(inviter: &Node) -> String {
     inviter.begins("invite --yes --json").next_json()["invitation"].as_str().unwrap().to_owned()
 }
 

@@ -4,6 +4,7 @@ mod answers;
 mod assistant;
 mod gifts;
 mod letters;
+mod moved;
 mod other_screens;
 mod register;
 mod rules;
