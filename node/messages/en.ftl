@@ -128,9 +128,9 @@ node-outcome-unknown = { $cause ->
     } It does not know whether this change was saved.
     .try = allod doctor; then start Allod again, and see whether the change is there (allod grants, allod log)
 node-no-room-to-start = Allod cannot start, because the disk is full.
-    .try = free some space, then allod run
+    .try = stop any program that keeps filling the disk, free some space, then allod run
 node-stopped-full = Allod stopped, because the disk is full.
-    .try = free some space, then allod run
+    .try = stop any program that keeps filling the disk, free some space, then allod run
 node-import-cut-short = The disk became full during the import, so only a part of it may have come in.
     .try = free some space, then the same import again; nothing comes in twice
 node-stopping = Allod is stopping.
@@ -314,9 +314,9 @@ told-unanswered = { $peers } { $count ->
 told-suspended = { $peer } does not get this: what you lend it is paused since your data was restored.
     .try = allod resume { $peer }
 told-older-copy = { $peer } does not get this: your data is an older copy than the one it knows, and nothing more is shared with it.
-    .try = allod forget { $peer } on both computers, then connect again
+    .try = allod forget { $peer }, and ask the other side to do the same; then connect again
 told-forked = { $peer } does not get this: your histories differ, so nothing more is shared with it.
-    .try = allod forget { $peer } on both computers, then connect again
+    .try = allod forget { $peer }, and ask the other side to do the same; then connect again
 no-end = no end
 
 ## Columns.

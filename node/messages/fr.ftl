@@ -129,9 +129,9 @@ node-outcome-unknown = { $cause ->
     } Il ne sait pas si ce changement a été enregistré.
     .try = allod doctor ; puis relancer Allod, et regarder si le changement est là (allod grants, allod log)
 node-no-room-to-start = Allod ne peut pas démarrer, car le disque est plein.
-    .try = libérer de la place, puis allod run
+    .try = arrêter tout programme qui remplit le disque, libérer de la place, puis allod run
 node-stopped-full = Allod s’est arrêté, car le disque est plein.
-    .try = libérer de la place, puis allod run
+    .try = arrêter tout programme qui remplit le disque, libérer de la place, puis allod run
 node-import-cut-short = Le disque s’est rempli pendant l’import, qui n’est peut-être entré qu’en partie.
     .try = libérer de la place, puis refaire le même import ; rien n’entre deux fois
 node-stopping = Allod est en train de s’arrêter.
@@ -312,9 +312,9 @@ told-unanswered = { $peers } { $count ->
 told-suspended = { $peer } ne reçoit pas ceci : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
     .try = allod resume { $peer }
 told-older-copy = { $peer } ne reçoit pas ceci : vos données sont une copie plus ancienne que celle qu’il connaît, et plus rien n’est partagé.
-    .try = allod forget { $peer } sur les deux ordinateurs, puis vous relier de nouveau
+    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant ; puis vous relier de nouveau
 told-forked = { $peer } ne reçoit pas ceci : vos historiques divergent, et plus rien n’est partagé.
-    .try = allod forget { $peer } sur les deux ordinateurs, puis vous relier de nouveau
+    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant ; puis vous relier de nouveau
 no-end = sans fin
 
 ## Colonnes.

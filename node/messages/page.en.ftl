@@ -172,6 +172,7 @@ page-happened-used = { $peer } used { $things }{ $count ->
         [one] {""}
        *[other] {" "}{ $count } times
     }.
+page-happened-used-unknown = { $peer } used something that is not listed here.
 page-happened-read = { $peer } read { $things }.
 page-happened-lent = You lent { $things } to { $peer } { $purpose }.
 page-happened-lent-you = { $peer } told you something: { $things }.
@@ -398,7 +399,7 @@ page-company-it-asks = { $count ->
        *[other] It asks for { $count } things.
     }
 page-company-away = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when it is back.
-page-company-frozen = <b>Your data here is an older copy than the one { $peer } knows.</b> Nothing more is shared with it.
+page-company-frozen = <b>You and { $peer } have different histories.</b> Nothing more is shared with it.
 page-company-paused = <b>What you lend to { $peer } is paused</b> because your data was restored from a copy.
 page-company-pending = <b>Not connected yet:</b> it has not said yes.
 page-resume = Lend it again
@@ -421,13 +422,15 @@ page-relocated-title = Find { $peer } again
 page-relocated-lead = If { $peer } has moved, any new code of its own tells Allod where it is now.
 page-relocated-proof = Only the real { $peer } can answer. All that you lent or took back stays as it is.
 page-relocated-shows = Whoever made the code learns that you look for a company that you know. Unless it is { $peer }, it learns nothing that you lend.
+page-relocated-new-code = Ask { $peer } itself for a new code.
 page-relocated-do = Yes, this code is from { $peer }
-page-relocated-done = { $peer } has proved who it is. You are connected as before.
+page-relocated-done = { $peer } has proved who it is at its new address.
 page-doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }. Before you say yes, ask { $peer } whether it did this.
 page-doubt-backup-waits = A computer says it is { $peer }, restored from a copy that last heard from you on { $at }. It gets nothing unless you say yes. Before you say yes, ask { $peer } whether it did this.
 page-doubt-rival = On { $at } a second computer said it was { $peer }, and did not take its place. Somebody may have a copy of that data. Ask { $peer }. If a copy was stolen, end the connection and connect again.
 page-doubt-rival-let-in = On { $at } two computers said they were { $peer }, and a restored copy has since taken its place. If you do nothing, it gets what you lend within three days. Ask { $peer }.
 page-doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them. End the connection, then connect again with the real { $peer }.
+page-doubt-we-are-older = Your data here is an older copy than the one { $peer } knows. { $peer } may still read what you lent from the newer copy, even if it is not listed here. Use the newer copy if you have it. Otherwise end the connection, then connect again.
 page-doubt-we-are-replaced = { $peer } says that another computer has taken your place with a copy of your data. Nothing more is shared with { $peer }. Tell { $peer }. End the connection on both sides, then connect again.
 page-doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either. Stop Allod on your old computer. End the connection, then connect again.
 page-doubt-we-have-a-rival = On { $at } { $peer } met a second computer that said it was you. That computer has a copy of your data. If it is yours, stop Allod on the one that you no longer use. If not, end the connection and connect again.

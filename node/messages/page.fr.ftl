@@ -171,6 +171,7 @@ page-happened-used = { $peer } a utilisé { $things }{ $count ->
         [one] {""}
        *[other] {" "}{ $count } fois
     }.
+page-happened-used-unknown = { $peer } a utilisé une information qui ne figure pas ici.
 page-happened-read = { $peer } a lu { $things }.
 page-happened-lent = Vous avez prêté { $things } à { $peer } { $purpose }.
 page-happened-lent-you = { $peer } vous a dit quelque chose : { $things }.
@@ -397,11 +398,11 @@ page-company-it-asks = { $count ->
        *[other] Elle vous demande { $count } informations.
     }
 page-company-away = <b>Injoignable { $since }.</b> Ce que vous changez attend ici et partira dès son retour.
-page-company-frozen = <b>Vos données ici sont une copie plus ancienne que celle que { $peer } connaît.</b> Plus rien n’est partagé avec elle.
+page-company-frozen = <b>Votre historique et celui de { $peer } divergent.</b> Plus rien n’est partagé avec elle.
 page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données ont été restaurées.
 page-company-pending = <b>Pas encore reliée :</b> elle n’a pas dit oui.
 page-resume = Prêter de nouveau
-page-untold-title = { $peer } ne sait pas encore que le prêt de { $things } est fini
+page-untold-title = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }
 page-untold-line = { $peer } est injoignable { $since }. { $reading ->
     [until] Sa copie reste lisible { $until }.
     [over] Sa copie était lisible { $until }, et ce délai est passé.
@@ -420,13 +421,15 @@ page-relocated-title = Retrouver { $peer }
 page-relocated-lead = Si { $peer } a déménagé, n’importe lequel de ses nouveaux codes dit à Allod où la trouver.
 page-relocated-proof = Personne d’autre ne peut répondre au nom de { $peer }. Ce que vous avez prêté ou repris reste tel quel.
 page-relocated-shows = L’auteur du code apprend que vous cherchez une entreprise que vous connaissez. Si ce n’est pas { $peer }, il n’apprend rien de ce que vous prêtez.
+page-relocated-new-code = Demandez un nouveau code directement à { $peer }.
 page-relocated-do = Oui, ce code vient de { $peer }
-page-relocated-done = { $peer } a prouvé son identité. Votre relation continue comme avant.
+page-relocated-done = { $peer } a prouvé son identité à sa nouvelle adresse.
 page-doubt-paused = { $peer } dit avoir restauré ses données à partir d’une copie. Au cas où cette copie aurait été volée, vos prêts sont en pause jusqu’au { $at }. Avant de dire oui, vérifiez auprès de { $peer }.
 page-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une copie dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord. Avant de dire oui, vérifiez auprès de { $peer }.
 page-doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer }, sans prendre sa place. Quelqu’un a peut-être une copie de ses données. Demandez à { $peer }. Si une copie a été volée, mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-rival-let-in = Le { $at }, deux ordinateurs disaient être { $peer }, et une copie restaurée a pris sa place depuis. Si vous ne faites rien, elle recevra ce que vous prêtez d’ici trois jours. Demandez à { $peer }.
 page-doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre. Mettez fin à la relation, puis reliez-vous de nouveau directement à { $peer }.
+page-doubt-we-are-older = Vos données ici sont une copie plus ancienne que celle que { $peer } connaît. { $peer } lit peut-être encore ce que vous avez prêté depuis la copie plus récente, même si cela ne figure pas ici. Utilisez la copie plus récente si vous l’avez. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-we-are-replaced = { $peer } dit qu’un autre ordinateur a pris votre place avec une copie de vos données. Plus rien n’est partagé avec { $peer }. Prévenez { $peer }. Mettez fin à la relation des deux côtés, puis reliez-vous de nouveau.
 page-doubt-we-are-contested = { $peer } a rencontré deux ordinateurs qui disent être vous, et ne partage plus rien avec eux. Arrêtez Allod sur votre ancien ordinateur. Mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-we-have-a-rival = Le { $at }, { $peer } a rencontré un deuxième ordinateur qui disait être vous. Cet ordinateur a une copie de vos données. S’il est à vous, arrêtez Allod sur celui qui ne sert plus. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.

@@ -417,9 +417,14 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
         let path = dir.join(allod_core::config::FILE).display().to_string();
         return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
     }
-    let open = |must_exist| {
+    let attempt = |must_exist| {
         let _released = Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
-        allod_store::open(engine, &store_dir, must_exist).map_err(start_failure)
+        allod_store::open(engine, &store_dir, must_exist)
+    };
+    // Another program may take the space that was released before the store does.
+    let open = |must_exist| {
+        let again = |fault| if fault == StoreFault::Full { attempt(must_exist) } else { Err(fault) };
+        attempt(must_exist).or_else(again).or_else(again).map_err(start_failure)
     };
     let Some(key) = key else {
         let store_is_new = allod_store::is_absent(engine, &store_dir);

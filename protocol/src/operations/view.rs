@@ -63,6 +63,7 @@ const LINES: Lines = &[
     ("doubt-rival", &["peer", "at"]),
     ("doubt-rival-let-in", &["peer", "at"]),
     ("doubt-paused", &["peer", "at"]),
+    ("doubt-we-are-older", &["peer"]),
     ("doubt-we-are-replaced", &["peer"]),
     ("doubt-we-are-contested", &["peer"]),
     ("doubt-we-have-a-rival", &["peer", "at"]),
@@ -128,37 +129,41 @@ pub fn peer(
     })
 }
 
-/// What a peer can still read, because it has not heard that it was taken back.
+/// What a peer can still read, because it has not heard that it was taken back or removed.
 pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Untold>, StoreFault> {
-    let (own, now) = (log::own(tx, relationship)?, tx.wall());
-    let waits = own.acknowledged + 1 < own.next || !tx.scan_raw(&Key::overdue_of(relationship.id), None, 1)?.is_empty();
     // An older copy of a home knows neither what the peer has heard nor how long it reads, and says so in other words.
-    if !waits || matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
+    if matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
         return Ok(None);
     }
-    let since = log::theirs(tx, relationship)?.last_seen.unwrap_or(relationship.since);
+    let (own, now) = (log::own(tx, relationship)?, tx.wall());
+    let waits = own.acknowledged + 1 < own.next || !tx.scan_raw(&Key::overdue_of(relationship.id), None, 1)?.is_empty();
+    let grants = if waits { Grant::with(tx, relationship.id)? } else { Grant::open_with(tx, relationship.id)? };
     let mut all: Option<Untold> = None;
-    for grant in Grant::with(tx, relationship.id)?.iter().filter(|grant| grant.is_untold(&own, now)) {
-        let Some(until) = grant.readable_until(Some((since, Timestamp::NEVER))) else { continue };
-        let none = Timestamp::default();
-        let untold = all.get_or_insert(Untold {
-            selectors: Vec::new(),
-            ended: none,
-            since: since.min(now),
-            readable_until: none,
-        });
-        untold.readable_until = untold.readable_until.max(until);
-        for lent in grant.awaited().into_iter().filter_map(|place| grant.lent(place)) {
-            untold.ended = untold.ended.max(lent.taken_back.unwrap_or(now).min(now));
-            if !untold.selectors.contains(&lent.selector) {
-                untold.selectors.push(lent.selector.clone());
+    for grant in grants.iter().filter(|grant| grant.direction == Direction::Given) {
+        let awaited = if waits && grant.is_untold(&own, now) { grant.awaited() } else { Vec::new() };
+        let taken_back = awaited.into_iter().filter_map(|place| grant.lent(place));
+        let mut ended: Vec<_> =
+            taken_back.map(|lent| (lent.selector.clone(), lent.taken_back.unwrap_or(now))).collect();
+        if grant.is_active(now) && grant.delivered_through > 0 {
+            let removed = delivery::unheard_removals(tx, relationship, grant)?;
+            ended.extend(removed.into_iter().map(|selector| (selector, Timestamp::default())));
+        }
+        for (selector, at) in ended {
+            let since = log::theirs(tx, relationship)?.last_contact().unwrap_or(relationship.since);
+            let Some(until) = grant.readable_until(Some((since, Timestamp::NEVER))) else { break };
+            let (since, none) = (since.min(now), Timestamp::default());
+            let untold = all.get_or_insert(Untold { selectors: Vec::new(), ended: since, since, readable_until: none });
+            untold.readable_until = untold.readable_until.max(until);
+            untold.ended = untold.ended.max(at.min(now));
+            if !untold.selectors.contains(&selector) {
+                untold.selectors.push(selector);
             }
         }
     }
     Ok(all)
 }
 
-/// The peers that have not heard that something was taken back, by petname. Only those that lack an entry of ours are read.
+/// The peers that have not heard that something was taken back, by petname. Only those for whom something waits are read.
 #[derive(Debug)]
 pub struct AllUntold;
 
@@ -169,9 +174,11 @@ impl Task for AllUntold {
         let logs = tx.scan::<log::OwnLog>(&Key::table(Table::OwnLogs), None, usize::MAX)?;
         let behind = logs.into_iter().filter(|(_, own)| own.acknowledged + 1 < own.next).map(|(key, _)| key);
         let overdue = tx.scan_raw(&Key::table(Table::Overdue), None, usize::MAX)?.into_iter().map(|(key, _)| key);
+        let mut peers = delivery::peers_with_due_removals(tx)?;
+        peers.extend(behind.chain(overdue).map(|key| RelationshipId::from_bytes(key.sixteen(0))));
         let mut all = BTreeMap::new();
-        for key in behind.chain(overdue) {
-            if let Some(peer) = Relationship::find(tx, RelationshipId::from_bytes(key.sixteen(0)))? {
+        for id in peers {
+            if let Some(peer) = Relationship::find(tx, id)? {
                 all.extend(untold(tx, &peer)?.map(|untold| (peer.petname, untold)));
             }
         }
@@ -183,6 +190,7 @@ fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
     let frozen = match relationship.state {
         PeerState::Closed => return Vec::new(),
         PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
+        PeerState::Frozen if relationship.frozen == Some(Freeze::WeAreOlder) => Some("doubt-we-are-older"),
         _ => relationship.is_contested().then_some("doubt-contested"),
     };
     frozen.map(|id| DoubtView { id, at: None }).into_iter().chain(relationship.doubts.shown(now)).collect()
@@ -257,7 +265,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
     /// When the peer last had a head of ours: at the latest when we last heard from it.
     fn given_heard(&self, grant: &Grant) -> Result<Option<(Timestamp, Timestamp)>, StoreFault> {
         let their: Option<log::TheirLog> = self.tx.get(&Key::their_log(grant.relationship))?;
-        let at = their.and_then(|their| their.last_seen).unwrap_or(grant.not_before);
+        let at = their.and_then(|their| their.last_contact()).unwrap_or(grant.not_before);
         Ok(Some((at, Timestamp::NEVER)))
     }
 }

@@ -62,6 +62,15 @@ pub struct TheirLog {
     receipt: Option<(LogId, u64)>,
 }
 
+impl TheirLog {
+    /// The last contact, from which the peer's lease is counted.
+    ///
+    /// A clock of ours that was behind at that contact made no lease shorter, so the time of the peer's head counts too.
+    pub(crate) fn last_contact(&self) -> Option<Timestamp> {
+        self.last_seen.max(self.head.map(|head| head.at))
+    }
+}
+
 /// A head that was verified, with all entries up to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KnownHead {

@@ -37,16 +37,23 @@ impl Whereabouts {
         all
     }
 
-    /// The addresses of one dial. The first that answers wins, so their order rotates with `turn`. Where a stranger has answered, the
-    /// lists take turns, since one who took over the old address would win every time.
+    /// Returns the addresses of one dial. The first that answers wins, so their order rotates with `turn`.
+    ///
+    /// The lists are interleaved, since only the first addresses are dialled and a stranger may have written a long
+    /// one. Once a stranger has answered, the lists take turns, since one who took over an address would always win.
     pub(crate) fn to_dial(&self, told: &[String], turn: usize, met_stranger: bool) -> Vec<String> {
-        let lists = self.lists(told);
-        let (mut addresses, turn) = match lists.len() {
-            count if met_stranger && count > 1 => (lists[turn % count].to_vec(), turn / count),
-            _ => (self.all(told), turn),
-        };
-        let first = turn.checked_rem(addresses.len()).unwrap_or_default();
-        addresses.rotate_left(first);
+        let mut lists = self.lists(told);
+        let count = lists.len().max(1);
+        lists.rotate_left(turn % count);
+        lists.truncate(if met_stranger { 1 } else { count });
+        let mut addresses: Vec<String> = Vec::new();
+        for place in 0..lists.iter().map(|list| list.len()).max().unwrap_or_default() {
+            for address in lists.iter().map(|list| &list[(place + turn / count) % list.len()]) {
+                if !addresses.contains(address) {
+                    addresses.push(address.clone());
+                }
+            }
+        }
         addresses
     }
 }
@@ -63,8 +70,17 @@ mod tests {
     fn all_addresses_are_dialled_at_once_until_a_stranger_answers_at_one() {
         let (told, found) = (list("a b"), Whereabouts { invited: Vec::new(), listed: list("b c") });
         let dials = |met_stranger| [0, 1, 2, 3].map(|turn| found.to_dial(&told, turn, met_stranger).join(" "));
-        assert_eq!(dials(false), ["a b c", "b c a", "c a b", "a b c"]);
+        assert_eq!(dials(false), ["a b c", "b a c", "b c a", "c b a"]);
         assert_eq!(dials(true), ["a b", "b c", "b a", "c b"]);
         assert!(Whereabouts::default().to_dial(&[], 3, true).is_empty());
+    }
+
+    #[test]
+    fn a_long_invitation_never_crowds_out_the_addresses_that_the_peer_told() {
+        let (told, found) = (list("a b"), Whereabouts { invited: list("1 2 3 4 5 6 7 8"), listed: Vec::new() });
+        for turn in 0..32 {
+            let addresses = found.to_dial(&told, turn, false);
+            assert!(addresses.len() == 10 && told.iter().all(|own| addresses[..4].contains(own)), "{addresses:?}");
+        }
     }
 }

@@ -6,6 +6,7 @@
 //! cell that is cut again holds the same value. A record's own versions and exact times never leave: cells carry the grant's counter and the day.
 
 mod followers;
+mod removals;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,6 +14,7 @@ use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
 
 pub use self::followers::Followers;
+pub(crate) use self::removals::{peers_with_due_removals, unheard_removals};
 use crate::{
     model::{
         codec::Coded,

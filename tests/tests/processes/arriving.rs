@@ -129,6 +129,10 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
     ana.does("set contact/me/city=Nice");
     until("the newer one is told", 30, || says(&ana, "peers show shop").contains("a second computer"));
     until("the older one is told", 30, || says(&copy, "peers show shop").contains("older copy"));
+    let access = says(&copy, "access contact/me/phone");
+    assert!(access.contains("may still read") && !access.contains("Nobody gets"), "{access}");
+    let today = Http::entering(copy.does("open")["url"].as_str().unwrap()).get("/").body;
+    assert!(today.contains("may still read") && !today.contains("Nothing needs you"), "{today}");
     // Taking back on the older one makes two histories, and the shop reads nothing any more.
     copy.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "forked");

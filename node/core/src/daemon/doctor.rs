@@ -279,7 +279,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
     let online = peers.iter().filter(|peer| peer.online).count() as u64;
     let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count() as u64;
     // The most serious finding comes first.
-    doubted(peers, |id| !id.ends_with("paused"))
+    doubted(peers, |id| !id.ends_with("paused") && id != "doubt-we-are-older")
         .or_else(|| all("doctor-peers-older", &|peer| peer.state == PeerState::Frozen && peer.knows_newer))
         .or_else(|| all("doctor-peers-frozen", &|peer| peer.state == PeerState::Frozen))
         .or_else(|| restored.map(|(first, check)| check.text("peer", first)))

@@ -277,7 +277,7 @@ async fn an_address_that_cannot_be_listened_on_is_named() {
 /// a process of its own: the environment is the process's.
 #[test]
 fn a_node_does_not_start_while_sslkeylogfile_is_set() {
-    const INNER: &str = "network::tests::links::start_under_sslkeylogfile";
+    const INNER: &str = "tests::links::start_under_sslkeylogfile";
     let directory = tempfile::tempdir().unwrap();
     let file = directory.path().join("keys");
     let status = std::process::Command::new(std::env::current_exe().unwrap())

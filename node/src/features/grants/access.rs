@@ -32,7 +32,13 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let has = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
     let reads_on = |grant: &GrantJson| is_untold(grant) && untold::reading(grant.readable_until()) != "over";
     if !all.iter().any(|grant| has(grant) && grant.direction != "held" || reads_on(grant)) {
-        screen.say("no-access", &Facts::none().text("thing", forms::thing(screen, path)))?;
+        let StatusPart { older_than } = session.fetch(&Url::new("/v1/status")).await?;
+        if older_than.is_empty() {
+            screen.say("no-access", &Facts::none().text("thing", forms::thing(screen, path)))?;
+        }
+        for peer in &older_than {
+            forms::say_with_try(screen, "doubt-we-are-older", &Facts::none().text("peer", peer))?;
+        }
     }
     for grant in &all {
         let who = shown::unproven_of(session, &forms::text(&grant.peer)).await;
@@ -47,6 +53,13 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
         warn_if_unknown(session, path).await;
     }
     Ok(())
+}
+
+/// The peers that know a newer copy of this home, which may have lent them more.
+#[derive(serde::Deserialize, utoipa::ToSchema)]
+struct StatusPart {
+    #[serde(default)]
+    older_than: Vec<String>,
 }
 
 fn is_untold(grant: &GrantJson) -> bool {

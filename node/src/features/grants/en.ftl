@@ -128,7 +128,7 @@ revoke-untold = { $peer } can't be told: your data is an older copy than the one
     [yes] It can read its copy until { $until } at the latest.
    *[no] It keeps its copy.
  }
-    .try = allod forget { $peer } on both computers
+    .try = allod forget { $peer }, and ask the other side to do the same
 revoke-limits = { $peer } may remember what it read before.
 no-grants = Nothing is lent, by you or to you.
 no-use = No use has been reported.

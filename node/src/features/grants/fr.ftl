@@ -128,7 +128,7 @@ revoke-untold = Impossible d’avertir { $peer } : vos données sont une copie p
     [yes] Sa copie reste lisible jusqu’au { $until } au plus tard.
    *[no] Il garde sa copie.
  }
-    .try = allod forget { $peer } sur les deux ordinateurs
+    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant
 revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
 no-grants = Vous ne prêtez rien, et on ne vous prête rien.
 no-use = Aucune utilisation n’a été signalée.

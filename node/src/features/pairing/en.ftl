@@ -79,7 +79,7 @@ accept-missed = Allod does not reach { $peers } at present. If this invitation i
 moved-how = Allod will look for { $peer } at { $addresses }. Only the real one can answer as { $peer }.
     Whoever is there learns that you look for a company that you know, and nothing that you lend.
 moved-ask = Is this invitation from { $peer }?
-moved-done = { $peer } has proved who it is at its new address. You are connected as before.
+moved-done = { $peer } has proved who it is at its new address.
 moved-caught-up = It has now heard all that was waiting for it.
 moved-not-caught-up = It has not yet confirmed all that was waiting for it.
     .try = allod peers show { SHELL($peer) }

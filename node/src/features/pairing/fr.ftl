@@ -79,7 +79,7 @@ accept-missed = Allod ne joint pas { $peers } en ce moment. Si cette invitation 
 moved-how = Allod va chercher { $peer } à { $addresses }. Personne d’autre ne peut répondre au nom de { $peer }.
     Qui s’y trouve apprend que vous cherchez une entreprise que vous connaissez, et rien de ce que vous prêtez.
 moved-ask = Cette invitation vient-elle de { $peer } ?
-moved-done = { $peer } a prouvé son identité à sa nouvelle adresse. Votre relation continue comme avant.
+moved-done = { $peer } a prouvé son identité à sa nouvelle adresse.
 moved-caught-up = Tout ce qui attendait lui est parvenu.
 moved-not-caught-up = Tout ce qui attendait n’est pas encore confirmé.
     .try = allod peers show { SHELL($peer) }

@@ -10,6 +10,8 @@ doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer }, sans pr
     .try = demandez à { $peer } ; si une copie a été volée : allod forget { $peer }
 doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre.
     .try = allod forget { $peer }, puis reliez-vous de nouveau ; si rien n’a été volé, { $peer } peut refaire une restauration et demander votre accord
+doubt-we-are-older = Vos données ici sont une copie plus ancienne que celle que { $peer } connaît. { $peer } lit peut-être encore ce que vous avez prêté depuis la copie plus récente, même si cela ne figure pas ici.
+    .try = utilisez la copie plus récente de vos données, si vous l’avez ; sinon allod forget { $peer }, qui met fin à la lecture dès que { $peer } est joignable
 doubt-we-are-replaced = { $peer } dit qu’un autre ordinateur a pris votre place avec une copie de vos données. Plus rien n’est partagé avec { $peer }.
     .try = demandez à { $peer } de mettre fin à la relation, tapez allod forget { $peer }, puis reliez-vous de nouveau
 doubt-we-are-contested = { $peer } a rencontré deux ordinateurs qui disent être vous, et ne partage plus rien avec eux.
@@ -54,7 +56,7 @@ petname-taken = Une autre relation s’appelle déjà « { $name } ».
 older-copy = Vos données ici sont une copie plus ancienne que celle que { $peer } connaît : plus rien n’est partagé.
     .try = la copie plus récente de vos données, si vous l’avez ; sinon allod forget { $peer }, puis vous relier de nouveau
 forked = Votre historique et celui de { $peer } divergent. Les deux sont conservés, mais plus rien n’est partagé.
-    .try = allod forget { $peer } sur les deux ordinateurs, puis vous relier de nouveau
+    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant ; puis vous relier de nouveau
 peer-closed = Vous et { $peer } n’êtes plus en relation.
     .try = allod invite
 peer-too-old = { $peer } utilise une ancienne version d’Allod, qui ne sait pas lire cela. Rien n’a été envoyé.
@@ -104,7 +106,7 @@ peer-state-paired = en relation
 peer-state-offline = hors ligne
 peer-state-unreached = injoignable
 peer-state-unanswered = n’a pas répondu
-peer-untold = { $peer } ne sait pas encore que le prêt de { $things } est fini : aucun contact depuis le { $since }. { $reading ->
+peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things } : aucun contact depuis le { $since }. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $until } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $until }.
    *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.

@@ -562,7 +562,7 @@ pub fn refused_rows() -> Vec<Row> {
             7,
             "forked",
             "You and ana have different histories. Both are kept, and nothing more is shared.",
-            "allod forget ana on both computers, then connect again",
+            "allod forget ana, and ask the other side to do the same; then connect again",
         ),
         row(
             "list",

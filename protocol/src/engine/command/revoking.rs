@@ -110,7 +110,7 @@ impl Live {
         let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
         let still = still_lent(tx, relationship.id, &selectors)?;
         let their = log::theirs(tx, relationship)?;
-        let seen = if self.sessions.is_live(relationship.id) { Some(tx.wall()) } else { their.last_seen };
+        let seen = self.sessions.is_live(relationship.id).then(|| tx.wall()).max(their.last_contact());
         let heard = seen.map(|at| (at, Timestamp::NEVER));
         let lease_until = revoked.iter().filter_map(|(grant, _)| grant.readable_until(heard)).max();
         let lease_until = lease_until.filter(|end| *end != Timestamp::NEVER);

@@ -119,3 +119,19 @@ fn what_is_lent_under_a_clock_that_ran_ahead_is_read_once_it_is_right() {
     world.run_for(Duration::from_secs(700));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 }
+
+#[test]
+fn a_clock_that_was_behind_at_the_last_contact_does_not_shorten_the_lease_that_is_shown() {
+    let (mut world, alice, shop, grant) = lent_for_a_year(2_816);
+    world.set_clock_ahead(alice, -30 * DAY_MS);
+    world.run_for(Duration::from_secs(60));
+    world.cut(alice, shop);
+    world.run_for(Duration::from_secs(300));
+    world.set_clock_ahead(alice, 0);
+    let answered = world.revoke(alice, &grant).lease_until;
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
+    let shown = world.peer(alice, shop).untold.map(|untold| untold.readable_until);
+    for until in [answered, shown, world.grant_of(alice, &grant).lease_until] {
+        assert!(until > Some(world.wall(alice).after(Duration::from_secs(6 * 86_400))), "{until:?}");
+    }
+}

@@ -86,3 +86,15 @@ fn the_newer_one_is_told_of_an_older_one_that_ran_while_it_was_off() {
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-have-a-rival"]);
     assert_eq!(hindrance(&mut world, alice, "Metz"), None, "the one that is right goes on");
 }
+
+#[test]
+fn an_older_copy_says_that_the_company_may_read_what_the_newer_one_lent() {
+    let (mut world, alice, copy, shop) = copied(2_824);
+    world.set(alice, "contact/me/phone", "0612");
+    world.grant(alice, shop, ["contact/me/phone"]);
+    world.settle();
+    world.stop(alice);
+    world.start(copy);
+    world.settle();
+    assert_eq!(doubts(&mut world, copy, shop), ["doubt-we-are-older"]);
+}

@@ -184,3 +184,21 @@ fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_ses
     world.run_for(Duration::from_secs(60));
     assert!(world.peer(shop, alice).online);
 }
+
+#[test]
+fn a_removal_that_has_not_arrived_is_shown_whether_or_not_it_was_sent() {
+    for is_known_to_be_away in [false, true] {
+        let (mut world, alice, shop, _) = lent(2_809);
+        world.cut(alice, shop);
+        if is_known_to_be_away {
+            world.run_for(Duration::from_secs(600));
+        }
+        world.remove(alice, CITY);
+        assert_eq!(world.text(shop, alice, CITY), "Paris");
+        let all = world.task(alice, allod_protocol::operations::view::AllUntold).unwrap();
+        assert_eq!(all["shop"].selectors, [CITY.parse().unwrap()]);
+        world.heal();
+        world.run_for(Duration::from_secs(400));
+        assert_eq!((world.peek(shop, alice, CITY), world.peer(alice, shop).untold), (None, None));
+    }
+}
