@@ -1,3 +1,5 @@
+//! Tests of the vault and its file.
+
 use super::*;
 use crate::{
     key::sha256,

@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn what_is_too_large_to_keep_is_read_and_left_alone() {
         if !is_alone() {
-            passes_alone(":", "store::former::tests::what_is_too_large_to_keep_is_read_and_left_alone");
+            passes_alone(":", "rollback::tests::what_is_too_large_to_keep_is_read_and_left_alone");
             return;
         }
         let dir = tempfile::tempdir().unwrap();

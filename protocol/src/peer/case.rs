@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// Implemented by the table in `cases.rs` alone. A case that is missing there would lose its deadlines, and be left out of a restore.
-#[diagnostic::on_unimplemented(message = "add `{Self}` to the table in protocol/src/cases.rs")]
+#[diagnostic::on_unimplemented(message = "add `{Self}` to the table in protocol/src/dispatch/cases.rs")]
 pub trait Listed {}
 
 /// The row that each side keeps of one case.

@@ -1,3 +1,5 @@
+//! Tests of the pairing handshake.
+
 use super::*;
 use crate::{
     pairing::invitation::{DialAddress, Host, Transport},

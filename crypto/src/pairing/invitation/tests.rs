@@ -1,3 +1,5 @@
+//! Tests of how invitations are written and read.
+
 use super::*;
 use crate::{limits::INVITATION_SEARCHED_MAX_BYTES, rng::SeededRng};
 

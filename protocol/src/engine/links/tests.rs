@@ -1,3 +1,5 @@
+//! Tests of when a connection is kept and when it is closed.
+
 use std::time::Duration;
 
 use crate::{

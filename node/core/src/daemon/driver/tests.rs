@@ -1,3 +1,5 @@
+//! Tests of the driver, with a scripted engine and a store that can fail.
+
 use std::{
     collections::VecDeque,
     os::unix::fs::FileExt,

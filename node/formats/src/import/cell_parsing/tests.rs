@@ -1,3 +1,5 @@
+//! Tests of how the dates and numbers in a table's cells are parsed.
+
 use proptest::prelude::*;
 
 use super::*;

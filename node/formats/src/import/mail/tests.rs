@@ -1,3 +1,5 @@
+//! Tests of the reader of mail archives.
+
 use super::*;
 
 const PASS: &str = "Authentication-Results: mx.example; dmarc=pass\n";
