@@ -7,6 +7,8 @@
 //!
 //! `docs/PROTOCOL.md` specifies the exact layouts, and `vectors/*.json` tests them.
 
+#![forbid(unsafe_code)]
+
 /// Implements a `Debug` that prints only the type's name, so that no key can reach a log.
 macro_rules! opaque_debug {
     ($($name:ident),*) => {$(

@@ -12,6 +12,7 @@ use std::{
 };
 
 use allod_core::daemon::{SOCKET, limits::LONG_POLL};
+use allod_platform::local_socket;
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use hyper::{
     Method, Request, Response,
@@ -24,7 +25,6 @@ use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::{
     io::{AsyncRead, AsyncWrite, DuplexStream},
-    net::UnixStream,
     sync::mpsc,
     time::{sleep, timeout},
 };
@@ -233,9 +233,9 @@ impl Client {
 }
 
 /// Connects, and retries while the backlog is full: that error does not mean that no node runs.
-async fn connect(socket: &Path) -> io::Result<UnixStream> {
+async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
     loop {
-        match UnixStream::connect(socket).await {
+        match local_socket::connect(socket).await {
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => sleep(BACKLOG_PAUSE).await,
             connected => return connected,
         }
@@ -458,7 +458,7 @@ mod tests {
         socket.bind(&path).unwrap();
         let listener = socket.listen(1).unwrap();
         let mut line = Vec::new();
-        while let Ok(caller) = UnixStream::connect(&path).await {
+        while let Ok(caller) = local_socket::connect(&path).await {
             line.push(caller);
         }
         let node = async {

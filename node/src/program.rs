@@ -202,7 +202,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             });
             // A thread that waits for a line from the terminal is not waited for.
             runtime.shutdown_background();
-            allod_platform::process::restore_terminal();
+            allod_platform::terminal::restore_terminal();
             outcome
         }
     }
@@ -231,10 +231,7 @@ fn home(global: &Global) -> Done<PathBuf> {
     if let Some(home) = named.filter(|home| !home.as_os_str().is_empty()) {
         return Ok(std::path::absolute(&home).unwrap_or(home));
     }
-    use etcetera::BaseStrategy;
-    etcetera::choose_base_strategy()
-        .map(|strategy| strategy.data_dir().join("allod"))
-        .map_err(|_| CliError::usage("cli-no-home-directory", Facts::none()))
+    allod_platform::home::usual().ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))
 }
 
 /// What the daemon needs to know.

@@ -41,7 +41,7 @@ use allod_crypto::{ProtectionKind, Vault};
 use allod_network::{NetworkCommand, NetworkConfig, StartError};
 use allod_platform::{
     home::{Home, HomeError, own_user},
-    process, rng,
+    local_socket, process, rng, service,
     signals::{Farewell, Signals},
 };
 use allod_protocol::step::{
@@ -265,7 +265,7 @@ impl Daemon {
         // The failure is logged at once, in case the shutdown fails too.
         let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
         let ended = ended.inspect_err(logged);
-        notify(&[sd_notify::NotifyState::Stopping]);
+        service::report_stopping();
         if ended.is_err() {
             // Whoever was changing something on the page is told what became of it.
             let _ = timeout(GOODBYE, self.page.answered()).await;
@@ -316,7 +316,7 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_bus();
     let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
-    notify(&[sd_notify::NotifyState::Ready]);
+    service::report_ready();
     tracing::info!("ready");
     let ended = daemon.until(signals.farewell()).await;
     telling.iter().chain(&speaking).for_each(JoinHandle::abort);
@@ -379,11 +379,6 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
     out.flush()
 }
 
-fn notify(states: &[sd_notify::NotifyState<'_>]) {
-    // Without systemd there is nobody to tell.
-    let _ = sd_notify::notify(states);
-}
-
 /// Locks the home. If a node that is shutting down still holds it, this waits.
 async fn take(dir: &Path) -> Result<Home, Failure> {
     let began = Instant::now();
@@ -394,7 +389,7 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
         };
         // A node whose socket still accepts connections is not shutting down.
         let leaving = matches!(error, HomeError::InUse { .. })
-            && std::os::unix::net::UnixStream::connect(dir.join(SOCKET)).is_err()
+            && !local_socket::is_listening(&dir.join(SOCKET))
             && began.elapsed() < PREDECESSOR;
         if !leaving {
             return Err(error.into());

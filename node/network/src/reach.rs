@@ -5,6 +5,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
+use if_addrs::Interface;
 use libp2p::{Multiaddr, multiaddr::Protocol};
 
 /// The scope of an address.
@@ -101,7 +102,7 @@ pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
 
 /// Our addresses that others can dial, on interfaces that are up and have a carrier.
 pub(super) fn running() -> Vec<IpAddr> {
-    let mut own = on_interfaces(libc::IFF_UP | libc::IFF_RUNNING);
+    let mut own = on_interfaces(Interface::is_oper_up);
     own.retain(|address| matches!(Reach::of(*address), Reach::Network | Reach::World));
     own.sort_unstable();
     own.dedup();
@@ -146,7 +147,7 @@ pub(super) struct Routes {
 impl Routes {
     /// Asks the system for the current state.
     pub(super) fn now() -> Self {
-        Self { out: ways_out(), tunnels: on_interfaces(libc::IFF_POINTOPOINT) }
+        Self { out: ways_out(), tunnels: on_interfaces(Interface::is_p2p) }
     }
 
     /// Whether there is no default route.
@@ -183,41 +184,9 @@ impl Routes {
     }
 }
 
-/// Our addresses on the interfaces that have all of these flags.
-#[expect(unsafe_code, reason = "the standard library knows nothing of interfaces")]
-fn on_interfaces(flags: libc::c_int) -> Vec<IpAddr> {
-    let flags = flags.cast_unsigned();
-    let mut first = std::ptr::null_mut();
-    // SAFETY: it writes one pointer, to a list that is ours until it is given back below.
-    if unsafe { libc::getifaddrs(&raw mut first) } != 0 {
-        return Vec::new();
-    }
-    let mut found = Vec::new();
-    let mut next = first;
-    // SAFETY: each element is null at the end or valid until the list is given back.
-    while let Some(one) = unsafe { next.as_ref() } {
-        next = one.ifa_next;
-        if one.ifa_flags & flags != flags || one.ifa_addr.is_null() {
-            continue;
-        }
-        // SAFETY: the address is not null, and its family says which type it is.
-        found.extend(unsafe {
-            match i32::from((*one.ifa_addr).sa_family) {
-                libc::AF_INET => {
-                    let address = one.ifa_addr.cast::<libc::sockaddr_in>().read_unaligned();
-                    Some(IpAddr::V4(Ipv4Addr::from_bits(u32::from_be(address.sin_addr.s_addr))))
-                }
-                libc::AF_INET6 => {
-                    let address = one.ifa_addr.cast::<libc::sockaddr_in6>().read_unaligned();
-                    Some(IpAddr::V6(Ipv6Addr::from(address.sin6_addr.s6_addr)))
-                }
-                _ => None,
-            }
-        });
-    }
-    // SAFETY: the list came from `getifaddrs`, and nothing points into it any more.
-    unsafe { libc::freeifaddrs(first) };
-    found
+/// Our addresses on the interfaces that are wanted, without those that are link-local in IPv6.
+fn on_interfaces(is_wanted: fn(&Interface) -> bool) -> Vec<IpAddr> {
+    if_addrs::get_if_addrs().unwrap_or_default().into_iter().filter(is_wanted).map(|one| one.ip()).collect()
 }
 
 #[cfg(test)]

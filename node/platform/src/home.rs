@@ -7,11 +7,14 @@
 use std::{
     fs::{self, DirBuilder, File, OpenOptions, TryLockError},
     io::{self, Read, Seek, Write},
-    os::unix::fs::{DirBuilderExt, FileExt, MetadataExt, OpenOptionsExt, PermissionsExt},
+    os::unix::fs::{DirBuilderExt, FileExt, MetadataExt, OpenOptionsExt},
     path::{Path, PathBuf},
 };
 
+use etcetera::BaseStrategy;
 use zeroize::Zeroizing;
+
+use crate::file;
 
 /// The file of settings. A folder is a home once it has this file.
 pub const SETTINGS_FILE: &str = "config.toml";
@@ -19,8 +22,6 @@ pub const SETTINGS_FILE: &str = "config.toml";
 const LOCK_FILE: &str = "lock";
 /// The suffix of a file while it is being written.
 const NEW_SUFFIX: &str = ".new";
-/// Permission bits of anyone but the owner.
-const OTHERS: u32 = 0o077;
 
 /// Why a home can't be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -99,7 +100,7 @@ impl Home {
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
         confirm_private(dir)?;
         let path = dir.join(LOCK_FILE);
-        let lock = OpenOptions::new().read(true).write(true).create(true).truncate(false).mode(0o600).open(&path);
+        let lock = file::private().read(true).open(&path);
         let mut lock = lock.map_err(|error| io_error(&path, &error))?;
         match lock.try_lock() {
             Ok(()) => {}
@@ -129,13 +130,16 @@ impl Home {
     }
 }
 
+/// The home of a person who names none, in the system's folder for their data.
+#[must_use]
+pub fn usual() -> Option<PathBuf> {
+    Some(etcetera::choose_base_strategy().ok()?.data_dir().join("allod"))
+}
+
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
 pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
-    let mode = confirm_own(dir)?.permissions().mode() & 0o777;
-    if mode & OTHERS != 0 {
-        return Err(HomeError::OpenToOthers { path: dir.to_owned(), mode });
-    }
-    Ok(())
+    let shared = file::mode_if_shared(&confirm_own(dir)?);
+    shared.map_or(Ok(()), |mode| Err(HomeError::OpenToOthers { path: dir.to_owned(), mode }))
 }
 
 /// Checks that `dir` is a directory of this user's.
@@ -210,7 +214,7 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     let new = unfinished(path);
     // A temporary file that a crash left behind may have another mode.
     if_found(fs::remove_file(&new))?;
-    let written = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&new).and_then(|mut file| {
+    let written = file::private().create_new(true).open(&new).and_then(|mut file| {
         file.write_all(content)?;
         file.sync_all()
     });
@@ -241,6 +245,8 @@ pub fn own_user() -> u32 {
 
 #[cfg(test)]
 mod tests {
+    use std::os::unix::fs::PermissionsExt;
+
     use super::*;
 
     fn mode(path: &Path) -> u32 {

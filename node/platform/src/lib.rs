@@ -2,12 +2,17 @@
 
 pub mod caller;
 pub mod desktop;
+pub mod disk;
+pub mod file;
 pub mod home;
 #[doc(hidden)]
 pub mod isolation;
+pub mod local_socket;
 pub mod process;
 pub mod sandbox;
+pub mod service;
 pub mod signals;
+pub mod terminal;
 
 use rand_core::{CryptoRng, UnwrapErr};
 

@@ -1,17 +1,9 @@
 //! Hardens the process before it touches a secret. It disables core dumps and tracing, locks memory if it may, sets a private umask, raises
-//! the limit of open files, and hides panic messages. The signal and terminal calls that std lacks are here too.
+//! the limit of open files, and hides panic messages.
 
 #![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
 
-use std::{
-    fs::{self, File},
-    io,
-    os::fd::AsRawFd,
-    sync::{
-        OnceLock,
-        atomic::{AtomicBool, Ordering},
-    },
-};
+use std::{fs, io, os::unix::process::CommandExt, path::Path, process::Command};
 
 /// Disables tracing and core dumps, and makes new files private to their owner.
 pub fn keep_out_others() -> Result<(), &'static str> {
@@ -94,109 +86,30 @@ pub fn allow_files(wanted: u64) -> Option<u64> {
     Some(limit.rlim_max)
 }
 
+/// Whether this error says that the process or the system has too many open files.
+#[must_use]
+pub fn is_out_of_files(error: &io::Error) -> bool {
+    matches!(error.raw_os_error(), Some(libc::EMFILE | libc::ENFILE))
+}
+
+/// A command for a program that Ctrl-C in this terminal does not reach.
+#[must_use]
+pub fn detached(program: impl AsRef<Path>) -> Command {
+    let mut command = Command::new(program.as_ref());
+    command.process_group(0);
+    command
+}
+
+/// The login name of the person who started the process.
+#[must_use]
+pub fn user_name() -> Option<String> {
+    std::env::var("USER").ok().filter(|user| !user.is_empty())
+}
+
 /// Makes a write beyond the file size limit return an error instead of killing the process.
 pub fn survive_file_limits() {
     // SAFETY: no handler of ours is replaced, and an ignored signal runs none.
     unsafe { libc::signal(libc::SIGXFSZ, libc::SIG_IGN) };
-}
-
-/// Whether the process was started with its stdout closed.
-static WITHOUT_STDOUT: AtomicBool = AtomicBool::new(false);
-
-/// The loader calls this before the standard library puts `/dev/null` in the place of a closed stdout.
-#[cfg(target_os = "linux")]
-#[used]
-#[unsafe(link_section = ".init_array")]
-static LOOK_AT_STDOUT: extern "C" fn() = {
-    extern "C" fn look() {
-        // SAFETY: it only asks for a descriptor's flags, and takes no pointer.
-        WITHOUT_STDOUT.store(unsafe { libc::fcntl(libc::STDOUT_FILENO, libc::F_GETFD) } == -1, Ordering::Relaxed);
-    }
-    look
-};
-
-/// Whether stdout was closed at the start, as by `>&-`. Writes to it succeed all the same.
-#[must_use]
-pub fn began_without_stdout() -> bool {
-    WITHOUT_STDOUT.load(Ordering::Relaxed)
-}
-
-/// The terminal, and its settings from before a hidden prompt.
-static TERMINAL: OnceLock<(File, libc::termios)> = OnceLock::new();
-/// Whether a hidden prompt is open.
-static IS_ASKED: AtomicBool = AtomicBool::new(false);
-
-/// Restores the terminal if a hidden prompt is open. Call it before ending the process.
-pub fn restore_terminal() {
-    if let Some((terminal, former)) = TERMINAL.get().filter(|_| IS_ASKED.load(Ordering::SeqCst)) {
-        // SAFETY: reads `former`; a handler of a signal may call it (POSIX.1-2017, 2.4.3).
-        unsafe { libc::tcsetattr(terminal.as_raw_fd(), libc::TCSANOW, former) };
-    }
-}
-
-/// Restores the terminal, then lets the signal take its default action.
-extern "C" fn restore_terminal_and_die(signal: libc::c_int) {
-    restore_terminal();
-    // SAFETY: touches no memory; the handler was taken out as it was called.
-    unsafe { libc::raise(signal) };
-}
-
-/// Runs a prompt that turns off the echo, and saves the settings for [`restore_terminal`].
-pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
-    // Without a terminal there is nothing to restore.
-    if let Ok(terminal) = File::open("/dev/tty") {
-        // SAFETY: all-zero is a valid value; the call writes to it, and it outlives the call.
-        let mut former: libc::termios = unsafe { std::mem::zeroed() };
-        // SAFETY: as above.
-        if unsafe { libc::tcgetattr(terminal.as_raw_fd(), &raw mut former) } == 0 {
-            let _ = TERMINAL.set((terminal, former));
-        }
-    }
-    IS_ASKED.store(true, Ordering::SeqCst);
-    let answer = ask();
-    IS_ASKED.store(false, Ordering::SeqCst);
-    answer
-}
-
-/// Makes SIGTERM restore the terminal before it ends the process, unless the signal is already handled or ignored.
-fn restore_terminal_on_sigterm() {
-    // SAFETY: all-zero is a valid value; each call writes to or reads what it is given, which outlives it; the handler calls nothing that a
-    // handler may not.
-    unsafe {
-        let mut action: libc::sigaction = std::mem::zeroed();
-        let known = libc::sigaction(libc::SIGTERM, std::ptr::null(), &raw mut action) == 0;
-        if known && action.sa_sigaction == libc::SIG_DFL {
-            action.sa_sigaction = restore_terminal_and_die as *const () as libc::sighandler_t;
-            action.sa_flags = libc::SA_RESETHAND | libc::SA_NODEFER;
-            libc::sigaction(libc::SIGTERM, &raw const action, std::ptr::null_mut());
-        }
-    }
-}
-
-/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the terminal is restored.
-pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
-    restore_terminal_on_sigterm();
-    // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former disposition comes back.
-    let former = unsafe { libc::signal(libc::SIGINT, libc::SIG_IGN) };
-    let answer = unseen(ask);
-    // SAFETY: as above; raising a signal touches no memory.
-    unsafe {
-        libc::signal(libc::SIGINT, former);
-        if answer.as_ref().is_err_and(|error| error.kind() == io::ErrorKind::Interrupted) {
-            libc::raise(libc::SIGINT);
-        }
-    }
-    answer
-}
-
-/// Whether SIGHUP is ignored, as under `nohup`.
-#[must_use]
-pub fn outlives_its_terminal() -> bool {
-    // SAFETY: an all-zero `sigaction` is a valid one; the call writes to it, sets nothing, and it outlives the call.
-    unsafe {
-        let mut action: libc::sigaction = std::mem::zeroed();
-        libc::sigaction(libc::SIGHUP, std::ptr::null(), &raw mut action) == 0 && action.sa_sigaction == libc::SIG_IGN
-    }
 }
 
 /// The resident memory of this process, or 0 if it is unknown.

@@ -5,7 +5,7 @@ use std::io;
 
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::process;
+use crate::terminal;
 
 /// The exit code of a program that Ctrl-C ended.
 pub const INTERRUPTED: i32 = 130;
@@ -41,7 +41,7 @@ impl Signals {
     pub fn listen() -> io::Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
-            hang_up: if process::outlives_its_terminal() { None } else { Some(signal(SignalKind::hangup())?) },
+            hang_up: if terminal::outlives_its_terminal() { None } else { Some(signal(SignalKind::hangup())?) },
             interrupt: signal(SignalKind::interrupt())?,
         })
     }

@@ -2,15 +2,7 @@
 //!
 //! Only the node's own user is answered. Such a program could also stop the node, so the limits here guard against mistakes, not attacks.
 
-use std::{
-    convert::Infallible,
-    fs, io,
-    os::unix::fs::{MetadataExt, PermissionsExt},
-    path::{Path, PathBuf},
-    pin::pin,
-    sync::Arc,
-    time::Duration,
-};
+use std::{convert::Infallible, path::Path, pin::pin, sync::Arc, time::Duration};
 
 use allod_core::{
     daemon::{
@@ -19,6 +11,7 @@ use allod_core::{
     },
     failure::{Failure, NodeRefusal},
 };
+use allod_platform::local_socket::{self, Listener};
 use axum::{
     Router,
     body::Body,
@@ -30,7 +23,6 @@ use hyper::{body::Incoming, server::conn::http1, service::service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::{
     io::{AsyncRead, AsyncWrite, AsyncWriteExt, DuplexStream},
-    net::{UnixListener, UnixStream},
     sync::{Notify, mpsc, watch},
     task::JoinSet,
     time::Instant,
@@ -62,16 +54,8 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
 /// The control socket, bound. It is removed when this is dropped.
 #[derive(Debug)]
 pub struct Socket {
-    listener: UnixListener,
-    path: PathBuf,
-    /// The device and inode of its file, since another socket may take over the path.
-    file: Option<(u64, u64)>,
+    listener: Listener,
     gone: Arc<Notify>,
-}
-
-/// The device and inode at a path, without following links.
-fn file_at(path: &Path) -> Option<(u64, u64)> {
-    fs::symlink_metadata(path).ok().map(|metadata| (metadata.dev(), metadata.ino()))
 }
 
 impl Socket {
@@ -80,18 +64,9 @@ impl Socket {
     pub fn bind(path: &Path) -> Result<Self, Failure> {
         allod_core::daemon::init::confirm_socket_path(path)?;
         let shown = || path.display().to_string();
-        let bound = || -> io::Result<UnixListener> {
-            match fs::remove_file(path) {
-                Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
-                _ => {}
-            }
-            let listener = UnixListener::bind(path)?;
-            // Between the two lines the home's own mode keeps others out.
-            fs::set_permissions(path, fs::Permissions::from_mode(0o600))?;
-            Ok(listener)
-        };
-        let listener = bound().map_err(|error| NodeRefusal::HomeIo { path: shown(), detail: error.to_string() })?;
-        Ok(Self { listener, file: file_at(path), path: path.to_owned(), gone: Arc::default() })
+        let listener =
+            Listener::bind(path).map_err(|error| NodeRefusal::HomeIo { path: shown(), detail: error.to_string() })?;
+        Ok(Self { listener, gone: Arc::default() })
     }
 
     /// Notify this when the socket's file was deleted, and the socket is bound again.
@@ -101,7 +76,7 @@ impl Socket {
     }
 
     fn bind_again(&mut self) {
-        match Self::bind(&self.path) {
+        match Self::bind(self.path()) {
             Ok(mut again) => {
                 tracing::warn!("the control socket was gone, and is there again");
                 again.gone = self.gone();
@@ -114,16 +89,7 @@ impl Socket {
     /// Its path.
     #[must_use]
     pub fn path(&self) -> &Path {
-        &self.path
-    }
-}
-
-impl Drop for Socket {
-    fn drop(&mut self) {
-        // A file that stays behind does no harm: the next start replaces it.
-        if self.file.is_some() && self.file == file_at(&self.path) {
-            let _ = fs::remove_file(&self.path);
-        }
+        self.listener.path()
     }
 }
 
@@ -142,7 +108,7 @@ pub async fn serve(mut socket: Socket, owner: u32, router: Router, pace: Pace, m
             _ = stopping.wait_for(|stopping| *stopping) => break,
         };
         let stream = match accepted {
-            Ok((stream, _)) => stream,
+            Ok(stream) => stream,
             Err(error) => {
                 if let Some(times) = kept_out.count() {
                     tracing::warn!(why = %error, times, "a caller could not be let in");
@@ -151,7 +117,7 @@ pub async fn serve(mut socket: Socket, owner: u32, router: Router, pace: Pace, m
                 continue;
             }
         };
-        if stream.peer_cred().map(|caller| caller.uid()).ok() != Some(owner) {
+        if local_socket::peer_user(&stream) != Some(owner) {
             if let Some(times) = foreign.count() {
                 tracing::warn!(times, "a caller of another user was cut off");
             }
@@ -179,7 +145,7 @@ pub fn serve_inside(router: Router, stopping: watch::Receiver<bool>) -> mpsc::Se
     callers
 }
 
-async fn turn_away(mut stream: UnixStream, pace: Pace) {
+async fn turn_away(mut stream: local_socket::Stream, pace: Pace) {
     let error = ErrorJson::of(&NodeRefusal::OtherUser {}.into());
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
     let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
@@ -257,7 +223,7 @@ async fn take(parts: &Parts, mut body: Incoming, pace: Pace) -> Result<Zeroizing
 
 #[cfg(test)]
 mod tests {
-    use allod_core::daemon::init::SOCKET_PATH_MAX_BYTES;
+    use std::{fs, os::unix::fs::PermissionsExt};
 
     use super::*;
 
@@ -269,7 +235,7 @@ mod tests {
         let path = outside.path().join("control.sock");
         let socket = Socket::bind(&path).unwrap();
         assert_eq!(fs::metadata(socket.path()).unwrap().permissions().mode() & 0o777, 0o600);
-        let room = SOCKET_PATH_MAX_BYTES - outside.path().as_os_str().len() - 1;
+        let room = local_socket::PATH_MAX_BYTES - outside.path().as_os_str().len() - 1;
         assert!(Socket::bind(&outside.path().join("s".repeat(room))).is_ok());
         let failure = Socket::bind(&outside.path().join("s".repeat(room + 1))).unwrap_err();
         assert_eq!(failure.id, "node-socket-path-too-long");

@@ -7,7 +7,6 @@ use std::{
     collections::BTreeSet,
     fs::File,
     io::{self, BufRead, IsTerminal, Read, Write},
-    os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
 };
 
@@ -16,7 +15,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_crypto::Phrase;
-use allod_platform::process;
+use allod_platform::{file::others_can_read, service, terminal};
 use allod_protocol::model::refusal::Code;
 use zeroize::Zeroizing;
 
@@ -70,14 +69,14 @@ pub fn is_attended() -> bool {
 
 /// A terminal that shows a question and takes an answer, whatever stdin is.
 fn has_keyboard() -> bool {
-    io::stderr().is_terminal() && File::open("/dev/tty").is_ok()
+    io::stderr().is_terminal() && terminal::is_present()
 }
 
 /// Asks for the passphrase when the daemon needs it, if there is someone to ask.
 #[must_use]
 pub fn prompt(question: String) -> Option<Prompt> {
     has_keyboard().then(|| -> Prompt {
-        Box::new(move || process::interrupted_after(|| rpassword::prompt_password(question)).map(Zeroizing::new))
+        Box::new(move || terminal::interrupted_after(|| rpassword::prompt_password(question)).map(Zeroizing::new))
     })
 }
 
@@ -142,8 +141,7 @@ impl Source {
         if let Some(file) = file {
             return Ok(Self::File(file.to_owned()));
         }
-        let credential =
-            std::env::var_os("CREDENTIALS_DIRECTORY").map(|directory| Path::new(&directory).join(CREDENTIAL));
+        let credential = service::credentials().map(|directory| directory.join(CREDENTIAL));
         if let Some(credential) = credential.filter(|path| path.exists()) {
             return Ok(Self::File(credential));
         }
@@ -194,14 +192,14 @@ fn is_weak(passphrase: &str) -> bool {
 
 /// Says that others on this machine can read the passphrase in this file.
 pub fn warn_of_open_file(screen: &Screen, path: &Path) {
-    if path.metadata().is_ok_and(|about| about.is_file() && about.permissions().mode() & 0o044 != 0) {
+    if path.metadata().is_ok_and(|about| about.is_file() && others_can_read(&about)) {
         screen.remark("passphrase-file-open", &Facts::none().text("path", path.display().to_string()));
     }
 }
 
 /// Asks for a secret, without echo.
 pub async fn hidden(question: String) -> Done<Zeroizing<String>> {
-    blocking(move || process::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
+    blocking(move || terminal::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
 }
 
 /// The 24 words: from this file, or the terminal, or stdin where it is a pipe.

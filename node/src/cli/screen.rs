@@ -13,7 +13,7 @@ use std::{
 };
 
 use allod_formats::time_text;
-use allod_platform::process;
+use allod_platform::terminal;
 use allod_protocol::model::{id::abridged, purpose::Purpose, time::Timestamp};
 use comfy_table::{Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets};
 use jiff::tz::TimeZone;
@@ -134,7 +134,7 @@ impl Screen {
             colour: io::stdout().is_terminal() && !named("NO_COLOR") && !dumb,
             columns,
             zone: TimeZone::system(),
-            is_unread: process::began_without_stdout().into(),
+            is_unread: terminal::began_without_stdout().into(),
         }
     }
 

@@ -7,10 +7,12 @@ use std::{
 };
 
 use allod_core::daemon::{Initialised, init::Unfinished};
-use allod_platform::home::own_user;
+use allod_platform::{
+    home::own_user,
+    local_socket::{self, Listener},
+};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
-    net::{UnixListener, UnixStream},
     sync::oneshot,
 };
 use zeroize::Zeroizing;
@@ -58,10 +60,10 @@ impl FirstVisit {
 
     /// Hands out new links for as long as the visit lasts, so that a person who closed the browser goes on where they were.
     pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
-        let listener = UnixListener::bind(socket(&page.0.home));
+        let listener = Listener::bind_named(&socket(&page.0.home));
         tokio::spawn(async move {
             while let Ok(listener) = &listener
-                && let Ok((mut stream, _)) = listener.accept().await
+                && let Ok(mut stream) = listener.accept().await
             {
                 if is_own(&stream)
                     && let Ok(link) = page.link().await
@@ -74,7 +76,7 @@ impl FirstVisit {
 
     /// A link to the visit that another process serves for this home, if there is one.
     pub async fn link_to(home: &Path) -> Option<String> {
-        let stream = UnixStream::connect(socket(home)).await.ok().filter(is_own)?;
+        let stream = local_socket::connect_named(&socket(home)).await.ok().filter(is_own)?;
         let mut link = String::new();
         tokio::time::timeout(START_WITHIN, stream.take(1_024).read_to_string(&mut link)).await.ok()?.ok()?;
         Some(link).filter(|link| !link.is_empty())
@@ -90,9 +92,9 @@ impl FirstVisit {
 /// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the other is.
 fn socket(home: &Path) -> String {
     let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
-    format!("\0allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))
+    format!("allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))
 }
 
-fn is_own(stream: &UnixStream) -> bool {
-    stream.peer_cred().is_ok_and(|peer| peer.uid() == own_user())
+fn is_own(stream: &local_socket::Stream) -> bool {
+    local_socket::peer_user(stream) == Some(own_user())
 }

@@ -7,11 +7,12 @@
 //! Writes alternate between two slots, so a torn write leaves one intact. An inconsistent slot is ignored.
 
 use std::{
-    fs::{self, File, OpenOptions},
+    fs::{self, File},
     io,
-    os::unix::fs::{FileExt, OpenOptionsExt},
     path::Path,
 };
+
+use allod_platform::file::{self, Positioned};
 
 const FILE: &str = "commits";
 /// A slot holds the count and its bitwise complement. Bytes.
@@ -30,7 +31,7 @@ impl Tally {
         let path = dir.join(FILE);
         let stored = stored(dir)?;
         let at_least = highest(&stored);
-        let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(&path)?;
+        let file = file::private().open(&path)?;
         if stored.len() != 2 * SLOT_BYTES {
             // The space is allocated now, since the disk may be full later.
             file.set_len(0)?;

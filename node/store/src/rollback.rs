@@ -5,13 +5,15 @@
 //! fails.
 
 use std::{
-    fs::{self, File, OpenOptions},
+    fs::{self, File},
     io,
-    os::unix::fs::{FileExt, OpenOptionsExt},
     path::{Path, PathBuf},
 };
 
-use allod_platform::home;
+use allod_platform::{
+    file::{self, Positioned},
+    home,
+};
 
 /// The largest store that is kept in memory. Larger ones are only read. Bytes.
 pub(super) const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
@@ -72,7 +74,7 @@ impl Former {
 
 /// Rewrites only the chunks that differ, in place, so that it works on a full disk.
 fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
-    let file = OpenOptions::new().read(true).write(true).create(true).truncate(false).mode(0o600).open(path)?;
+    let file = file::private().read(true).open(path)?;
     file.set_len(content.len() as u64)?;
     let mut differing = Vec::new();
     pieces(&file, |piece, at| {
@@ -146,7 +148,7 @@ mod tests {
     #[test]
     fn what_is_too_large_to_keep_is_read_and_left_alone() {
         if !is_alone() {
-            passes_alone(":", "store::former::tests::what_is_too_large_to_keep_is_read_and_left_alone");
+            passes_alone(":", "rollback::tests::what_is_too_large_to_keep_is_read_and_left_alone");
             return;
         }
         let dir = tempfile::tempdir().unwrap();

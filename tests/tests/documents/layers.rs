@@ -13,7 +13,7 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-const CRATES: [&str; 8] =
+pub const CRATES: [&str; 8] =
     ["crypto", "protocol", "node", "node/core", "node/formats", "node/network", "node/platform", "node/store"];
 
 fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {

@@ -8,10 +8,7 @@ use std::{
 
 use allod_crypto::Vault;
 use allod_protocol::step::table::Table;
-use allod_tests::{
-    attacker::simulated::Exposed,
-    process::{Engine, Node, Outcome, World, canary, memory::Memory, pair, raw_store::opened, until},
-};
+use allod_tests::process::{Engine, Node, Outcome, World, canary, memory::Memory, pair, raw_store::opened, until};
 use serde_json::Value;
 
 on_both_engines![

@@ -5,15 +5,13 @@
 //! missing reserve.
 
 use std::{
-    fs::{self, File, OpenOptions},
-    io,
-    os::unix::fs::{MetadataExt, OpenOptionsExt},
+    fs::{self, File},
+    io::{self, ErrorKind},
     path::{Path, PathBuf},
     sync::Arc,
 };
 
-use allod_platform::home::Pinned;
-use rustix::{fs::FallocateFlags, io::Errno};
+use allod_platform::{disk, file, home::Pinned};
 
 use super::{
     disk_space::Space,
@@ -68,7 +66,7 @@ impl Reserve {
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
         let about = fs::symlink_metadata(self.home.join(FILE)).ok();
-        about.filter(|about| about.is_file() && about.blocks() * 512 >= about.len()).map_or(0, |about| about.len())
+        about.filter(|about| about.is_file() && disk::is_allocated(about)).map_or(0, |about| about.len())
     }
 
     /// It does not go by the free space, which leaves out what root may still use.
@@ -80,9 +78,9 @@ impl Reserve {
         let Ok(file) = self.open() else { return };
         let mut piece = wanted - held;
         while piece >= BLOCK_BYTES {
-            match rustix::fs::fallocate(&file, FallocateFlags::empty(), held, piece) {
+            match disk::allocate(&file, held, piece).map_err(|error| error.kind()) {
                 Ok(()) => held += piece,
-                Err(Errno::NOSPC | Errno::DQUOT) => piece = piece / 2 / BLOCK_BYTES * BLOCK_BYTES,
+                Err(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => piece = piece / 2 / BLOCK_BYTES * BLOCK_BYTES,
                 Err(_) => return,
             }
             piece = piece.min(wanted - held);
@@ -92,10 +90,9 @@ impl Reserve {
     fn open(&self) -> io::Result<File> {
         // Another home in the place of ours is left alone, and so is the target of a link.
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
-            return Err(io::ErrorKind::NotFound.into());
+            return Err(ErrorKind::NotFound.into());
         }
-        let (flags, path) = (libc::O_NOFOLLOW | libc::O_NONBLOCK, self.home.join(FILE));
-        OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).custom_flags(flags).open(path)
+        file::open_unfollowed(&self.home.join(FILE))
     }
 }
 
@@ -109,6 +106,8 @@ impl Drop for Released {
 
 #[cfg(test)]
 mod tests {
+    use std::os::unix::fs::MetadataExt;
+
     use super::*;
 
     #[test]

@@ -3,6 +3,7 @@
 
 use std::path::Path;
 
+use allod_platform::disk;
 use allod_protocol::step::event::Event;
 
 use super::limits::{FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
@@ -19,13 +20,7 @@ impl Space {
     /// The space under this directory; `None` if the system does not tell.
     #[must_use]
     pub fn under(dir: &Path) -> Option<Self> {
-        rustix::fs::statvfs(dir).ok().map(Self::told)
-    }
-
-    fn told(told: rustix::fs::StatVfs) -> Self {
-        let bytes = |blocks: u64| blocks.saturating_mul(told.f_frsize);
-        // Not `f_bfree`: some file systems keep a twentieth for root.
-        Self { free_bytes: bytes(told.f_bavail), whole_bytes: bytes(told.f_blocks) }
+        disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self { free_bytes, whole_bytes })
     }
 
     /// The free space that peers must leave to the owner, or 0 if the file system reports no size.
@@ -153,8 +148,5 @@ mod tests {
         let space = Space::under(outside.path()).unwrap();
         assert!(space.whole_bytes > space.free_bytes && space.free_bytes > 0);
         assert_eq!(Space::under(&outside.path().join("nowhere")), None);
-        let mut told = rustix::fs::statvfs(outside.path()).unwrap();
-        (told.f_frsize, told.f_blocks, told.f_bfree, told.f_bavail) = (512, 100, 7, 2);
-        assert_eq!(Space::told(told), Space { free_bytes: 1_024, whole_bytes: 51_200 }, "what is root's is not free");
     }
 }

@@ -1,13 +1,13 @@
 //! The checks of `doctor`. Each covers a common problem and says how to fix it.
 
 use std::{
-    os::unix::fs::PermissionsExt,
     path::Path,
     time::{Duration, SystemTime},
 };
 
 use allod_network::{any_public, only_here, ports};
 use allod_platform::{
+    file::mode_if_shared,
     home::{HomeError, confirm_private},
     process, rng,
 };
@@ -129,9 +129,7 @@ fn home(home: &Path) -> Check {
     }
     for file in [vault_file::FILE, config::FILE, super::SOCKET] {
         let path = home.join(file);
-        let Ok(metadata) = path.metadata() else { continue };
-        let mode = metadata.permissions().mode() & 0o777;
-        if mode & 0o077 != 0 {
+        if let Some(mode) = path.metadata().ok().as_ref().and_then(mode_if_shared) {
             return open_to_others(NAME, &path, mode);
         }
     }
@@ -308,7 +306,7 @@ fn memory() -> Check {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
+    use std::{fs, os::unix::fs::PermissionsExt};
 
     use allod_protocol::model::time::Timestamp;
 

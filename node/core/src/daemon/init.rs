@@ -6,16 +6,16 @@
 
 use std::{
     fs, io,
-    os::unix::fs::PermissionsExt,
     path::{Path, PathBuf},
 };
 
 use allod_crypto::{Protection, Vault};
 use allod_network::ports;
 use allod_platform::{
+    file::make_directory_private,
     home,
     home::{Home, create_directory, replace_file, sync_directory},
-    rng,
+    local_socket, rng,
 };
 use allod_protocol::{model::limits::PETNAME_MAX_BYTES, peer::petname::is_own_name, step::command::NodeKind};
 use rand_core::CryptoRng;
@@ -95,7 +95,7 @@ impl Unfinished {
         home::confirm_own(dir)?;
         if entries(dir).map_err(io)?.is_empty() {
             // An empty directory that someone made for us beforehand.
-            fs::set_permissions(dir, fs::Permissions::from_mode(0o700)).map_err(io)?;
+            make_directory_private(dir).map_err(io)?;
         }
         Self::take(dir, found)
     }
@@ -209,20 +209,21 @@ fn shown(path: &Path) -> String {
     path.display().to_string()
 }
 
-/// The longest path of a socket, by the size of `sun_path` in the kernel, without its closing zero.
-pub const SOCKET_PATH_MAX_BYTES: usize = 107;
-
 /// Checks that the path is short enough for a Unix socket.
 pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
-    if path.as_os_str().len() <= SOCKET_PATH_MAX_BYTES {
+    if path.as_os_str().len() <= local_socket::PATH_MAX_BYTES {
         return Ok(());
     }
     let path = path.display().to_string();
-    Err(NodeRefusal::SocketPathTooLong { path, most: SOCKET_PATH_MAX_BYTES as u64 }.into())
+    Err(NodeRefusal::SocketPathTooLong { path, most: local_socket::PATH_MAX_BYTES as u64 }.into())
 }
 
 #[cfg(test)]
 mod tests {
+    use std::{os::unix::fs::PermissionsExt, process::Command};
+
+    use allod_platform::isolation::{is_alone, passes_alone};
+
     use super::*;
     use crate::daemon::{
         fixtures::past_the_lock,
@@ -309,6 +310,28 @@ mod tests {
         });
         shown.unwrap();
         assert!(words == 24 && !is_half_made(&dir));
+    }
+
+    #[test]
+    fn a_finished_home_is_not_half_made_again_after_a_power_cut() {
+        if is_alone() {
+            return init(options(Path::new("home"), None), |_| Ok::<(), Failure>(())).unwrap();
+        }
+        let tried = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
+        if !tried.is_ok_and(|tried| tried.status.success()) {
+            return println!("skipped: no strace here");
+        }
+        let outside = tempfile::tempdir().unwrap();
+        let dir = outside.path().canonicalize().unwrap();
+        let strace = "strace -f -y -qq -e signal=none -e 'trace=/^unlink,fsync,fdatasync' -o trace";
+        let line = format!("cd '{}' && exec {strace} \"$0\" \"$@\" || exit", dir.display());
+        passes_alone(&line, "daemon::init::tests::a_finished_home_is_not_half_made_again_after_a_power_cut");
+        let trace = fs::read_to_string(dir.join("trace")).unwrap();
+        let lines: Vec<&str> = trace.lines().collect();
+        let removes = |line: &&str| line.contains("\"home/unfinished\"") && line.ends_with("= 0");
+        let at = lines.iter().rposition(removes).unwrap_or_else(|| panic!("the marker stays: {trace}"));
+        let home = format!("<{}>", dir.join("home").display());
+        assert!(lines[at..].iter().any(|line| line.contains("sync(") && line.contains(&home)), "{trace}");
     }
 
     #[test]

@@ -3,14 +3,13 @@
 //! If no source is available, the start fails at once instead of waiting for input.
 
 use std::{
-    env,
-    ffi::OsString,
     fs::File,
     io::{self, Read},
     path::{Path, PathBuf},
 };
 
 use allod_crypto::ProtectionKind;
+use allod_platform::service;
 use zeroize::Zeroizing;
 
 use super::{
@@ -28,29 +27,26 @@ pub struct Ways {
     pub prompt: Option<Prompt>,
 }
 
-/// systemd sets this for a service that is given credentials.
-const CREDENTIALS: &str = "CREDENTIALS_DIRECTORY";
 /// The name of our credential.
 pub const CREDENTIAL: &str = "passphrase";
 
 impl Ways {
     /// Gets the key from the first available source: the file, the credential, or the prompt.
     pub fn key(self, protection: ProtectionKind) -> Result<Key, Failure> {
-        self.key_from(protection, env::var_os(CREDENTIALS))
+        self.key_from(protection, service::credentials())
     }
 
     /// Whether [`Ways::key`] would read a file.
     #[must_use]
     pub fn has_file(&self) -> bool {
-        self.file.is_some()
-            || env::var_os(CREDENTIALS).is_some_and(|folder| Path::new(&folder).join(CREDENTIAL).exists())
+        self.file.is_some() || service::credentials().is_some_and(|folder| folder.join(CREDENTIAL).exists())
     }
 
-    fn key_from(self, protection: ProtectionKind, credentials: Option<OsString>) -> Result<Key, Failure> {
+    fn key_from(self, protection: ProtectionKind, credentials: Option<PathBuf>) -> Result<Key, Failure> {
         if protection == ProtectionKind::None {
             return Ok(Key::None);
         }
-        let credential = || Some(Path::new(&credentials?).join(CREDENTIAL)).filter(|path| path.exists());
+        let credential = || Some(credentials?.join(CREDENTIAL)).filter(|path| path.exists());
         if let Some(file) = self.file.or_else(credential) {
             return read_file(&file).map(Key::Passphrase);
         }

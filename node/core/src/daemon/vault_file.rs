@@ -14,7 +14,10 @@ use std::{
 };
 
 use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
-use allod_platform::home::{Pinned, open_file, replace_file};
+use allod_platform::{
+    home::{Pinned, open_file, replace_file},
+    process::is_out_of_files,
+};
 use rand_core::CryptoRng;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
@@ -152,8 +155,7 @@ impl VaultFile {
         }
         let began = Instant::now();
         while let Err(error) = replace_file(&self.path, bytes) {
-            let too_many_files = matches!(error.raw_os_error(), Some(libc::EMFILE | libc::ENFILE));
-            if !too_many_files || began.elapsed() > FILES_AWAITED {
+            if !is_out_of_files(&error) || began.elapsed() > FILES_AWAITED {
                 return Err(self.io(&error));
             }
             // Connections of strangers can use up all descriptors for a while.

@@ -4,7 +4,6 @@
 
 use std::{
     fs, io,
-    os::unix::process::CommandExt,
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
@@ -78,9 +77,9 @@ impl Autostart {
             Manager::Launchd => run(Command::new("launchctl").args(["load", "-w"]).arg(&self.file)),
             Manager::Xdg => {
                 let words = self.command(passphrase_file)?;
-                let mut command = Command::new(&words[0]);
+                let mut command = crate::process::detached(&words[0]);
                 command.args(&words[1..]).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
-                command.process_group(0).spawn().map(drop)
+                command.spawn().map(drop)
             }
         }
     }
@@ -111,7 +110,7 @@ impl Autostart {
 }
 
 fn is_usual(home: &Path) -> bool {
-    etcetera::choose_base_strategy().is_ok_and(|folders| home == folders.data_dir().join("allod"))
+    crate::home::usual().is_some_and(|usual| home == usual)
 }
 
 /// A command line in which every path is quoted, with a backslash before each of `signs`.

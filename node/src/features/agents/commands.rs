@@ -1,6 +1,6 @@
 //! `agent`, the answer to an assistant's ask, and the question for the passphrase that comes before other commands.
 
-use allod_platform::process;
+use allod_platform::{process, terminal};
 use allod_protocol::model::refusal::{Code, Refusal};
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -61,7 +61,7 @@ pub fn wants_passphrase(error: &ClientError) -> bool {
 
 async fn type_passphrase(session: &Session) -> Done {
     // The question goes to the terminal itself, so the output may be redirected.
-    if std::fs::File::open("/dev/tty").is_err() || !asking::is_attended() {
+    if !terminal::is_present() || !asking::is_attended() {
         return Err(CliError::failed(Code::Locked, NEEDED, Facts::none()));
     }
     process::keep_out_others().map_err(CliError::internal)?;

@@ -4,14 +4,13 @@
 
 use std::{
     collections::BTreeMap,
-    fs::{self, DirBuilder},
-    os::unix::fs::DirBuilderExt,
+    fs,
     path::{Path, PathBuf},
     sync::{Mutex, PoisonError},
 };
 
 use allod_core::{daemon::node::reached, failure::Failure};
-use allod_platform::home::own_user;
+use allod_platform::home::{create_directory, own_user};
 use allod_protocol::sharing::agent::AgentId;
 use tokio::task::AbortHandle;
 
@@ -69,7 +68,7 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     }
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
         let folder = home.join(id.short());
-        DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(|error| Failure::io(&folder, &error))?;
+        create_directory(&folder).map_err(|error| Failure::io(&folder, &error))?;
         let (socket, tools) = (Socket::bind(&path(home, id))?, super::tools::router(api.clone(), id));
         let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };
         served.insert(id, tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle());

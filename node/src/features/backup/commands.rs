@@ -2,12 +2,12 @@
 
 use std::{
     io::Write,
-    os::unix::fs::MetadataExt,
     path::{Path, PathBuf},
 };
 
 use allod_core::daemon::disk_space::Space;
 use allod_formats::time_text;
+use allod_platform::disk;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use hyper::header::CONTENT_LENGTH;
@@ -71,9 +71,8 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
 /// are mounted over a network): writing shows it there.
 fn has_room(to: &Path, size_bytes: u64, home: &Path) -> bool {
     let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let device = |directory: &Path| directory.metadata().map(|about| about.dev()).ok();
     Space::under(directory).filter(|space| space.whole_bytes > 0).is_none_or(|space| {
-        let kept = if device(directory) == device(home) { space.kept_bytes() } else { 0 };
+        let kept = if disk::is_same(directory, home) { space.kept_bytes() } else { 0 };
         size_bytes.saturating_add(kept) <= space.free_bytes
     })
 }

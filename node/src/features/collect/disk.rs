@@ -1,11 +1,11 @@
 //! What a collected folder holds, and which of its files are complete. Nothing here writes.
 
 use std::{
-    collections::HashSet,
     fs::{self, File},
-    os::unix::fs::{FileExt, MetadataExt},
-    path::{Path, PathBuf},
+    path::Path,
 };
+
+use allod_platform::file::{Positioned, modified};
 
 use super::folders::Mark;
 use crate::{api::rows::fingerprint, features::imports::files::Unopened};
@@ -32,20 +32,11 @@ pub fn look(folder: &Path, home: &Path) -> impl Iterator<Item = Seen> {
         .filter_map(Seen::of)
 }
 
-/// The files below `folder` that a program has open for writing. Without Linux's list, only a size that stays the same says so.
-pub fn being_written(folder: &Path) -> HashSet<PathBuf> {
-    let entries = |path: PathBuf| fs::read_dir(path).into_iter().flatten().flatten();
-    let written = |open: fs::DirEntry| {
-        let path = fs::read_link(open.path()).ok().filter(|path| path.starts_with(folder))?;
-        (open.metadata().ok()?.mode() & 0o200 != 0).then_some(path)
-    };
-    entries("/proc".into()).flat_map(|process| entries(process.path().join("fd"))).filter_map(written).collect()
-}
-
 impl Seen {
     fn of(file: Unopened) -> Option<Self> {
         let about = fs::symlink_metadata(&file.path).ok().filter(|about| about.is_file() && about.len() > 0)?;
-        let stamp = format!("{} {} {} {}", about.len(), about.mtime(), about.mtime_nsec(), file.name);
+        let (seconds, nanoseconds) = modified(&about);
+        let stamp = format!("{} {seconds} {nanoseconds} {}", about.len(), file.name);
         Some(Self { file, stamp: fingerprint(stamp.as_bytes()), size_bytes: about.len() })
     }
 

@@ -137,7 +137,7 @@ impl<'v> Visit<'v> {
             stamps.pause = began.elapsed().min(before.look_took.unwrap_or_default()) * PAUSE_FACTOR;
             stamps.look_took = Some(began.elapsed());
             if !ready.is_empty() {
-                let open = disk::being_written(&path);
+                let open = allod_platform::file::being_written(&path);
                 ready.retain(|seen| !open.contains(&seen.file.path));
             }
             Ok((stamps, ready, gone))

@@ -72,7 +72,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
 /// What others will see: asked for, or else the user's name on this machine.
 async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
     if !asking::has_terminal() {
-        let user = std::env::var("USER").ok().filter(|user| !user.is_empty());
+        let user = allod_platform::process::user_name();
         return user.ok_or_else(|| CliError::usage("cli-no-own-name", Facts::none()));
     }
     let question = screen.text("init-ask-name", &Facts::none().text("kind", kind.as_str()));

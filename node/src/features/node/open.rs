@@ -3,11 +3,10 @@
 use std::{
     fs::File,
     io::{self, BufRead, BufReader, IsTerminal, Read, Seek},
-    os::unix::process::CommandExt,
-    process::{Command, Stdio},
+    process::Stdio,
 };
 
-use allod_platform::desktop;
+use allod_platform::{desktop, process};
 use allod_protocol::model::refusal::Code;
 use serde_json::{Value, json};
 
@@ -60,15 +59,13 @@ async fn start(session: &Session) -> Done<String> {
     let kept = faults.try_clone().map_err(CliError::internal)?;
     let program = std::env::current_exe().map_err(CliError::internal)?;
     let lang = if session.screen.lang() == Lang::French { "fr" } else { "en" };
-    let child = Command::new(program)
+    let child = process::detached(program)
         .args(["--json", "--lang", lang, "--home"])
         .arg(&session.home)
         .args(["run", "--locked", "--first-visit"])
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(faults)
-        // Ctrl-C in this terminal is not for the node.
-        .process_group(0)
         .spawn()
         .map_err(CliError::internal)?;
     let said = tokio::task::spawn_blocking(move || {

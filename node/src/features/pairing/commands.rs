@@ -5,14 +5,13 @@
 //! good while the command runs: Ctrl-C withdraws it.
 
 use std::{
-    fs::{OpenOptions, Permissions},
     io::{self, Read, Write},
-    os::unix::fs::{OpenOptionsExt, PermissionsExt},
     path::{Path, PathBuf},
 };
 
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
+use allod_platform::file;
 use allod_protocol::{
     model::{
         address::multiaddr,
@@ -164,11 +163,9 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, f
 /// The picture holds a secret while the invitation lasts: its owner alone may read it.
 fn write_picture(path: &Path, bytes: &[u8]) -> Done {
     let write = || {
-        let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(path)?;
+        let mut file = file::private().truncate(true).open(path)?;
         // The mode is that of a new file; one that was there may be open to all.
-        if file.metadata()?.is_file() {
-            file.set_permissions(Permissions::from_mode(0o600))?;
-        }
+        file::make_private(&file)?;
         file.write_all(bytes)
     };
     write().map_err(|error: io::Error| CliError::file(path, &error))

@@ -215,13 +215,10 @@ fn what_was_taken_away_does_not_come_back_with_a_power_cut() {
     assert!(output.status.success(), "{output:?}");
     let trace = fs::read_to_string(trace).unwrap();
     let lines: Vec<&str> = trace.lines().collect();
-    for (name, directory) in [("ended", "")] {
-        let (gone, synced) = (format!("\"{}\"", dir.join(name).display()), dir.join(directory));
-        let synced = format!("<{}>", synced.display().to_string().trim_end_matches('/'));
-        let taken = |line: &&str| line.contains("unlink") && line.contains(&gone) && line.ends_with("= 0");
-        let at = lines.iter().rposition(taken).unwrap_or_else(|| panic!("{name} stays: {trace}"));
-        assert!(lines[at..].iter().any(|line| line.contains("sync(") && line.contains(&synced)), "{name}: {trace}");
-    }
+    let (gone, synced) = (format!("\"{}\"", dir.join("ended").display()), format!("<{}>", dir.display()));
+    let taken = |line: &&str| line.contains("unlink") && line.contains(&gone) && line.ends_with("= 0");
+    let at = lines.iter().rposition(taken).unwrap_or_else(|| panic!("the mark stays: {trace}"));
+    assert!(lines[at..].iter().any(|line| line.contains("sync(") && line.contains(&synced)), "{trace}");
 }
 
 #[test]
