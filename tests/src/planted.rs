@@ -9,7 +9,16 @@ use std::{
 };
 
 /// Where the defences stand.
-const SOURCES: [&str; 3] = ["crypto/src", "protocol/src", "node/src"];
+const SOURCES: [&str; 8] = [
+    "crypto/src",
+    "protocol/src",
+    "node/src",
+    "node/core/src",
+    "node/formats/src",
+    "node/network/src",
+    "node/platform/src",
+    "node/store/src",
+];
 
 pub struct Planted {
     pub name: String,

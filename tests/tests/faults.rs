@@ -1,4 +1,4 @@
-//! The short forms of all faults. `.ci/long faults` runs the long ones.
+//! The short forms of all faults. `cargo xtask long faults` runs the long ones.
 //!
 //! The program `faults` does each to the release binary. What needs root, a tracer or a false clock is reported as
 //! skipped where that is missing.

@@ -25,7 +25,13 @@ use allod_tests::planted::{Planted, Sources};
 const INCREMENTAL: &str = "
 [profile.release.package]
 allod-protocol = { incremental = true, codegen-units = 256 }
+allod-platform = { incremental = true, codegen-units = 256 }
+allod-store = { incremental = true, codegen-units = 256 }
+allod-network = { incremental = true, codegen-units = 256 }
+allod-formats = { incremental = true, codegen-units = 256 }
+allod-core = { incremental = true, codegen-units = 256 }
 allod-node = { incremental = true, codegen-units = 256 }
+allod-sim = { incremental = true, codegen-units = 256 }
 allod-tests = { incremental = true, codegen-units = 256 }
 ";
 

@@ -91,7 +91,7 @@ fn the_main_job_with_a_link_that_the_browser_opens() {
 }
 
 #[test]
-#[ignore = "the long form of the tests above: .ci/long browser"]
+#[ignore = "the long form of the tests above: cargo xtask long browser"]
 fn all_screens_with_every_combination_of_habits() {
     (0..32).for_each(|bits| main_job(bits, Code::Text, true));
 }
@@ -320,7 +320,7 @@ fn hostile_names_break_no_screen() {
 }
 
 #[test]
-#[ignore = "the long form of the tests above: .ci/long browser"]
+#[ignore = "the long form of the tests above: cargo xtask long browser"]
 fn a_thousand_hostile_names_break_no_screen() {
     hostile_names(1_000);
 }

@@ -4,7 +4,7 @@ use std::{fs, path::Path, process::Command, time::Duration};
 
 use allod_formats::time_text;
 use allod_tests::process::{
-    Engine, Running, World, binary, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
+    Engine, Running, World, binary, cargo, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
 };
 use dbus::{Message, blocking::Connection, channel::Channel};
 
@@ -84,7 +84,7 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         "mkdir -p release unpacked system/var/lib/dpkg system/home; ln -s '{}' release/allod",
         binary().display()
     ));
-    output(Command::new(root().join("node/package/make")).arg("--no-build").env("CARGO_TARGET_DIR", place));
+    output(cargo().args(["xtask", "package", "--no-build"]).current_dir(root()).env("CARGO_TARGET_DIR", place));
     assert_eq!(shell("cd package; sha256sum -c SHA256SUMS").matches("OK").count(), 2);
     assert!(shell("tar -xzf package/*.tar.gz -C unpacked; unpacked/bin/allod --version").starts_with("allod"));
 
@@ -99,6 +99,7 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         "share/applications/allod.desktop",
         "share/icons/hicolor/scalable/apps/allod.svg",
         "share/bash-completion/completions/allod",
+        "share/doc/allod/docs/guide/README.md",
         "share/man/man1/allod.1.gz",
         "share/man/man1/allod-open.1.gz",
     ] {

@@ -1,0 +1,89 @@
+//! `long` runs the checks that take too long for every change.
+
+use std::{
+    fs,
+    time::{Instant, SystemTime},
+};
+
+use crate::{
+    models,
+    shell::{self, Done, built, cargo, command, root},
+};
+
+/// One check that can be run by itself.
+pub struct Part {
+    pub name: &'static str,
+    pub about: &'static str,
+    run: fn() -> Done,
+}
+
+pub static PARTS: [Part; 8] = [
+    Part { name: "links", about: "Checks the links in the code's documentation.", run: links },
+    Part { name: "older", about: "Runs the story with the kept binary on either side.", run: older },
+    Part { name: "properties", about: "Tries 20,000 new cases of each property.", run: properties },
+    Part { name: "browser", about: "Runs the long forms of the browser tests.", run: browser },
+    Part { name: "lives", about: "Simulates 10,000 new lives.", run: lives },
+    Part { name: "faults", about: "Runs the long form of each fault.", run: || ours("faults", "--soak") },
+    Part { name: "planted", about: "Checks that the tests catch each planted bug.", run: || ours("planted", "") },
+    Part { name: "models", about: "Checks the models of the protocol with Verifpal.", run: models::run },
+];
+
+/// Runs the parts that are named, or all if none is.
+pub fn run(names: &[&str]) -> Done {
+    let named = |name: &&str| {
+        let part = PARTS.iter().find(|part| part.name == *name);
+        part.ok_or_else(|| format!("There is no part \"{name}\".\ntry: cargo xtask --help"))
+    };
+    let parts: Vec<&Part> = names.iter().map(named).collect::<Result<_, _>>()?;
+    let began = Instant::now();
+    for part in if parts.is_empty() { PARTS.iter().collect() } else { parts } {
+        println!("\n== {} ({} s)", part.name, began.elapsed().as_secs());
+        (part.run)()?;
+    }
+    Ok(())
+}
+
+fn links() -> Done {
+    shell::run(cargo("doc --workspace --no-deps --document-private-items --release").env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+/// The kept binary is built from the commit that `tests/older` names.
+fn older() -> Done {
+    let commit = fs::read_to_string("tests/older")?.trim().to_owned();
+    let folder = shell::target().join("older");
+    let (kept, source) = (folder.join(format!("allod-{commit}")), folder.join("source"));
+    if !kept.exists() {
+        shell::empty_folder(&source)?;
+        shell::run(command("git", "archive -o").arg(source.join("source.tar")).arg(&commit))?;
+        shell::run(command("tar", "-xmf source.tar").current_dir(&source))?;
+        shell::run(cargo("build --release --locked --bin allod --target-dir").arg(&folder).current_dir(&source))?;
+        fs::copy(folder.join("release/allod"), &kept)?;
+    }
+    println!("The kept binary is {}", kept.display());
+    build()?;
+    let story = root().join("../shared/checks/story");
+    ["ALLOD_SHOP", "ALLOD_ALICE"].iter().try_for_each(|side| shell::run(command(&story, "").env(side, &kept)))
+}
+
+fn properties() -> Done {
+    let line = "test --release --workspace --lib --test import --test import_messages --test claims";
+    shell::run(cargo(line).env("PROPTEST_CASES", "20000"))
+}
+
+fn browser() -> Done {
+    shell::run(&mut cargo("test --release --workspace --test processes -- --ignored browser::"))
+}
+
+fn lives() -> Done {
+    ours("simulate", &format!("--seeds 10000 --from {}", SystemTime::UNIX_EPOCH.elapsed()?.as_secs() * 10_000))
+}
+
+/// Builds our programs, and runs one of them.
+fn ours(program: &str, line: &str) -> Done {
+    build()?;
+    shell::run(&mut command(built(program), line))
+}
+
+fn build() -> Done {
+    shell::run(&mut cargo("build --release --workspace --bins"))
+}
