@@ -318,8 +318,9 @@ impl std::io::Write for Log {
 async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
     let log = Log::default();
     let kept = log.clone();
-    let filter = tracing_subscriber::EnvFilter::new("allod_network=trace");
-    let subscriber = tracing_subscriber::fmt().with_env_filter(filter).with_writer(move || kept.clone()).finish();
+    let ours = tracing_subscriber::filter::Targets::new().with_target("allod_network", tracing::Level::TRACE);
+    let lines = tracing_subscriber::fmt().with_max_level(tracing::Level::TRACE).with_writer(move || kept.clone());
+    let subscriber = tracing_subscriber::layer::SubscriberExt::with(lines.finish(), ours);
     let _guard = tracing::subscriber::set_default(subscriber);
     let mut node = Node::carrier(TCP).await;
     let mut raw = Raw::connected(&node.addresses[0]).await;
