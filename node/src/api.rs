@@ -32,6 +32,7 @@ pub mod document;
 pub mod errors;
 pub mod gate;
 pub mod input;
+pub mod json;
 pub mod reply;
 pub(crate) mod rows;
 mod rules;

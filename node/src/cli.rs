@@ -9,6 +9,7 @@ pub mod arguments;
 pub mod asking;
 pub mod error;
 pub mod forms;
+pub mod letter_files;
 pub mod listing;
 pub mod new_file;
 pub mod notes;
@@ -78,7 +79,7 @@ impl Session {
     pub fn explain(&self, error: ClientError) -> CliError {
         let home = Facts::none().text("home", self.home.display().to_string());
         match error {
-            ClientError::Answered(error) => Failure::from_json(&error).into(),
+            ClientError::Answered(error) => Failure::from(*error).into(),
             ClientError::NotRunning if self.has_home() => CliError::failed(Code::NotRunning, "cli-not-running", home),
             ClientError::NotRunning => CliError::failed(Code::NotRunning, "cli-no-node-here", home),
             ClientError::Refused(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {

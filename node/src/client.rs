@@ -12,6 +12,7 @@ use std::{
 };
 
 use allod_core::daemon::{SOCKET, limits::LONG_POLL};
+use futures::FutureExt;
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use hyper::{
     Method, Request, Response,
@@ -21,6 +22,7 @@ use hyper::{
     http::request::Builder,
 };
 use hyper_util::rt::TokioIo;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 use tokio::{
     io::{AsyncRead, AsyncWrite, DuplexStream},
@@ -30,7 +32,13 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
-use crate::{api::gate, messages::Lang};
+use crate::{
+    api::{
+        errors::{ErrorBody, ErrorJson},
+        gate,
+    },
+    messages::Lang,
+};
 
 /// Connecting on one machine is immediate, unless the node hangs.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);
@@ -65,7 +73,15 @@ pub enum ClientError {
     /// The connection broke, or what came is not an answer.
     Broken(String),
     /// The node's own error object.
-    Answered(Box<Value>),
+    Answered(Box<ErrorBody>),
+}
+
+impl ClientError {
+    /// Whether the node refused only because an assistant is connected.
+    #[must_use]
+    pub fn wants_passphrase(&self) -> bool {
+        matches!(self, Self::Answered(error) if error.id == gate::NEEDED)
+    }
 }
 
 /// What a request carries.
@@ -174,6 +190,11 @@ impl Client {
         self.call(Method::GET, url, Body::None, ANSWER_DEADLINE).await
     }
 
+    /// `GET`, and its answer in the route's type.
+    pub async fn fetch<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
+        read(self.get(url).boxed().await?)
+    }
+
     /// `POST`, and its JSON.
     pub async fn post(&self, url: &Url, body: Value) -> Result<Value, ClientError> {
         self.call(Method::POST, url, Body::Json(body), ANSWER_DEADLINE).await
@@ -227,8 +248,8 @@ impl Client {
         if status.is_success() {
             return Ok(response);
         }
-        let error = read_json(response).await?.get_mut("error").map(Value::take).filter(Value::is_object);
-        Err(error.map_or_else(|| broken(status), |error| ClientError::Answered(Box::new(error))))
+        let refusal = read::<ErrorJson>(read_json(response).await?);
+        Err(refusal.map_or_else(|_| broken(status), |refusal| ClientError::Answered(Box::new(refusal.error))))
     }
 }
 
@@ -240,6 +261,11 @@ async fn connect(socket: &Path) -> io::Result<UnixStream> {
             connected => return connected,
         }
     }
+}
+
+/// Reads an answer into the route's type. An answer that does not fit is [`ClientError::Broken`].
+pub fn read<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
+    serde_json::from_value(answer).map_err(broken)
 }
 
 fn broken(why: impl ToString) -> ClientError {
@@ -417,6 +443,7 @@ mod tests {
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
     use super::*;
+    use crate::api::reply::ToldJson;
 
     #[tokio::test]
     async fn half_a_file_is_an_error_and_never_a_file() {
@@ -473,6 +500,12 @@ mod tests {
         let (client, status) = (Client::new(home.path()), Url::new("/v1/status"));
         let (_caller, answer) = tokio::join!(node, client.get(&status));
         assert!(answer.unwrap().is_object());
+    }
+
+    #[test]
+    fn an_answer_that_does_not_fit_its_type_is_an_error() {
+        assert!(read::<ToldJson>(serde_json::json!({ "peer": "acme", "state": "queued" })).is_ok());
+        assert!(matches!(read::<ToldJson>(serde_json::json!({ "peer": "acme" })), Err(ClientError::Broken(_))));
     }
 
     #[test]

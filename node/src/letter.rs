@@ -4,11 +4,6 @@
 
 mod pdf;
 
-use std::{
-    io::Write,
-    path::{Path, PathBuf},
-};
-
 use axum::{
     http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
     response::{IntoResponse, Response},
@@ -19,14 +14,7 @@ use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{
-    cli::{
-        error::{CliError, Done},
-        new_file::{Former, NewFile},
-        screen::Screen,
-    },
-    messages::{Facts, Lang, Messages, plain},
-};
+use crate::messages::{Lang, Messages, plain};
 
 /// The endings of the files that a letter can be.
 pub const FORMATS: [&str; 3] = ["pdf", "eml", "txt"];
@@ -121,42 +109,6 @@ impl Letter {
         };
         attachment(&format!("{stem}.{ending}"), media, self.file(format, enclosed))
     }
-
-    /// Writes the files that [`places`] names and returns their paths. No file is replaced.
-    pub fn save(&self, screen: &Screen, to: Option<&Path>, stem: &str, enclosed: &[Self]) -> Done<Vec<String>> {
-        let mut written = Vec::new();
-        for (format, path) in places(to, stem) {
-            written.push(write_new(&path, &self.file(format, enclosed))?);
-            let missing = self.missing();
-            if format == "pdf" && !missing.is_empty() {
-                screen.note(&screen.text("letter-font-lacks", &Facts::none().text("letters", missing)));
-            }
-        }
-        Ok(written)
-    }
-}
-
-/// Where a letter's files go: `to` alone if it ends like one of the [`FORMATS`], else all three. Those are named `to`, or `stem` if `to`
-/// is a folder or absent.
-pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
-    let base = match to {
-        Some(folder) if folder.is_dir() || folder.to_string_lossy().ends_with('/') => folder.join(stem),
-        Some(file) => file.to_owned(),
-        None => stem.into(),
-    };
-    match FORMATS.into_iter().find(|format| base.extension().is_some_and(|ending| ending.eq_ignore_ascii_case(format)))
-    {
-        Some(format) => vec![(format, base)],
-        None => FORMATS.map(|format| (format, format!("{}.{format}", base.display()).into())).into(),
-    }
-}
-
-/// Writes a file that only its owner can read, and returns its path.
-pub fn write_new(path: &Path, bytes: &[u8]) -> Done<String> {
-    let mut file = NewFile::begin(path, Former::Kept)?;
-    file.write_all(bytes).map_err(|error| CliError::file(path, &error))?;
-    file.finish()?;
-    Ok(path.display().to_string())
 }
 
 /// A file that a browser saves and does not show.
@@ -186,6 +138,8 @@ pub fn long_date(date: Date, lang: Lang) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::io::Write;
+
     use mailparse::MailHeaderMap;
 
     use super::*;

@@ -38,7 +38,12 @@ impl Facts {
     /// The facts of a message in JSON. A text in exactly the form in which the control API writes times is shown as a time.
     #[must_use]
     pub fn of_json(object: &Value) -> Self {
-        let Some(object) = object.as_object() else { return Self::none() };
+        object.as_object().map_or_else(Self::none, Self::of_map)
+    }
+
+    /// The same for the members of a JSON object.
+    #[must_use]
+    pub fn of_map(object: &serde_json::Map<String, Value>) -> Self {
         object.iter().fold(Self::none(), |facts, (name, value)| match value {
             Value::Number(number) if number.as_u64().is_some() => {
                 facts.number(name.clone(), number.as_u64().unwrap_or_default())

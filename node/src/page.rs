@@ -16,7 +16,6 @@ pub(crate) mod first_visit;
 mod form;
 pub(crate) mod frame;
 pub(crate) mod happened;
-pub(crate) mod json;
 pub(crate) mod lent;
 pub(crate) mod live;
 pub(crate) mod locale;
@@ -77,15 +76,15 @@ pub(crate) use self::{
     form::{Choice, Field, search_form},
     frame::{Shown, Tab, Trouble, back, company, company_path, go, is_refusal, late, lent_row, nothing_there, tally},
     happened::{mention, mention_own, mention_theirs},
-    json::{items, list, number, text, texts, time},
     lent::{Holding, Lent, covers},
-    locale::{Locale, bdi, marked},
+    locale::{Locale, bdi, marked, time},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
     places::{company_places, data_places, record_path, take_back_path},
     records::{beside, indexed, own_details},
     route::{get, get_post, post},
     sent::Sent,
+    things::texts,
     upload::Upload,
 };
 use crate::{

@@ -14,39 +14,57 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use super::reply::time;
 use crate::messages;
 
+/// The refusal of a file that was given up. It names the file itself.
+pub const STOPPED: &str = "node-file-stopped";
+
 /// Why a request was not done.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = Error)]
 pub struct ErrorJson {
     pub error: ErrorBody,
 }
 
 /// The refusal itself.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ErrorBody {
     /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`, `lease_over`, `declined`,
     /// `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`, `already_exists` or `failed`. Others may come.
-    code: &'static str,
+    pub code: String,
     /// What happened, in English.
-    message: String,
+    #[serde(default)]
+    #[schema(required = true)]
+    pub message: String,
     /// What to try, in English.
-    r#try: String,
+    #[serde(default)]
+    #[schema(required = true)]
+    pub r#try: String,
     /// The key of these two lines in the message catalogues.
-    id: &'static str,
+    #[serde(default)]
+    #[schema(required = true)]
+    pub id: String,
     /// The facts of these two lines: texts, numbers, times in RFC 3339.
-    #[schema(value_type = Object)]
-    facts: Map<String, Value>,
+    #[serde(default)]
+    #[schema(value_type = Object, required = true)]
+    pub facts: Map<String, Value>,
     /// How a table was understood, if it was refused for a guess. It has the schema `Table`.
     #[schema(value_type = Option<Object>)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    table: Option<Box<Value>>,
+    pub table: Option<Box<Value>>,
+}
+
+impl ErrorBody {
+    /// The text of one fact. It is empty if this refusal has no such fact.
+    #[must_use]
+    pub fn fact(&self, name: &str) -> &str {
+        self.facts.get(name).and_then(Value::as_str).unwrap_or_default()
+    }
 }
 
 /// The JSON of a message's facts.
@@ -65,7 +83,8 @@ impl ErrorJson {
     pub fn of(failure: &Failure) -> Self {
         let (message, attempt) = messages::english(failure.id, &failure.facts.clone().into());
         let (facts, table) = (facts(&failure.facts), failure.table.clone());
-        Self { error: ErrorBody { code: failure.code.as_str(), message, r#try: attempt, id: failure.id, facts, table } }
+        let (code, id) = (failure.code.as_str().to_owned(), failure.id.to_owned());
+        Self { error: ErrorBody { code, message, r#try: attempt, id, facts, table } }
     }
 }
 

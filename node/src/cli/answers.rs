@@ -15,35 +15,6 @@ pub trait Answer: DeserializeOwned + ToSchema {}
 
 impl<T: DeserializeOwned + ToSchema> Answer for T {}
 
-/// A text of an answer; empty where there is none.
-pub trait Text {
-    fn as_text(&self) -> &str;
-}
-
-impl Text for str {
-    fn as_text(&self) -> &str {
-        self
-    }
-}
-
-impl Text for String {
-    fn as_text(&self) -> &str {
-        self
-    }
-}
-
-impl Text for Option<String> {
-    fn as_text(&self) -> &str {
-        self.as_deref().unwrap_or_default()
-    }
-}
-
-impl Text for Value {
-    fn as_text(&self) -> &str {
-        self.as_str().unwrap_or_default()
-    }
-}
-
 pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     T::deserialize(answer).or_else(|_| {
         let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());

@@ -11,9 +11,13 @@ use allod_protocol::model::{
     id::abridged,
     refusal::{Code, Refusal},
 };
+use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::messages::{Facts, Lang, Messages};
+use crate::{
+    api::errors::ErrorBody,
+    messages::{Facts, Lang, Messages},
+};
 
 /// What a verb returns.
 pub type Done<T = ()> = Result<T, CliError>;
@@ -52,18 +56,9 @@ impl Failure {
         Self { code, id: id.into(), facts, sent: None, table: None }
     }
 
-    /// The failure that stands in an answer's `error` or in a pairing's.
-    #[must_use]
-    pub fn from_json(error: &Value) -> Self {
-        let text = |key: &str| error[key].as_str().unwrap_or_default().to_owned();
-        let code = Code::parse(&text("code")).unwrap_or(Code::Failed);
-        Self {
-            code,
-            id: text("id"),
-            facts: Facts::of_json(&error["facts"]),
-            sent: Some((text("message"), text("try"))),
-            table: error.get("table").cloned(),
-        }
+    /// The failure that stands in a pairing's `error`.
+    pub fn from_json(error: &Value) -> Done<Self> {
+        ErrorBody::deserialize(error).map(Self::from).map_err(CliError::internal)
     }
 
     /// Its message's id.
@@ -153,6 +148,13 @@ impl CliError {
     }
 }
 
+impl From<ErrorBody> for Failure {
+    fn from(ErrorBody { code, message, r#try, id, facts, table }: ErrorBody) -> Self {
+        let (code, facts) = (Code::parse(&code).unwrap_or(Code::Failed), Facts::of_map(&facts));
+        Self { code, id, facts, sent: Some((message, r#try)), table: table.map(|table| *table) }
+    }
+}
+
 impl From<Failure> for CliError {
     fn from(failure: Failure) -> Self {
         Self::Failed(Box::new(failure))
@@ -191,7 +193,7 @@ mod tests {
             "code": "not_found", "id": "no-peer", "facts": { "name": "acme" },
             "message": "You are not connected with anyone called \"acme\".", "try": "allod peers",
         });
-        let failure = Failure::from_json(&error);
+        let failure = Failure::from_json(&error).unwrap();
         assert_eq!(failure.two_lines(Lang::French).0, "Aucune relation ne s’appelle «\u{a0}acme\u{a0}».");
         assert_eq!(failure.json()["error"]["message"], "You are not connected with anyone called \"acme\".");
         assert_eq!(CliError::from(failure).exit(), 4);
@@ -201,7 +203,7 @@ mod tests {
     fn a_message_that_this_program_does_not_know_is_printed_as_it_came() {
         let error =
             json!({ "code": "later_code", "id": "of-2031", "message": "Something new.", "try": "a newer allod" });
-        let failure = Failure::from_json(&error);
+        let failure = Failure::from_json(&error).unwrap();
         assert_eq!(failure.two_lines(Lang::French), ("Something new.".to_owned(), "a newer allod".to_owned()));
         assert_eq!(failure.code(), Code::Failed);
     }

@@ -22,12 +22,12 @@ use serde_json::Value;
 
 use super::{
     Session,
-    answers::Text,
     error::{CliError, Done},
     screen::Screen,
 };
+pub use crate::api::json::value_text as value;
 use crate::{
-    api::reply::ToldJson,
+    api::{json::Text, reply::ToldJson},
     messages::{Facts, Lang, plain},
     typed,
 };
@@ -41,20 +41,6 @@ const CELL_MAX_LETTERS: usize = 120;
 #[must_use]
 pub fn text(value: &impl Text) -> String {
     plain(value.as_text())
-}
-
-/// A value as people read it: text as it is, lists with commas, maps as `name: value`.
-#[must_use]
-pub fn value(value: &Value) -> String {
-    match value {
-        Value::Null => String::new(),
-        Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(self::value).collect::<Vec<_>>().join(", "),
-        Value::Object(pairs) => {
-            pairs.iter().map(|(name, item)| format!("{name}: {}", self::value(item))).collect::<Vec<_>>().join(", ")
-        }
-        other => other.to_string(),
-    }
 }
 
 /// Texts of a JSON list, with commas.

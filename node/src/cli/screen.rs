@@ -8,7 +8,8 @@
 //! shows something, or whose output must be seen, asks [`Screen::still_read`].
 
 use std::{
-    io::{self, IsTerminal, Write},
+    io,
+    io::{IsTerminal, Write},
     sync::atomic::{AtomicBool, Ordering},
 };
 
@@ -21,10 +22,13 @@ use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
 use super::{
-    answers::{Answer, Text, read},
+    answers::{Answer, read},
     error::{CliError, Done},
 };
-use crate::messages::{Facts, Lang, Messages, plain};
+use crate::{
+    api::json::Text,
+    messages::{Facts, Lang, Messages, plain},
+};
 
 /// Blanks between two columns.
 const GAP: u16 = 2;

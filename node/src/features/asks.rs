@@ -5,9 +5,12 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::{AskJson, AskedJson};
+use self::routes::AskedJson;
 use super::grants::routes::GrantedJson;
-use crate::{api::reply::DoneJson, cli::notes::Notes};
+use crate::{
+    api::{json::AskJson, reply::DoneJson},
+    cli::notes::Notes,
+};
 
 super::commands! {
     Ask(commands::AskArgs) => commands::ask,

@@ -8,8 +8,11 @@ pub mod page;
 pub mod revoke;
 pub mod routes;
 
-use self::routes::{GrantJson, GrantedJson, RevokedJson, UsedJson};
-use crate::cli::notes::Notes;
+use self::routes::{GrantedJson, RevokedJson};
+use crate::{
+    api::json::{GrantJson, UsedJson},
+    cli::notes::Notes,
+};
 
 super::commands! {
     Grant(commands::GrantArgs) => commands::grant,

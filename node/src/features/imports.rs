@@ -7,6 +7,7 @@ pub mod files;
 mod how;
 pub mod questions;
 pub mod routes;
+pub mod survey;
 mod table_map;
 
 use self::routes::{ImportJson, ImportedJson, UndoneJson};

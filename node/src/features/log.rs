@@ -3,8 +3,8 @@
 pub mod commands;
 pub mod routes;
 
-use self::routes::{EntryJson, VerifiedJson};
-use crate::cli::notes::Notes;
+use self::routes::VerifiedJson;
+use crate::{api::json::EntryJson, cli::notes::Notes};
 
 super::commands! {
     Log(commands::LogArgs) => commands::log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");

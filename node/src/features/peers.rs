@@ -8,8 +8,7 @@ pub mod routes;
 pub mod shown;
 pub mod untold;
 
-use self::routes::PeerJson;
-use crate::cli::notes::Notes;
+use crate::{api::json::PeerJson, cli::notes::Notes};
 
 super::commands! {
     Peers(commands::PeersArgs) => commands::peers, Notes::items::<PeerJson>().example("allod peers").reminding();

@@ -9,8 +9,8 @@ mod search_lent;
 pub mod sender;
 pub mod set;
 
-use self::routes::{FieldJson, RecordJson, RemovedJson, WrittenJson};
-use crate::cli::notes::Notes;
+use self::routes::{RecordJson, RemovedJson, WrittenJson};
+use crate::{api::json::FieldJson, cli::notes::Notes};
 
 super::commands! {
     Me(me::MeArgs) => me::me, Notes::items::<FieldJson>();

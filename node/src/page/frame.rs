@@ -9,15 +9,14 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 use maud::{Markup, PreEscaped, Render, html};
-use serde_json::Value;
 
 use super::{
     auth::{IDLE_MAX, PageContext},
     document::{LOGO, document},
-    json::text,
     locale::{Locale, bdi},
 };
 use crate::{
+    api::errors::ErrorBody,
     client::{ClientError, Url},
     messages::Facts,
 };
@@ -130,13 +129,13 @@ impl PageContext {
     pub fn trouble(&self, error: &ClientError) -> Trouble {
         let locale = &self.locale;
         let (id, status, why) = match error {
-            ClientError::Answered(error) if error["code"] == "locked" => {
+            ClientError::Answered(error) if error.code == "locked" => {
                 return go(&self.opening()).into();
             }
             ClientError::Answered(error) => {
-                let code = Code::parse(text(&error["code"])).unwrap_or(Code::Failed);
+                let code = Code::parse(&error.code).unwrap_or(Code::Failed);
                 let id = match code {
-                    _ if error["id"] == "node-outcome-unknown" => "page-trouble-stopped",
+                    _ if error.id == "node-outcome-unknown" => "page-trouble-stopped",
                     Code::NotFound => "page-trouble-gone",
                     Code::Unreachable => "page-trouble-away",
                     Code::Damaged | Code::Forked => "page-trouble-damaged",
@@ -154,7 +153,7 @@ impl PageContext {
             ClientError::Silent(_) | ClientError::Broken(_) => ("page-trouble-silent", StatusCode::BAD_GATEWAY, None),
         };
         let outcome = match error {
-            ClientError::Answered(error) if error["id"] == "node-import-cut-short" => None,
+            ClientError::Answered(error) if error.id == "node-import-cut-short" => None,
             ClientError::Answered(error) if may_have_changed(error) => Some("page-trouble-unsure"),
             ClientError::Silent(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
             _ => Some("page-trouble-safe"),
@@ -172,9 +171,9 @@ impl PageContext {
 
     /// The first of the two lines that the terminal would show: what happened.
     #[must_use]
-    pub fn reason(&self, error: &Value) -> String {
-        let known = error["id"].as_str().and_then(|id| self.locale.terminal(id, &Facts::of_json(&error["facts"])));
-        known.unwrap_or_else(|| text(&error["message"]).to_owned())
+    pub fn reason(&self, error: &ErrorBody) -> String {
+        let known = self.locale.terminal(&error.id, &Facts::of_map(&error.facts));
+        known.unwrap_or_else(|| error.message.clone())
     }
 
     /// Why the node refused a form, to be shown beside it. Any other error gets a screen of its own.
@@ -192,14 +191,14 @@ impl PageContext {
 }
 
 /// Whether the node turned a request down and changed nothing, so that its form can be shown again.
-pub fn is_refusal(error: &Value) -> bool {
-    error["code"] != "locked" && !may_have_changed(error)
+pub fn is_refusal(error: &ErrorBody) -> bool {
+    error.code != "locked" && !may_have_changed(error)
 }
 
 /// Whether the node failed in the middle of a request.
-fn may_have_changed(error: &Value) -> bool {
+fn may_have_changed(error: &ErrorBody) -> bool {
     matches!(
-        text(&error["id"]),
+        error.id.as_str(),
         "node-outcome-unknown" | "node-import-cut-short" | "node-engine-fault" | "node-stopping" | "damaged"
     )
 }

@@ -2,21 +2,22 @@
 
 use axum::Router;
 use maud::{Markup, Render, html};
-use serde_json::Value;
 
 use super::{
     Page,
     auth::PageContext,
     form::search_form,
     frame::{Shown, Tab, Trouble, back, company_path},
-    json::{number, text, texts, time},
-    locale::{Locale, bdi, marked},
+    locale::{Locale, bdi, marked, time},
     overview::LATEST,
     paging::LINES,
     route::get,
     sent::Sent,
-    things, usual,
+    things,
+    things::texts,
+    usual,
 };
+use crate::api::json::{EntryJson, Text};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/happened", get(all))
@@ -55,20 +56,22 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
     Ok(events)
 }
 
-fn events(locale: &Locale, entries: &[std::sync::Arc<Value>]) -> impl Iterator<Item = Event> {
+fn events(locale: &Locale, entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
     entries.iter().filter_map(|entry| {
         let said = tell(locale, entry)?;
-        let when = time(&entry["at"]).map(|at| locale.moment(at)).unwrap_or_default();
-        let used_by = (entry["summary_of"]["id"] == "log-used").then(|| text(&entry["peer"]).to_owned());
-        Some(Event { at: text(&entry["at"]).to_owned(), when, said, used_by })
+        let when = time(&entry.at).map(|at| locale.moment(at)).unwrap_or_default();
+        let used_by = (entry.summary_of.id == "log-used").then(|| entry.peer.to_owned());
+        Some(Event { at: entry.at.to_owned(), when, said, used_by })
     })
 }
 
 /// An entry as a sentence; nothing for what only machines say to each other.
-fn tell(locale: &Locale, entry: &Value) -> Option<Markup> {
-    let ours = entry["direction"] == "sent";
-    let by_rule = entry["summary_of"]["facts"]["by"] == "rule";
-    let id = match (text(&entry["summary_of"]["id"]), ours) {
+fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
+    let ours = entry.direction == "sent";
+    let facts = &entry.summary_of.facts;
+    let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
+    let by_rule = fact("by") == "rule";
+    let id = match (entry.summary_of.id.as_str(), ours) {
         ("log-used", false) => "page-happened-used",
         ("log-read", false) => "page-happened-read",
         ("log-granted", true) if by_rule => "page-happened-rule-lent",
@@ -95,13 +98,12 @@ fn tell(locale: &Locale, entry: &Value) -> Option<Markup> {
         ("log-closed", true) => "page-happened-ended",
         ("log-closed", false) => "page-happened-ended-there",
         ("log-right-done" | "log-right-partly" | "log-right-refused", false) => "page-happened-answered",
-        (_, true) if entry["kind"] == "RightRequested" => "page-happened-you-requested",
-        (_, false) if entry["kind"] == "RightRequested" => "page-happened-requested",
+        (_, true) if entry.kind == "RightRequested" => "page-happened-you-requested",
+        (_, false) if entry.kind == "RightRequested" => "page-happened-requested",
         _ => return None,
     };
-    let facts = &entry["summary_of"]["facts"];
-    let selectors = match texts(&entry["selectors"]) {
-        none if none.is_empty() => text(&facts["selectors"]).split(", ").filter(|text| !text.is_empty()).collect(),
+    let selectors = match texts(&entry.selectors) {
+        none if none.is_empty() => fact("selectors").split(", ").filter(|text| !text.is_empty()).collect(),
         some => some,
     };
     let is_held =
@@ -113,16 +115,18 @@ fn tell(locale: &Locale, entry: &Value) -> Option<Markup> {
     } else {
         mention_own(locale, &selectors)
     };
-    let purpose = format!("page-for-{}", text(&facts["purpose"]));
+    let purpose = format!("page-for-{}", fact("purpose"));
     let purpose = if locale.has(&purpose) { locale.text(&purpose, []) } else { String::new() };
     // A report counts each field, and one look at an address is one use.
-    let count = (number(&facts["count"]) / selectors.len().max(1) as u64).max(1);
+    let count = (facts.get("count").and_then(serde_json::Value::as_u64).unwrap_or_default()
+        / selectors.len().max(1) as u64)
+        .max(1);
     let parts = [
-        ("peer", text(&entry["peer"]).into()),
+        ("peer", (&entry.peer).into()),
         ("things", things.into()),
         ("purpose", purpose.into()),
         ("count", count.into()),
-        ("text", text(&facts["text"]).into()),
+        ("text", fact("text").into()),
     ];
     Some(locale.say(id, parts))
 }

@@ -3,18 +3,13 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_protocol::model::time::Timestamp;
-use serde_json::Value;
 
-use super::{
-    auth::PageContext,
-    frame::Trouble,
-    json::{list, text, texts, time},
-    things::parts,
-};
+use super::{auth::PageContext, frame::Trouble, locale::time, things::parts};
+use crate::api::json::GrantJson;
 
 /// What is lent to whom now.
 pub struct Lent {
-    pub grants: Vec<Arc<Value>>,
+    pub grants: Vec<Arc<GrantJson>>,
 }
 
 /// What one company has.
@@ -30,14 +25,14 @@ impl Lent {
     pub async fn all(context: &PageContext) -> Result<Self, Trouble> {
         let overview = context.overview().await?;
         let grants = overview.companies.values().flat_map(|company| &company.grants);
-        let running = grants.filter(|grant| matches!(text(&grant["state"]), "active" | "suspended"));
+        let running = grants.filter(|grant| matches!(grant.state.as_str(), "active" | "suspended"));
         Ok(Self { grants: running.cloned().collect() })
     }
 
     /// All that is lent to one company.
     pub async fn to(context: &PageContext, peer: &str) -> Result<Self, Trouble> {
         let mut lent = Self::all(context).await?;
-        lent.grants.retain(|grant| grant["peer"] == peer);
+        lent.grants.retain(|grant| grant.peer == peer);
         Ok(lent)
     }
 
@@ -45,7 +40,7 @@ impl Lent {
     #[must_use]
     pub fn following(&self) -> Self {
         let follows =
-            |grant: &&Arc<Value>| grant["state"] == "active" && matches!(text(&grant["mode"]), "follow" | "reference");
+            |grant: &&Arc<GrantJson>| grant.state == "active" && matches!(grant.mode.as_str(), "follow" | "reference");
         Self { grants: self.grants.iter().filter(follows).cloned().collect() }
     }
 
@@ -61,12 +56,12 @@ impl Lent {
     pub fn by_company(&self) -> Vec<Holding> {
         let mut holdings: BTreeMap<&str, Holding> = BTreeMap::new();
         for grant in &self.grants {
-            let (peer, until) = (text(&grant["peer"]), time(&grant["until"]));
+            let (peer, until) = (grant.peer.as_str(), time(&grant.until));
             let holding = holdings.entry(peer);
             let holding = holding.and_modify(|known| known.until = known.until.zip(until).map(|(a, b)| a.max(b)));
             let holding = holding.or_insert_with(|| Holding { peer: peer.to_owned(), selectors: Vec::new(), until });
-            for selector in texts(&grant["selectors"]) {
-                if !holding.selectors.iter().any(|known| known == selector) {
+            for selector in &grant.selectors {
+                if !holding.selectors.contains(selector) {
                     holding.selectors.push(selector.to_owned());
                 }
             }
@@ -79,10 +74,10 @@ impl Lent {
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
         let mut holders: Vec<(&str, Option<Timestamp>)> = Vec::new();
         for grant in &self.grants {
-            if !list(&grant["selectors"]).iter().any(|selector| covers(text(selector), path)) {
+            if !grant.selectors.iter().any(|selector| covers(selector, path)) {
                 continue;
             }
-            let (peer, until) = (text(&grant["peer"]), time(&grant["until"]));
+            let (peer, until) = (grant.peer.as_str(), time(&grant.until));
             // The grants of one company stand together.
             match holders.last_mut().filter(|(known, _)| *known == peer) {
                 Some((_, known)) => *known = known.zip(until).map(|(a, b)| a.max(b)),

@@ -9,6 +9,7 @@ use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
 
 use crate::{
+    api::json::Text,
     letter::{long_date, month_name},
     messages::{Facts, Lang, Messages, plain},
 };
@@ -225,8 +226,8 @@ impl Locale {
     }
 
     /// The same for a time in RFC 3339; empty if it is none.
-    pub fn day(&self, time: &str) -> String {
-        time_text::parse_rfc3339(time).map_or_else(String::new, |time| self.date(time))
+    pub fn day(&self, text: &(impl Text + ?Sized)) -> String {
+        time(text).map_or_else(String::new, |time| self.date(time))
     }
 
     /// `09:12`, `9 h 12`.
@@ -302,6 +303,11 @@ impl Locale {
 }
 
 /// A name that came from elsewhere: escaped, isolated, without what could move text around.
+/// The time in an answer, if it has one.
+pub fn time(text: &(impl Text + ?Sized)) -> Option<Timestamp> {
+    time_text::parse_rfc3339(text.as_text())
+}
+
 #[must_use]
 pub fn bdi(name: &str) -> Markup {
     html! { bdi { (plain(name)) } }

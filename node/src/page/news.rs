@@ -5,10 +5,13 @@
 use std::time::Duration;
 
 use maud::{Markup, Render, html};
-use serde_json::Value;
+use serde::de::DeserializeOwned;
 
 use super::{Page, auth::PageContext, locale::Locale};
-use crate::client::{ClientError, Url};
+use crate::{
+    api::reply::Items,
+    client::{ClientError, Url},
+};
 
 /// A deadline is near from this long before it.
 pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
@@ -105,12 +108,17 @@ impl Reader {
     }
 
     /// Asks the control API.
-    pub async fn get(&self, url: &Url) -> Result<Value, ClientError> {
-        self.page.0.client.get(url).await
+    pub async fn get<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
+        self.page.0.client.fetch(url).await
+    }
+
+    /// The items of the first page of a listing.
+    pub async fn items<T: DeserializeOwned>(&self, url: &Url) -> Result<Vec<T>, ClientError> {
+        Ok(self.get::<Items<T>>(url).await?.items)
     }
 
     /// The items of all pages of a listing.
-    pub async fn all(&self, url: &Url) -> Result<Vec<Value>, ClientError> {
+    pub async fn all<T: DeserializeOwned>(&self, url: &Url) -> Result<Vec<T>, ClientError> {
         super::calls::all(self.page.client(), url, usize::MAX).await
     }
 

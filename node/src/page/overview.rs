@@ -5,15 +5,13 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use serde_json::Value;
 use tokio::sync::Mutex;
 
-use super::{
-    auth::PageContext,
-    frame::Trouble,
-    json::{list, number, text, texts},
+use super::{auth::PageContext, frame::Trouble, things::texts};
+use crate::{
+    api::json::{AskJson, ChangesJson, EntryJson, GrantJson, PeerJson},
+    client::Url,
 };
-use crate::client::Url;
 
 /// Entries of the logs that are kept.
 pub const LATEST: usize = 500;
@@ -26,18 +24,18 @@ pub struct Company {
     /// A restore has raised a doubt that belongs on the first screen.
     pub is_doubted: bool,
     /// What it was given, in any state.
-    pub grants: Vec<Arc<Value>>,
+    pub grants: Vec<Arc<GrantJson>>,
 }
 
 impl Company {
-    fn of(peer: &Value) -> (String, Self) {
+    fn of(peer: &PeerJson) -> (String, Self) {
         let company = Self {
-            id: text(&peer["id"]).to_owned(),
-            is_closed: peer["state"] == "closed",
+            id: peer.id.to_owned(),
+            is_closed: peer.state == "closed",
             is_doubted: is_news(peer),
             grants: Vec::new(),
         };
-        (text(&peer["peer"]).to_owned(), company)
+        (peer.peer.to_owned(), company)
     }
 }
 
@@ -48,9 +46,9 @@ pub struct Overview {
     asks_revision: Option<u64>,
     pub companies: BTreeMap<String, Company>,
     /// Asks that wait for the person's answer.
-    pub asks: Arc<[Value]>,
+    pub asks: Arc<[AskJson]>,
     /// Newest first.
-    pub latest: Vec<Arc<Value>>,
+    pub latest: Vec<Arc<EntryJson>>,
 }
 
 /// The overview that was read last.
@@ -61,10 +59,10 @@ impl PageContext {
     pub async fn overview(&self) -> Result<Arc<Overview>, Trouble> {
         let mut cached = self.page.0.overview.lock().await;
         let after = cached.as_ref().map(|known| known.revision.to_string());
-        let changes = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
-        let changed = texts(&changes["peers"]);
-        let updated = match cached.as_ref().filter(|_| changes["peers"].is_array()) {
-            Some(known) if changed.is_empty() && known.asks_revision == changes["asks"].as_u64() => {
+        let changes: ChangesJson = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
+        let changed = texts(changes.peers.as_deref().unwrap_or_default());
+        let updated = match cached.as_ref().filter(|_| changes.peers.is_some()) {
+            Some(known) if changed.is_empty() && known.asks_revision == Some(changes.asks) => {
                 return Ok(Arc::clone(known));
             }
             // A relationship that was erased can't be read; then all of them are.
@@ -75,49 +73,46 @@ impl PageContext {
             Some(overview) => overview,
             None => Overview::read(self).await?,
         };
-        if overview.asks_revision != changes["asks"].as_u64() {
-            let asks = self.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
-            overview.asks = asks.into_iter().filter(|ask| ask["state"] == "open").collect();
-            overview.asks_revision = changes["asks"].as_u64();
+        if overview.asks_revision != Some(changes.asks) {
+            let asks: Vec<AskJson> = self.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+            overview.asks = asks.into_iter().filter(|ask| ask.state == "open").collect();
+            overview.asks_revision = Some(changes.asks);
         }
         // Nothing can be lent in a relationship that has ended.
-        let is_over = |ask: &Value| overview.companies.get(text(&ask["peer"])).is_some_and(|company| company.is_closed);
+        let is_over = |ask: &AskJson| overview.companies.get(&ask.peer).is_some_and(|company| company.is_closed);
         if overview.asks.iter().any(is_over) {
-            let waiting: Arc<[Value]> = overview.asks.iter().filter(|ask| !is_over(ask)).cloned().collect();
+            let waiting: Arc<[AskJson]> = overview.asks.iter().filter(|ask| !is_over(ask)).cloned().collect();
             overview.asks = waiting;
         }
-        overview.revision = number(&changes["revision"]);
+        overview.revision = changes.revision;
         Ok(Arc::clone(cached.insert(Arc::new(overview))))
     }
 
     /// The newest entries of all logs, or of one company's.
-    pub async fn latest(&self, peer: Option<&str>, skip: usize, limit: usize) -> Result<Vec<Arc<Value>>, Trouble> {
+    pub async fn latest(&self, peer: Option<&str>, skip: usize, limit: usize) -> Result<Vec<Arc<EntryJson>>, Trouble> {
         let url = Url::new("/v1/latest").with_some("peer", peer).with("skip", &skip.to_string());
-        match self.get(&url.with("limit", &limit.to_string())).await?["items"].take() {
-            Value::Array(entries) => Ok(entries.into_iter().map(Arc::new).collect()),
-            _ => Ok(Vec::new()),
-        }
+        let entries = self.items(&url.with("limit", &limit.to_string())).await?;
+        Ok(entries.into_iter().map(Arc::new).collect())
     }
 }
 
 impl Overview {
     async fn read(context: &PageContext) -> Result<Self, Trouble> {
-        let peers = context.get(&Url::new("/v1/peers")).await?;
-        let mut overview =
-            Self { companies: super::json::items(&peers).iter().map(Company::of).collect(), ..Self::default() };
+        let peers = context.items(&Url::new("/v1/peers")).await?;
+        let mut overview = Self { companies: peers.iter().map(Company::of).collect(), ..Self::default() };
         overview.add(context, None).await?;
         Ok(overview)
     }
 
     async fn updated(mut self, context: &PageContext, changed: &[&str]) -> Result<Self, Trouble> {
         self.companies.retain(|_, company| !changed.contains(&company.id.as_str()));
-        self.latest.retain(|entry| self.companies.contains_key(text(&entry["peer"])));
+        self.latest.retain(|entry| self.companies.contains_key(&entry.peer));
         for id in changed {
             self.companies.extend([Company::of(&context.peer(id).await?)]);
             self.add(context, Some(id)).await?;
         }
         // The sort is stable, so entries of one company with the same time keep their order.
-        self.latest.sort_by_cached_key(|entry| std::cmp::Reverse(text(&entry["at"]).to_owned()));
+        self.latest.sort_by_cached_key(|entry| std::cmp::Reverse(entry.at.to_owned()));
         self.latest.truncate(LATEST);
         Ok(self)
     }
@@ -125,8 +120,8 @@ impl Overview {
     /// Adds the grants and the newest entries of one company, or of all.
     async fn add(&mut self, context: &PageContext, peer: Option<&str>) -> Result<(), Trouble> {
         let url = Url::new("/v1/grants").with("direction", "given").with_some("peer", peer);
-        for grant in context.all(&url, usize::MAX).await? {
-            if let Some(company) = self.companies.get_mut(text(&grant["peer"])) {
+        for grant in context.all::<GrantJson>(&url, usize::MAX).await? {
+            if let Some(company) = self.companies.get_mut(&grant.peer) {
                 company.grants.push(Arc::new(grant));
             }
         }
@@ -136,6 +131,6 @@ impl Overview {
 }
 
 /// Whether a company's doubts belong on the first screen. After our own restore every company pauses, which is no news.
-pub fn is_news(peer: &Value) -> bool {
-    list(&peer["doubts"]).iter().any(|doubt| doubt["id"] != "doubt-we-are-paused")
+pub fn is_news(peer: &PeerJson) -> bool {
+    peer.doubts.iter().any(|doubt| doubt.id != "doubt-we-are-paused")
 }

@@ -1,24 +1,24 @@
 //! The person's own records, as several screens fetch and summarise them.
 
 use maud::html;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::{
     auth::PageContext,
     frame::{Tab, Trouble},
-    json::items,
     locale::Locale,
     places::record_path,
     things,
     things::ME,
 };
-use crate::client::Url;
+use crate::{api::json::FieldJson, client::Url};
 
 /// How long a page waits for the search index.
 const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 
 /// Asks the search index. After unlocking or a large import it is still being filled, and a page says so instead.
-pub async fn indexed(context: &PageContext, url: &Url) -> Result<Value, Trouble> {
+pub async fn indexed<T: DeserializeOwned>(context: &PageContext, url: &Url) -> Result<T, Trouble> {
     tokio::time::timeout(INDEX_AWAITED, context.get(url)).await.unwrap_or_else(|_| {
         let locale = &context.locale;
         let content = html! {
@@ -31,14 +31,17 @@ pub async fn indexed(context: &PageContext, url: &Url) -> Result<Value, Trouble>
 
 /// What stands beside its name: an amount with its day, or how to reach a person.
 pub fn beside(locale: &Locale, fields: &Value) -> String {
-    let one = |name: &str| things::value(locale, &fields[name]);
-    let amount = if fields["unit"].is_null() { things::money(locale, &fields["amount"]) } else { one("amount") };
+    let one = |name: &str| things::value_named(locale, fields, name);
+    let amount = match things::named(fields, "amount") {
+        ("decimal", amount) if fields.get("unit").is_none() => things::money(locale, amount),
+        _ => one("amount"),
+    };
     let amount = format!("{amount}\u{a0}{}{}", one("currency"), one("unit")).trim().to_owned();
     let parts = [amount, one("date"), one("phone"), one("city")];
     parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(", ")
 }
 
 /// The person's own details, by field name; empty where there are none.
-pub async fn own_details(context: &PageContext) -> Result<Vec<Value>, Trouble> {
-    Ok(things::in_order(items(&context.get_or_null(&Url::new("/v1/fields").with("path", ME)).await?)))
+pub async fn own_details(context: &PageContext) -> Result<Vec<FieldJson>, Trouble> {
+    Ok(things::in_order(&context.fields_or_none(ME).await?))
 }

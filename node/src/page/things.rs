@@ -7,11 +7,9 @@ use allod_protocol::model::{
 use maud::Markup;
 use serde_json::Value;
 
-use super::{
-    json::{text, time},
-    locale::{Locale, bdi},
-};
+use super::locale::{Locale, bdi, time};
 use crate::{
+    api::json::{FieldJson, Text},
     letter::long_date,
     messages::{Lang, plain},
 };
@@ -82,9 +80,9 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
 
 /// Fields in the order in which people write them: that of the kind's schema, with the ways to reach somebody before the address.
 #[must_use]
-pub fn in_order(fields: &[Value]) -> Vec<Value> {
-    let place = |field: &Value| {
-        let (kind, _, name) = parts(text(&field["path"]));
+pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
+    let place = |field: &FieldJson| {
+        let (kind, _, name) = parts(&field.path);
         let known = schema(kind).and_then(|schema| schema.fields.iter().position(|field| field.name.as_str() == name));
         known.unwrap_or(usize::MAX)
     };
@@ -141,23 +139,45 @@ pub fn yours(locale: &Locale, label: &str) -> String {
     locale.text("page-your", [("thing", lower.into())])
 }
 
-/// A field's value as people read it. `field` is `{"value","type"}`.
+/// A field's value as people read it.
 #[must_use]
-pub fn value(locale: &Locale, field: &Value) -> String {
-    let value = &field["value"];
-    match (text(&field["type"]), value) {
+pub fn value(locale: &Locale, field: &FieldJson) -> String {
+    written(locale, &field.path, &field.r#type, &field.value)
+}
+
+/// The type and the value of one field, out of the fields of a record as the search index gives them by name.
+#[must_use]
+pub fn named<'f>(fields: &'f Value, name: &str) -> (&'f str, &'f Value) {
+    (fields[name]["type"].as_text(), &fields[name]["value"])
+}
+
+/// The value of such a field as people read it. It is empty if the record lacks the field.
+#[must_use]
+pub fn value_named(locale: &Locale, fields: &Value, name: &str) -> String {
+    let (of_type, value) = named(fields, name);
+    written(locale, "", of_type, value)
+}
+
+/// A field that holds words of the page in place of a value.
+#[must_use]
+pub fn text_field(text: String) -> FieldJson {
+    FieldJson { value: text.into(), ..FieldJson::default() }
+}
+
+/// A value of this type at this path, as people read it.
+#[must_use]
+pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> String {
+    match (of_type, value) {
         ("date", Value::String(written)) => {
             written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
         }
-        ("decimal", _)
-            if matches!(parts(text(&field["path"])), ("transaction" | "document", _, "amount" | "balance")) =>
-        {
-            money(locale, field)
+        ("decimal", _) if matches!(parts(path), ("transaction" | "document", _, "amount" | "balance")) => {
+            money(locale, value)
         }
         ("decimal", written) => locale.amount(&read(locale, written)),
         ("instant", written) => match time(written) {
             Some(at) => format!("{}, {}", locale.date(at), locale.clock(at)),
-            None => plain(text(written)),
+            None => plain(written.as_text()),
         },
         ("bytes", Value::String(base64)) => {
             locale.text("page-file-size", [("kib", (base64.len() * 3 / 4).div_ceil(1024).into())])
@@ -168,11 +188,8 @@ pub fn value(locale: &Locale, field: &Value) -> String {
 
 /// An amount of money: with both digits of its cents, if it has any.
 #[must_use]
-pub fn money(locale: &Locale, field: &Value) -> String {
-    if field["type"] != "decimal" {
-        return value(locale, field);
-    }
-    let written = read(locale, &field["value"]);
+pub fn money(locale: &Locale, decimal: &Value) -> String {
+    let written = read(locale, decimal);
     let is_short = written.split_once('.').is_some_and(|(_, cents)| cents.len() == 1);
     locale.amount(&if is_short { written + "0" } else { written })
 }
@@ -183,7 +200,9 @@ pub fn shortened(value: &str) -> String {
     value.char_indices().nth(200).map_or_else(|| value.to_owned(), |(end, _)| format!("{}…", &value[..end]))
 }
 
-fn read(locale: &Locale, value: &Value) -> String {
+/// A value as people read it, where its type is not known.
+#[must_use]
+pub fn read(locale: &Locale, value: &Value) -> String {
     match value {
         Value::Null => String::new(),
         Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }, []),
@@ -198,7 +217,7 @@ fn read(locale: &Locale, value: &Value) -> String {
 
 /// Things for a person out of selectors and their values. Fields of one address become one thing where there are several of them.
 #[must_use]
-pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&Value>)>) -> Vec<Thing> {
+pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<Thing> {
     type Parts = Vec<(usize, String)>;
     let mut things: Vec<(String, Thing, Parts)> = Vec::new();
     for (selector, field) in fields {
@@ -222,8 +241,14 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&Value>)>) -> Vec<Thing
 }
 
 /// The things that these fields of the API make up.
-pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f Value>) -> Vec<Thing> {
-    gather(locale, fields.into_iter().map(|field| (text(&field["path"]), Some(field))).collect())
+pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f FieldJson>) -> Vec<Thing> {
+    gather(locale, fields.into_iter().map(|field| (field.path.as_str(), Some(field))).collect())
+}
+
+/// Owned texts as the borrowed ones that sentences take.
+#[must_use]
+pub fn texts(texts: &[String]) -> Vec<&str> {
+    texts.iter().map(String::as_str).collect()
 }
 
 /// The selectors behind these things.
@@ -256,21 +281,19 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
 
 /// What it is for, as a sentence's end: "to deliver your order".
 #[must_use]
-pub fn purpose(locale: &Locale, ask: &Value) -> Markup {
-    let id = format!("page-for-{}", text(&ask["purpose"]));
-    if locale.has(&id) { locale.word(&id) } else { bdi(text(&ask["purpose"])) }
+pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
+    let id = format!("page-for-{purpose}");
+    if locale.has(&id) { locale.word(&id) } else { bdi(purpose) }
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     #[test]
     fn an_address_is_one_thing_and_a_lone_city_is_a_city() {
         let locale = Locale::new(Lang::English);
-        let value = |text: &str| json!({ "value": text, "type": "text" });
+        let value = |text: &str| text_field(text.to_owned());
         let (street, postcode, city, phone) = (value("8 rue des Glycines"), value("69003"), value("Lyon"), value("06"));
         let fields = vec![
             ("contact/me/city", Some(&city)),

@@ -1,13 +1,13 @@
 //! Prints a line in the node's terminal when a peer asks for something. It never names a field or a value.
 
-use std::{
-    io::{self, Write},
-    sync::Arc,
+use std::{io, io::Write, sync::Arc};
+
+use allod_core::daemon::event_buffer::{EventBuffer, EventJson};
+
+use crate::{
+    api::json::Text,
+    messages::{Facts, Messages, plain},
 };
-
-use allod_core::daemon::event_buffer::EventBuffer;
-
-use crate::messages::{Facts, Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {
@@ -20,8 +20,8 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
     loop {
         let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;
-        let count = asked["selectors"].as_array().map_or(0, Vec::len) as u64;
-        let peer = plain(asked["peer"].as_str().unwrap_or_default());
+        let Ok(asked) = serde_json::from_value::<EventJson>(asked) else { continue };
+        let (count, peer) = (asked.selectors.len() as u64, plain(asked.peer.as_text()));
         let line = messages.text("asked-of-you", &Facts::none().text("peer", peer).number("count", count));
         let _ = show(line).await;
     }

@@ -15,12 +15,16 @@ use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
+    client,
     client::{Body, ClientError, IMPORT_DEADLINE, Url},
-    features::imports::batch::send_survey,
+    features::imports::{
+        routes::{HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
+        survey::send_survey,
+    },
     messages::Facts,
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, data_places, get, get_post, go, is_refusal,
-        items, list, locked, marked, number, text, texts, things, time,
+        locked, marked, things, time,
     },
 };
 
@@ -58,7 +62,7 @@ pub struct Brought {
 #[derive(Clone)]
 struct Outcome {
     name: String,
-    read: Result<Value, String>,
+    read: Result<ImportedJson, String>,
     /// Whether it came inside an archive, where files that cannot be read are to be expected.
     is_packed: bool,
     /// The file, if it is a table that waits for answers, or one whose reading can still be corrected.
@@ -80,9 +84,8 @@ impl Outcome {
 }
 
 async fn choose(context: PageContext) -> Shown {
-    let imports = context.get(&Url::new("/v1/imports").with("limit", "20")).await?;
-    let brought = items(&imports).iter().filter(|import| number(&import["new"]) + number(&import["changed"]) > 0);
-    let brought: Vec<&Value> = brought.collect();
+    let mut brought: Vec<ImportJson> = context.items(&Url::new("/v1/imports").with("limit", "20")).await?;
+    brought.retain(|import| import.new + import.changed > 0);
     let folders = crate::features::collect::page::section(&context).await?;
     let locale = &context.locale;
     let content = html! {
@@ -101,12 +104,12 @@ async fn choose(context: PageContext) -> Shown {
             section.part {
                 h2 { (locale.word("page-import-brought")) }
                 ul.ledger {
-                    @for import in brought {
+                    @for import in &brought {
                         li { div.row {
                             span.yours { (bdi(&files_of(locale, import))) }
                             span.end.soft {
-                                (time(&import["at"]).map(|at| locale.moment(at)).unwrap_or_default()) " "
-                                @if import["undone"].is_null() { a href={ "/import/" (text(&import["import"])) "/undo" } { (locale.word("page-undo")) span.unseen { " " (files_of(locale, import)) } } }
+                                (time(&import.at).map(|at| locale.moment(at)).unwrap_or_default()) " "
+                                @if import.undone.is_none() { a href={ "/import/" (import.import) "/undo" } { (locale.word("page-undo")) span.unseen { " " (files_of(locale, import)) } } }
                                 @else { (locale.word("page-undone")) }
                             }
                         } }
@@ -167,7 +170,7 @@ async fn read(context: PageContext, form: Request) -> Shown {
 
 /// The files of one form are one import, and are undone together.
 fn import_of(outcomes: &[Outcome]) -> Option<&str> {
-    outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?["import"].as_str())
+    outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?.import.as_deref())
 }
 
 /// Where the next file of that import goes.
@@ -192,7 +195,7 @@ async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>
         outcomes.push(Outcome { is_packed, ..outcome });
     }
     if let Some((name, survey)) = upload.mail {
-        let read = Ok(json!(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?));
+        let read = Ok(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?);
         outcomes.push(Outcome { name, read, is_packed: false, table: None });
         *locked(&context.page.kept::<Brought>().people) = survey.people;
     }
@@ -208,21 +211,25 @@ async fn bring(
 ) -> Result<Outcome, ClientError> {
     let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let understood = |answer: &Value| serde_json::from_value::<Understood>(answer["table"].clone()).ok();
     let (understood, read) = match context.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
-        Ok(answer) => (understood(&answer).filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
-        Err(ClientError::Answered(error)) if is_refusal(&error) => (understood(&error), Err(context.reason(&error))),
+        Ok(answer) => {
+            let answer: ImportedJson = client::read(answer)?;
+            (answer.table.clone().filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer))
+        }
+        Err(ClientError::Answered(error)) if is_refusal(&error) => {
+            (error.table.clone().map(|table| client::read(*table)).transpose()?, Err(context.reason(&error)))
+        }
         Err(error) => return Err(error),
     };
     Ok(Outcome { name, read, is_packed: false, table: understood.map(|understood| Table { bytes, understood }) })
 }
 
 /// The names of an import's files.
-fn files_of(locale: &Locale, import: &Value) -> String {
-    match &texts(&import["files"])[..] {
+fn files_of(locale: &Locale, import: &ImportJson) -> String {
+    match &import.files[..] {
         [] => locale.text("page-import-unnamed", []),
         [first, others @ ..] if others.len() > 2 => {
-            locale.text("import-names-more", [("names", (&first[..]).into()), ("count", others.len().into())])
+            locale.text("import-names-more", [("names", first.into()), ("count", others.len().into())])
         }
         files => files.join(", "),
     }
@@ -238,8 +245,8 @@ struct Held<'v> {
 }
 
 /// What a yes would change. A record about another customer is not among it.
-fn held_for_a_yes(answer: &Value) -> impl Iterator<Item = &Value> {
-    list(&answer["held_back"]).iter().filter(|held| held["about_other"] != true)
+fn held_for_a_yes(answer: &ImportedJson) -> impl Iterator<Item = &HeldBackJson> {
+    answer.held_back.iter().filter(|held| !held.about_other)
 }
 
 /// What waits for a choice, each field once.
@@ -247,12 +254,12 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     let mut all: Vec<Held<'_>> = Vec::new();
     for outcome in outcomes {
         for one in outcome.read.iter().flat_map(held_for_a_yes) {
-            let (path, peer) = (text(&one["path"]), text(&one["peer"]));
+            let (path, peer) = (one.path.as_str(), one.peer.as_str());
             match all.iter_mut().find(|known| known.path == path) {
                 Some(known) if known.peers.contains(&peer) => {}
                 Some(known) => known.peers.push(peer),
                 None => {
-                    let (now, then) = (&one["now"], &one["then"]);
+                    let (now, then) = (&one.now, &one.then);
                     all.push(Held { path, now, then, peers: vec![peer], file: &outcome.name });
                 }
             }
@@ -300,7 +307,7 @@ fn choice(locale: &Locale, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
     } else {
         (held.then, "page-held-file", "page-held-get")
     };
-    let shown = things::value(locale, &json!({ "value": value }));
+    let shown = things::read(locale, value);
     html! {
         div.item {
             input type="radio" id=(id) name=(held.path) value=(if is_now { "now" } else { "then" }) checked[is_now];
@@ -327,7 +334,7 @@ async fn choose_values(context: PageContext, sent: Sent) -> Shown {
     }
     for outcome in locked(&context.page.kept::<Brought>().outcomes).iter_mut() {
         if let Ok(answer) = &mut outcome.read {
-            answer["held_back"] = json!([]);
+            answer.held_back.clear();
         }
     }
     Ok(context.tell("/import/done", context.locale.say("page-held-kept", [("count", chosen.len().into())])))
@@ -340,8 +347,7 @@ async fn done(context: PageContext) -> Shown {
     }
     let locale = &context.locale;
     let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
-    let new: u64 =
-        outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| number(&answer["new"])).sum();
+    let new: u64 = outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| answer.new).sum();
     let (passed_over, shown): (Vec<_>, Vec<_>) =
         outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
     let title = match &outcomes[..] {
@@ -367,10 +373,10 @@ async fn done(context: PageContext) -> Shown {
                     }
                     Ok(answer) => {
                         (file(locale, answer))
-                        @if let Ok(read) = serde_json::from_value::<Understood>(answer["table"].clone()) {
+                        @if let Some(read) = &answer.table {
                             @if !read.rows.is_empty() {
                                 h3 { (locale.word(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
-                                (table::payments(locale, &read))
+                                (table::payments(locale, read))
                             }
                             @if outcome.table.is_some() { p { a href={ "/import/table/" (place) } { (locale.word("page-table-correct")) } } }
                         }
@@ -399,29 +405,30 @@ fn is_pdf(name: &str) -> bool {
 }
 
 /// What came of a file that was read.
-fn file(locale: &Locale, answer: &Value) -> Markup {
-    let skipped = list(&answer["skipped"]);
-    let held = held_for_a_yes(answer).map(|held| text(&held["path"])).collect::<BTreeSet<_>>().len();
+fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
+    let skipped = &answer.skipped;
+    let first = answer.brought.first().map_or("", |first| &first.record);
+    let held = held_for_a_yes(answer).map(|held| &held.path).collect::<BTreeSet<_>>().len();
     let names = |state: &str, count: u64| {
-        let brought = list(&answer["brought"]).iter().filter(|record| record["state"] == state);
+        let brought = answer.brought.iter().filter(|record| record.state == state);
         let mut names: Vec<Markup> =
-            brought.filter_map(|record| record["name"].as_str()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
+            brought.filter_map(|record| record.name.as_deref()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
         if count > 4 && !names.is_empty() {
             names.push(locale.say("page-others", [("count", (count - names.len() as u64).into())]));
         }
-        let kind = text(&answer["brought"][0]["record"]).split_once('/').filter(|_| state == "new");
+        let kind = first.split_once('/').filter(|_| state == "new");
         html! {
             @if !names.is_empty() { p.yours { (locale.list(&names)) } }
             @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(locale, kind)) } }
         }
     };
-    let line = |id: &str, state: &str| html! { @let count = number(&answer[state]); @if count > 0 { li { div.row { h3.name { (locale.word(id)) } p.end { (locale.amount(&count.to_string())) } } (names(state, count)) } } };
-    let has_payments = text(&answer["brought"][0]["record"]).starts_with("transaction/");
+    let line = |id: &str, state: &str, count: u64| html! { @if count > 0 { li { div.row { h3.name { (locale.word(id)) } p.end { (locale.amount(&count.to_string())) } } (names(state, count)) } } };
+    let has_payments = first.starts_with("transaction/");
     html! {
         @if has_payments { p { a href="/insights" { (locale.word("page-import-spending")) } } }
-        @if answer["format"] == "mail" || has_payments {
+        @if answer.format == "mail" || has_payments {
             p {
-                @if let Some(mails) = answer["mails"].as_u64() { (locale.say("companies-mail-read", [("count", mails.into())])) " " }
+                @if let Some(mails) = answer.mails { (locale.say("companies-mail-read", [("count", mails.into())])) " " }
                 a href="/companies/found" { (locale.word("page-found-see")) }
             }
         }
@@ -432,9 +439,9 @@ fn file(locale: &Locale, answer: &Value) -> Markup {
             }
         }
         ul.ledger {
-            (line("page-import-is-new", "new"))
-            (line("page-import-changed", "changed"))
-            (line("page-import-before", "unchanged"))
+            (line("page-import-is-new", "new", answer.new))
+            (line("page-import-changed", "changed", answer.changed))
+            (line("page-import-before", "unchanged", answer.unchanged))
             @if !skipped.is_empty() {
                 li {
                     div.row { h3.name { (locale.word("page-import-left-out")) } p.end { (skipped.len()) } }
@@ -446,29 +453,29 @@ fn file(locale: &Locale, answer: &Value) -> Markup {
 }
 
 /// Where and why, in the reader's language.
-fn left_out(locale: &Locale, part: &Value) -> String {
-    let id = text(&part["id"]);
+fn left_out(locale: &Locale, part: &SkippedJson) -> String {
+    let id = &part.id;
     if locale.has(id) {
-        let [place, why] = crate::messages::skipped(locale.lang(), id, &Facts::of_json(&part["facts"])).into();
+        let [place, why] = crate::messages::skipped(locale.lang(), id, &Facts::of_map(&part.facts)).into();
         return format!("{place}: {why}");
     }
-    format!("{}: {}", text(&part["where"]), text(&part["why"]))
+    format!("{}: {}", part.r#where, part.why)
 }
 
 async fn undo_first(context: PageContext, id: String) -> Shown {
-    let imports = context.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
-    let import = imports.into_iter().find(|import| text(&import["import"]) == id);
-    let Some(import) = import.filter(|import| import["undone"].is_null()) else {
+    let imports: Vec<ImportJson> = context.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
+    let import = imports.into_iter().find(|import| import.import == id);
+    let Some(import) = import.filter(|import| import.undone.is_none()) else {
         return Ok(go("/import"));
     };
     let locale = &context.locale;
-    let when = time(&import["at"]).map(|at| locale.moment(at)).unwrap_or_default();
+    let when = time(&import.at).map(|at| locale.moment(at)).unwrap_or_default();
     let content = html! {
         (back("/import", locale.word("page-import-title")))
         div.top { h1 { (locale.say("page-undo-title", [("file", (&files_of(locale, &import)).into())])) } p.lead { (locale.say("page-undo-when", [("when", when.into())])) } }
         ul.terms {
-            li { span { (locale.say("page-undo-new", [("count", number(&import["new"]).into())])) } }
-            @if number(&import["changed"]) > 0 { li { span { (locale.word("page-undo-changed")) } } }
+            li { span { (locale.say("page-undo-new", [("count", import.new.into())])) } }
+            @if import.changed > 0 { li { span { (locale.word("page-undo-changed")) } } }
             li { span { (locale.word("page-undo-by-hand")) } }
         }
         p { (locale.word("page-undo-file")) }
@@ -479,8 +486,8 @@ async fn undo_first(context: PageContext, id: String) -> Shown {
 
 async fn undo(context: PageContext, id: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/imports").part(&id).word("undo");
-    let answer = context.post(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
-    let (held, locale) = (list(&answer["held_back"]), &context.locale);
+    let answer: UndoneJson = context.post_for(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
+    let (held, locale) = (&answer.held_back, &context.locale);
     if held.is_empty() {
         return Ok(context.done("/import", locale.word("page-undone-now")));
     }
@@ -489,7 +496,7 @@ async fn undo(context: PageContext, id: String, sent: Sent) -> Shown {
         div.top { h1 { (locale.word("page-undo-held")) } p.lead { (locale.word("page-undo-held-how")) } }
         ul.tight {
             @for each in held { li {
-                (marked(things::selector_label(locale, text(&each["path"])))) " " (locale.about("page-import-held-by", text(&each["peer"])))
+                (marked(things::selector_label(locale, &each.path))) " " (locale.about("page-import-held-by", &each.peer))
             } }
         }
         (context.confirm(&format!("/import/{id}/undo"), &[("yes", "yes")], locale.word("page-undo-held-do"), "/import", "page-undo-leave"))

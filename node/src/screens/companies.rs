@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use allod_formats::import::mail::key;
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::{
+    api::json::{AskJson, GrantJson, PeerJson, Text, UsedJson},
     client::Url,
     features::{
         agents::page as assistants,
@@ -15,11 +16,12 @@ use crate::{
         companies::page as register,
         grants::page::values,
         peers::{page::views, untold},
+        rights::page::open_requests,
     },
     page::{
         Holding, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, company_path,
-        company_places, covers, get, get_post, go, happened, items, marked, mention_own, number, post, search_form,
-        take_back_path, tally, text, texts, things,
+        company_places, covers, get, get_post, go, happened, marked, mention_own, post, search_form, take_back_path,
+        tally, texts, things,
         things::{gather, of_fields},
         time, usual,
     },
@@ -66,12 +68,13 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
     let mut others = register::without_allod(&context).await?;
     let known = names.len() + others.len();
     others.retain(|other| key(&other.who.company).contains(&key(&words)));
-    let without_allod = register::section(&context, &others, wanted.one("q")).await?;
+    let requests = if others.is_empty() { Vec::new() } else { open_requests(&context).await? };
+    let without_allod = register::section(&context, &others, &requests, wanted.one("q"));
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&context, context.paged(&names)).await?;
     let last_use =
-        |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant["last_use"])).max();
+        |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
     let title = if !words.is_empty() {
         let count = names.len() + others.len();
         locale.say("page-companies-found", [("count", count.into()), ("words", wanted.exact("q").into())])
@@ -92,14 +95,14 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
         }
         @if !peers.is_empty() { ul.ledger {
             @for peer in &peers {
-                @let name = text(&peer["peer"]);
+                @let name = &peer.peer;
                 li {
                     div.row {
                         h2.name { (company(name)) }
                         p.end.until { (holdings.get(name).map_or_else(|| locale.word("page-has-nothing"), |holding| things_until(locale, holding))) }
                     }
-                    @for ask in asks.iter().filter(|ask| text(&ask["peer"]) == name).take(1) {
-                        p { b { (locale.say("page-company-it-asks", [("count", crate::features::asks::page::things(locale, ask, &[]).len().into())])) } " " a href={ "/asks/" (text(&ask["ask"])) } { (locale.word("page-ask-see")) } }
+                    @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
+                        p { b { (locale.say("page-company-it-asks", [("count", crate::features::asks::page::things(locale, ask, &[]).len().into())])) } " " a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) } }
                     }
                     @if let Some(state) = crate::features::peers::page::first(locale, peer).or_else(|| untold::short(locale, peer)).or_else(|| standing(locale, peer)) { p { (state) } }
                     @else if let Some(at) = last_use(name) { p { (locale.say("page-company-used", [("when", locale.moment(at).into())])) } }
@@ -115,17 +118,17 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
 }
 
 /// What is out of the ordinary with a company; nothing if nothing is.
-fn standing(locale: &Locale, peer: &Value) -> Option<Markup> {
-    let name = text(&peer["peer"]);
-    match text(&peer["state"]) {
-        "frozen" if peer["doubts"].is_array() => None,
+fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+    let name = &peer.peer;
+    match peer.state.as_str() {
+        "frozen" if !peer.doubts.is_empty() => None,
         "frozen" => Some(locale.about("page-company-frozen", name)),
         "restored" => Some(locale.about("page-company-paused", name)),
         "closed" => Some(locale.about("page-ended", name)),
         "pending" => Some(locale.word("page-company-pending")),
-        _ if peer["online"] == true => crate::page::concerns::about(locale, peer),
+        _ if peer.online => crate::page::concerns::about(locale, peer),
         _ => {
-            let since = time(&peer["last_seen"]).or_else(|| time(&peer["since"])).map(|at| locale.since(at));
+            let since = time(&peer.last_seen).or_else(|| time(&peer.since)).map(|at| locale.since(at));
             Some(locale.say("page-company-away", [("since", since.unwrap_or_default().into())]))
         }
     }
@@ -136,30 +139,29 @@ async fn one(context: PageContext, name: String) -> Shown {
     if assistants::all(&context).await?.iter().any(|agent| agent.agent == name) {
         return Ok(go(&crate::features::agents::shown::path(&name, "")));
     }
-    let peer = context.get_or_null(&Url::new("/v1/peers").part(&name)).await?;
-    if peer.is_null() {
-        return register::one(&context, &name).await;
+    let Some(peer) = context.get_or_none::<PeerJson>(&Url::new("/v1/peers").part(&name)).await? else {
+        return register::one(&context, &name, open_requests(&context).await?).await;
+    };
+    if peer.peer != name {
+        return Ok(go(&company_path(&peer.peer)));
     }
-    if peer["peer"] != name {
-        return Ok(go(&company_path(text(&peer["peer"]))));
-    }
-    let entry = register::read(&context, text(&peer["id"])).await?;
-    let (besides, is_company) = (register::besides_loans(&context, &entry).await?, peer["kind"] == "vendor");
+    let entry = register::read(&context, &peer.id).await?;
+    let (besides, is_company) = (register::besides_loans(&context, &entry).await?, peer.kind.as_text() == "vendor");
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
-    let asks: Vec<Value> = context.overview().await?.asks.iter().filter(|ask| ask["peer"] == name).cloned().collect();
-    let mut used = context.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
-    used.retain(|used| used["direction"] == "given");
+    let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
+    let mut used: Vec<UsedJson> = context.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
+    used.retain(|used| used.direction == "given");
     let held = context.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
-    let told = told_us(&context, &name, &held).await;
+    let told = told_us(&context, &name, &held).await?;
     let holding = lent.by_company().pop();
     let ended_early = ended_early(&context, &name, holding.as_ref()).await?;
     let values = values(&context, &lent).await?;
     let locale = &context.locale;
     let values = gather(locale, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())).collect());
     let count = values.len();
-    let heard = time(&peer["last_seen"]).map(|at| locale.moment(at)).unwrap_or_default();
-    let since = locale.day(text(&peer["since"]));
+    let heard = time(&peer.last_seen).map(|at| locale.moment(at)).unwrap_or_default();
+    let since = locale.day(&peer.since);
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top {
@@ -173,10 +175,10 @@ async fn one(context: PageContext, name: String) -> Shown {
             @if is_company { (register::same::namesakes(&context, &entry)) }
             @if let Some(note) = untold::note(locale, &peer) { (note) }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
-            @if let Some(state) = standing(locale, &peer).filter(|_| peer["untold"].is_null() || peer["state"] != "paired") { div.note {
+            @if let Some(state) = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != "paired") { div.note {
                 p { (state) }
-                @if is_company && peer["last_problem"].is_object() && peer["untold"].is_null() { p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } } }
-                @if peer["state"] == "restored" { form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) { button { (locale.word("page-resume")) } } }
+                @if is_company && peer.last_problem.is_some() && peer.untold.is_none() { p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } } }
+                @if peer.state == "restored" { form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) { button { (locale.word("page-resume")) } } }
             } }
         }
         @if !asks.is_empty() { (needs(locale, &asks)) }
@@ -223,7 +225,7 @@ async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding
     let overview = context.overview().await?;
     let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
     let mut ended: Vec<&str> =
-        grants.filter(|grant| grant["ended_early"] == true).flat_map(|grant| texts(&grant["selectors"])).collect();
+        grants.filter(|grant| grant.ended_early).flat_map(|grant| texts(&grant.selectors)).collect();
     ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
     let things = mention_own(&context.locale, &ended);
     Ok((!ended.is_empty())
@@ -233,7 +235,7 @@ async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding
 /// Until when and for what.
 fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
-    for purpose in lent.grants.iter().map(|grant| things::purpose(locale, grant)) {
+    for purpose in lent.grants.iter().map(|grant| things::purpose(locale, &grant.purpose)) {
         if !purposes.iter().any(|known| known.0 == purpose.0) {
             purposes.push(purpose);
         }
@@ -242,15 +244,15 @@ fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
     locale.say("page-company-why", [("until", until.into()), ("purposes", locale.list(&purposes).into())])
 }
 
-fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Value]) -> Markup {
+fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[UsedJson]) -> Markup {
     let month = allod_formats::time_text::rfc3339(allod_formats::time_text::now());
     html! {
         dl.record {
             @for thing in things.iter().take(VALUES_SHOWN) {
                 // The lines of an address are used together, and count once.
                 @let times = thing.selectors.iter().map(|selector| used.iter()
-                    .filter(|used| text(&used["at"]).get(..7) == month.get(..7) && covers(selector, text(&used["path"])))
-                    .map(|used| number(&used["count"])).fold(0, u64::saturating_add)).max().unwrap_or(0);
+                    .filter(|used| used.at.get(..7) == month.get(..7) && covers(selector, &used.path))
+                    .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 div {
                     dt { (bdi(&thing.label)) }
                     dd.value { @if thing.value.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&thing.value)) } }
@@ -267,15 +269,14 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Va
 }
 
 /// How often it used what it has, month by month, and this month's uses in a table.
-fn uses(locale: &Locale, peer: &str, used: &[Value]) -> Markup {
+fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
     let months = usual::by_month(used);
     let Some((&newest, &times)) = months.last_key_value() else {
         return html! {};
     };
     let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
-    for use_of in used.iter().filter(|used| text(&used["at"]).starts_with(newest)) {
-        *rows.entry((text(&use_of["path"]), text(&use_of["purpose"]), text(&use_of["reason"]))).or_default() +=
-            usual::count(use_of);
+    for use_of in used.iter().filter(|used| used.at.starts_with(newest)) {
+        *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
     }
     let month_name =
         |month: &str| crate::letter::month_name(format!("{month}-01").parse().unwrap_or_default(), locale.lang());
@@ -325,18 +326,18 @@ fn uses(locale: &Locale, peer: &str, used: &[Value]) -> Markup {
 }
 
 /// What the company lends us.
-async fn told_us(context: &PageContext, peer: &str, held: &[Value]) -> Vec<things::Thing> {
+async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Result<Vec<things::Thing>, Trouble> {
     let active =
-        held.iter().filter(|grant| grant["state"] == "active" && matches!(text(&grant["mode"]), "follow" | "once"));
-    let records = active.flat_map(|grant| texts(&grant["selectors"])).filter(|selector| !selector.contains("/*/"));
+        held.iter().filter(|grant| grant.state == "active" && matches!(grant.mode.as_str(), "follow" | "once"));
+    let records = active.flat_map(|grant| texts(&grant.selectors)).filter(|selector| !selector.contains("/*/"));
     let paths: Vec<&str> = records.take(50).collect();
     let mut told = Vec::new();
     for path in paths {
         // A value that has not arrived yet is left out.
-        let answer = context.try_get(&Url::new("/v1/fields").with("path", path).with("from", peer)).await;
-        told.extend(of_fields(&context.locale, items(&answer.unwrap_or_default())));
+        let fields = context.items_if_any(&Url::new("/v1/fields").with("path", path).with("from", peer)).await?;
+        told.extend(of_fields(&context.locale, &fields));
     }
-    told
+    Ok(told)
 }
 
 async fn rename(context: PageContext, name: String, sent: Sent) -> Shown {

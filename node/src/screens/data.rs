@@ -3,16 +3,22 @@
 use std::collections::BTreeSet;
 
 use axum::Router;
-use futures::future::join_all;
+use futures::future::try_join_all;
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
 use crate::{
+    api::{
+        json::{FieldJson, Text},
+        reply::Items,
+    },
     client::Url,
-    features::companies::{page as register, page::Holders},
+    features::{
+        companies::{page as register, page::Holders},
+        records::search::{FoundJson, KindJson, SortedRecordJson},
+    },
     page::{
-        Field, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, beside, company, data_places, get,
-        go, indexed, items, marked, number, own_details, record_path, search_form, take_back_path, tally, text, things,
+        Field, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, beside, company,
+        data_places, get, go, indexed, marked, own_details, record_path, search_form, take_back_path, tally, things,
         things::{ME, field_label, kind_label, of_fields, parts},
         time,
     },
@@ -53,14 +59,14 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
     if let Some(words) = asked.some("q") {
         return found(&context, words).await;
     }
-    let kinds = indexed(&context, &Url::new("/v1/kinds")).await?;
+    let kinds: Items<KindJson> = indexed(&context, &Url::new("/v1/kinds")).await?;
     let mine = own_details(&context).await?;
     let lent = Lent::all(&context).await?;
     let (locale, others) = (&context.locale, register::without_allod(&context).await?);
     let holders =
         others.chunks(1).filter(|one| mine.iter().any(|field| register::holders(one, field).sure > 0)).count();
     let is_marked = |path: &String| {
-        let mut fields = mine.iter().filter(|field| field["path"] == *path);
+        let mut fields = mine.iter().filter(|field| field.path == *path);
         !lent.holders(path).is_empty() || fields.any(|field| register::holders(&others, field).sure > 0)
     };
     let content = html! {
@@ -77,9 +83,9 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
                     }
                 }
             }
-            @for kind in items(&kinds) {
-                @let name = text(&kind["kind"]);
-                @let others = number(&kind["records"]).saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
+            @for kind in &kinds.items {
+                @let name = &kind.kind;
+                @let others = kind.records.saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
                 @if let Some((screen, title)) = own_screen(name) {
                     li { h2.name { a href=(screen) { (locale.word(title)) } } }
                 } @else if others > 0 {
@@ -108,15 +114,16 @@ fn who_has_some(locale: &Locale, count: usize) -> Markup {
 }
 
 async fn found(context: &PageContext, words: &str) -> Shown {
-    let answer = indexed(context, &Url::new("/v1/search").with("q", words).with("limit", &LINES.to_string())).await?;
+    let url = Url::new("/v1/search").with("q", words).with("limit", &LINES.to_string());
+    let answer: Items<FoundJson> = indexed(context, &url).await?;
     let (locale, lent) = (&context.locale, Lent::all(context).await?);
     let (mine, others) = (own_details(context).await?, register::without_allod(context).await?);
     let elsewhere =
-        |path: &str| mine.iter().find(|own| own["path"] == path).map_or(0, |own| register::holders(&others, own).sure);
-    let screen_of = |field: &Value| own_screen(text(&field["path"]));
-    let screens: BTreeSet<_> = items(&answer).iter().filter_map(screen_of).collect();
-    let found: Vec<&Value> = items(&answer).iter().filter(|field| screen_of(field).is_none()).collect();
-    let (count, is_all) = (screens.len() + found.len(), items(&answer).len() < LINES);
+        |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| register::holders(&others, own).sure);
+    let screen_of = |field: &FoundJson| own_screen(&field.path);
+    let screens: BTreeSet<_> = answer.items.iter().filter_map(screen_of).collect();
+    let found: Vec<&FoundJson> = answer.items.iter().filter(|field| screen_of(field).is_none()).collect();
+    let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
     let content = html! {
         (back("/data", locale.word("page-place-data")))
         div.top { h1 { (locale.say(if is_all { "page-found-title" } else { "page-found-many" }, [("count", count.into()), ("words", words.into())])) } }
@@ -124,15 +131,15 @@ async fn found(context: &PageContext, words: &str) -> Shown {
         ul.ledger {
             @for (screen, title) in screens { li { a href=(screen) { (locale.word(title)) } } }
             @for field in found {
-                @let path = text(&field["path"]);
+                @let path = &field.path;
                 @let (kind, _, name) = parts(path);
-                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field["beside"]));
+                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field.beside));
                 li {
                     div.row {
-                        a.yours href=(record_path(path)) { @let shown = hits(&things::value(locale, field), words); @if holders > 0 { (marked(shown)) } @else { (shown) } }
+                        a.yours href=(record_path(path)) { @let shown = hits(&things::written(locale, path, &field.r#type, &field.value), words); @if holders > 0 { (marked(shown)) } @else { (shown) } }
                         p.end.until { (locale.say("page-have", [("count", holders.into())])) }
                     }
-                    p.small.soft { @if things::is_mine(path) { (locale.word("page-about-me")) } @else { (kind_label(locale, kind)) } ", " (field_label(locale, kind, name)) @if let Some(of) = field["record"].as_str() { ", " (bdi(of)) } @if !beside.is_empty() { ", " (beside) } }
+                    p.small.soft { @if things::is_mine(path) { (locale.word("page-about-me")) } @else { (kind_label(locale, kind)) } ", " (field_label(locale, kind, name)) @if let Some(of) = &field.record { ", " (bdi(of)) } @if !beside.is_empty() { ", " (beside) } }
                 }
             }
         }
@@ -161,8 +168,8 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         return Ok(go(screen));
     }
     let url = Url::new("/v1/kinds").part(&kind).with("skip", &context.skipped().to_string());
-    let listed = indexed(&context, &url.with("limit", &(LINES + 1).to_string())).await?;
-    let records = items(&listed);
+    let listed: Items<SortedRecordJson> = indexed(&context, &url.with("limit", &(LINES + 1).to_string())).await?;
+    let records = listed.items;
     if records.is_empty() {
         context.said.iter().for_each(|said| context.say_next(said.clone()));
         return Ok(go("/data"));
@@ -173,8 +180,8 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         div.top { h1 { (kind_label(locale, &kind)) } }
         (search_box(locale, ""))
         ul.ledger {
-            @for record in records.iter().take(LINES).filter(|record| text(&record["record"]) != ME) {
-                li { div.row { h2.name { a href=(record_path(text(&record["record"]))) { (bdi(&name_of(locale, record))) } } p.end.soft { (beside(locale, &record["fields"])) } } }
+            @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
+                li { div.row { h2.name { a href=(record_path(&record.record)) { (bdi(&name_of(&record.record, |name| things::value_named(locale, &record.fields, name)))) } } p.end.soft { (beside(locale, &record.fields)) } } }
             }
         }
         (context.pager(context.skipped() + records.len()))
@@ -183,7 +190,7 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
 }
 
 /// What a person would call a record.
-fn name_of(locale: &Locale, record: &Value) -> String {
+fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
     const NAMES: [&str; 9] = [
         "name",
         "label",
@@ -195,9 +202,8 @@ fn name_of(locale: &Locale, record: &Value) -> String {
         "organisation",
         "item",
     ];
-    let fields = &record["fields"];
-    let named = NAMES.iter().map(|name| things::value(locale, &fields[*name])).find(|name| !name.is_empty());
-    things::shortened(named.as_deref().unwrap_or_else(|| parts(text(&record["record"])).1))
+    let named = NAMES.into_iter().map(value_of).find(|name| !name.is_empty());
+    things::shortened(named.as_deref().unwrap_or_else(|| parts(record).1))
 }
 
 async fn record(context: PageContext, path: String) -> Shown {
@@ -205,12 +211,11 @@ async fn record(context: PageContext, path: String) -> Shown {
         return Ok(go(screen));
     }
     let (kind, url) = (parts(&path).0.to_owned(), Url::new("/v1/fields").with("path", &path));
-    let fields =
-        things::in_order(items(&if path == ME { context.get_or_null(&url).await? } else { context.get(&url).await? }));
+    let fields = if path == ME { own_details(&context).await? } else { things::in_order(&context.items(&url).await?) };
     let lent = Lent::all(&context).await?;
     let following = lent.following();
     let others = if path == ME { register::without_allod(&context).await? } else { Vec::new() };
-    let histories = join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await;
+    let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
     let locale = &context.locale;
     let title = title_of(locale, &path, &fields);
     let (up, up_name) = if path == ME || fields.is_empty() {
@@ -240,22 +245,22 @@ async fn record(context: PageContext, path: String) -> Shown {
     Ok(context.screen(Tab::Data, &title, &content))
 }
 
-pub fn title_of(locale: &Locale, record: &str, fields: &[Value]) -> String {
+pub fn title_of(locale: &Locale, record: &str, fields: &[FieldJson]) -> String {
     if record == ME {
         return locale.text("page-about-me", []);
     }
-    let by_name: serde_json::Map<String, Value> =
-        fields.iter().map(|field| (parts(text(&field["path"])).2.to_owned(), field.clone())).collect();
-    name_of(locale, &json!({ "record": record, "fields": by_name }))
+    let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
+    name_of(record, |name| field(name).map(|field| things::value(locale, field)).unwrap_or_default())
 }
 
-async fn history(context: &PageContext, field: &Value) -> Vec<Value> {
-    if number(&field["version"]) < 2 {
-        return vec![field.clone()];
+async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJson>, Trouble> {
+    if field.version < 2 {
+        return Ok(vec![field.clone()]);
     }
-    let url = Url::new("/v1/history").with("path", text(&field["path"])).with("limit", "50");
+    let url = Url::new("/v1/history").with("path", &field.path).with("limit", "50");
     // A record is shown without its past rather than not at all.
-    context.try_get(&url).await.map_or_else(|_| vec![field.clone()], |answer| items(&answer).to_vec())
+    let versions: Option<Items<FieldJson>> = context.get_if_any(&url).await?;
+    Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }
 
 fn one_field(
@@ -263,30 +268,30 @@ fn one_field(
     [lent, following]: [&Lent; 2],
     Holders { sure, maybe, earlier }: Holders,
     place: usize,
-    field: &Value,
-    versions: &[Value],
+    field: &FieldJson,
+    versions: &[FieldJson],
 ) -> Markup {
     let locale = &context.locale;
-    let path = text(&field["path"]);
+    let path = &field.path;
     let (kind, _, name) = parts(path);
     let (label, value) = (field_label(locale, kind, name), things::value(locale, field));
     let (holders, told) = (lent.holders(path), Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)));
     let (group, input) = (format!("field{place}"), format!("value{place}"));
-    let is_long = value.len() > 80 || text(&field["value"]).contains('\n');
-    let written = field["value"].as_str().map_or_else(|| field["value"].to_string(), str::to_owned);
+    let is_long = value.len() > 80 || field.value.as_text().contains('\n');
+    let written = field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
     html! {
         div {
             dt { (label) }
             dd.value { @if holders.len() + sure == 0 { (value) } @else { (marked(&value)) } }
             dd.drawers {
-                @if field["type"] != "bytes" {
+                @if field.r#type != "bytes" {
                     details name=(group) {
                         summary { (locale.word("page-change")) span.unseen { " " (label) } }
                         form.opened method="post" action=(context.to("/set")) {
                             input type="hidden" name="path" value=(path);
                             div.field {
                                 label for=(input) { (label) @if !told.is_empty() { " " span.hint { (locale.about_all("page-change-goes", &told)) } } }
-                                @if is_long { textarea id=(input) name="value" { (written) } } @else { input type=(if field["type"] == "date" { "date" } else { "text" }) id=(input) name="value" value=(if field["type"] == "decimal" || field["type"] == "boolean" { &value } else { &written }); }
+                                @if is_long { textarea id=(input) name="value" { (written) } } @else { input type=(if field.r#type == "date" { "date" } else { "text" }) id=(input) name="value" value=(if field.r#type == "decimal" || field.r#type == "boolean" { &value } else { &written }); }
                             }
                             div.actions { button { (locale.word("page-save")) } a href=(Url::new("/remove").with("path", path).as_str()) { (locale.word("page-remove")) } }
                         }
@@ -314,7 +319,7 @@ fn one_field(
                     div.opened {
                         ul.happened {
                             @for version in versions {
-                                li { time { (time(&version["at"]).map(|at| locale.moment(at)).unwrap_or_default()) } p { span.yours { (things::value(locale, version)) } br; span.small.soft { (source(locale, version)) } } }
+                                li { time { (time(&version.at).map(|at| locale.moment(at)).unwrap_or_default()) } p { span.yours { (things::value(locale, version)) } br; span.small.soft { (source(locale, version)) } } }
                             }
                         }
                     }
@@ -325,8 +330,8 @@ fn one_field(
 }
 
 /// "typed by you", "from contacts.vcf", "from Clairval".
-fn source(locale: &Locale, field: &Value) -> Markup {
-    match text(&field["source"]) {
+fn source(locale: &Locale, field: &FieldJson) -> Markup {
+    match field.source.as_str() {
         "typed" => locale.word("page-source-typed"),
         source => {
             let name = source.split_once(':').map_or(source, |(_, name)| name);

@@ -2,15 +2,18 @@
 
 use axum::Router;
 use maud::{Markup, html};
+use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 
 use super::data::{ADDED, title_of};
 use crate::{
+    api::errors::ErrorBody,
     client::{ClientError, Url},
+    features::records::routes::WrittenJson,
     page::{
         Field, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, covers, get_post, go, is_refusal,
-        items, list, post, record_path, text,
-        things::{self, ME, field_label, parts},
+        post, record_path, things,
+        things::{ME, field_label, parts},
     },
 };
 
@@ -24,9 +27,9 @@ pub fn routes() -> Router<Page> {
 }
 
 /// Writes fields. If a value is refused, the person gets the form back.
-pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<Value, Trouble> {
+pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<WrittenJson, Trouble> {
     let items: Vec<Value> = fields.iter().map(|(path, value)| json!({ "path": path, "text": value })).collect();
-    context.try_post(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
+    context.try_post_for(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
         ClientError::Answered(error) if is_refusal(&error) => not_kept(context, fields, &error, then).into(),
         error => context.trouble(&error),
     })
@@ -34,9 +37,9 @@ pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str)
 
 /// "Saved. Clairval has the new one."
 #[must_use]
-fn saved(locale: &Locale, answer: &Value) -> Markup {
+fn saved(locale: &Locale, answer: &WrittenJson) -> Markup {
     let told = |state: &str| -> Vec<&str> {
-        list(&answer["told"]).iter().filter(|told| told["state"] == state).map(|told| text(&told["peer"])).collect()
+        answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()).collect()
     };
     let (have, wait) = (told("delivered"), told("queued"));
     html! {
@@ -66,12 +69,17 @@ async fn set(context: PageContext, sent: Sent) -> Shown {
 }
 
 /// The form again, with the values that were typed.
-fn not_kept(context: &PageContext, fields: &[(String, &str)], error: &Value, then: &str) -> axum::response::Response {
+fn not_kept(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    error: &ErrorBody,
+    then: &str,
+) -> axum::response::Response {
     let locale = &context.locale;
     let label = |path: &str| field_label(locale, parts(path).0, parts(path).2);
-    let wrong = fields.iter().position(|(path, _)| error["facts"]["path"] == *path).unwrap_or(0);
+    let wrong = fields.iter().position(|(path, _)| error.fact("path") == path).unwrap_or(0);
     let title = locale.text("page-not-kept", [("thing", label(&fields[wrong].0).into())]);
-    let example = format!("page-write-{}", text(&error["facts"]["expected"]));
+    let example = format!("page-write-{}", error.fact("expected"));
     let why = if locale.has(&example) { locale.text(&example, []) } else { context.reason(error) };
     let content = html! {
         (back("/data", locale.word("page-place-data")))
@@ -143,7 +151,9 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
     for number in 1..1_000 {
         let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
         let record = format!("{kind}/{id}");
-        if record != ME && context.get_or_null(&Url::new("/v1/fields").with("path", &record)).await?.is_null() {
+        if record != ME
+            && context.get_or_none::<IgnoredAny>(&Url::new("/v1/fields").with("path", &record)).await?.is_none()
+        {
             return Ok(id);
         }
     }
@@ -156,8 +166,8 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
     let locale = &context.locale;
     let (kind, id, name) = parts(&path);
     let what = if name.is_empty() {
-        let fields = context.get(&Url::new("/v1/fields").with("path", &path)).await?;
-        title_of(locale, &path, items(&fields))
+        let fields = context.items(&Url::new("/v1/fields").with("path", &path)).await?;
+        title_of(locale, &path, &fields)
     } else {
         field_label(locale, kind, name)
     };
@@ -181,7 +191,8 @@ async fn remove(context: PageContext, sent: Sent) -> Shown {
     context.post(&Url::new("/v1/remove"), json!({ "path": path })).await?;
     context.say_next(html! { span.best { (context.locale.word("page-removed")) } });
     let (kind, id, name) = parts(path);
-    let is_gone = context.try_get(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await.is_err();
+    let is_gone =
+        context.try_get::<IgnoredAny>(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await.is_err();
     Ok(go(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
 }
 
@@ -192,7 +203,7 @@ async fn me(context: PageContext, sent: Sent) -> Shown {
         return Ok(go(&then));
     }
     let answer = write(&context, &fields, &then).await?;
-    Ok(match list(&answer["told"]) {
+    Ok(match answer.told[..] {
         [] => context.done(&then, context.locale.word("page-details-kept")),
         _ => context.tell(&then, saved(&context.locale, &answer)),
     })

@@ -10,11 +10,16 @@ use serde_json::json;
 
 use super::{bring::Brought, data::hits};
 use crate::{
+    api::json::Text,
     client::{ClientError, Url},
-    features::{companies::page as register, imports::batch::send_survey},
+    features::{
+        companies::{directory::ListedJson, page as register, recipient::Who, routes::DirectoryJson},
+        imports::survey::send_survey,
+        records::search::KindJson,
+    },
     page::{
-        Choice, Field, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, company_path, get, get_post, go, items,
-        late, locked, number, text,
+        Choice, Field, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, company_path, get, get_post, go, late,
+        locked,
     },
 };
 
@@ -30,9 +35,8 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn find(context: PageContext) -> Shown {
-    let kinds = context.get(&Url::new("/v1/kinds")).await?;
-    let payments =
-        items(&kinds).iter().find(|kind| kind["kind"] == "transaction").map_or(0, |kind| number(&kind["records"]));
+    let kinds: Vec<KindJson> = context.items(&Url::new("/v1/kinds")).await?;
+    let payments = kinds.iter().find(|kind| kind.kind == "transaction").map_or(0, |kind| kind.records);
     let (locale, title) = (&context.locale, context.locale.text("page-find-title", []));
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
@@ -134,15 +138,13 @@ fn with_search(context: &PageContext, path: &str) -> Url {
 
 async fn search(context: PageContext, wanted: Sent) -> Shown {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
-    let list = context.get(&Url::new("/v1/directory").with("q", words)).await?;
-    let (locale, listed) = (&context.locale, number(&list["companies"]));
+    let list: DirectoryJson = context.get(&Url::new("/v1/directory").with("q", words)).await?;
+    let (locale, listed) = (&context.locale, list.companies);
     let title = match listed == 0 || words.trim().is_empty() {
         true => locale.text("page-directory-search", []),
-        false => {
-            locale.text("page-companies-found", [("count", number(&list["found"]).into()), ("words", words.into())])
-        }
+        false => locale.text("page-companies-found", [("count", list.found.into()), ("words", words.into())]),
     };
-    let day = locale.day(text(&list["date"]));
+    let day = locale.day(&list.date);
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top { h1 { (title) } }
@@ -153,18 +155,19 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
                 input type="hidden" name="name" value=(name);
             }
         }
-        @if !items(&list).is_empty() { ul.ledger { @for (place, one) in (context.skipped()..).zip(context.paged(items(&list))) {
-            @let known = one["known_as"].as_str();
+        @if !list.items.is_empty() { ul.ledger { @for (place, one) in (context.skipped()..).zip(context.paged(&list.items)) {
+            @let known = one.known_as.as_deref();
             @let pick = with_search(&context, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
             li {
                 div.row {
-                    a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) { bdi { (hits(text(&one["company"]), words)) } }
+                    a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) { bdi { (hits(&one.company, words)) } }
                     p.end.until { (locale.word(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" })) }
                 }
-                p.small.soft { (bdi(&["domain", "email", "address"].iter().filter_map(|part| one[part].as_str()).collect::<Vec<_>>().join(" · ").replace('\n', ", "))) }
+                @let ways: Vec<&str> = [&one.domain, &one.email, &one.address].into_iter().filter_map(Option::as_deref).collect();
+                p.small.soft { (bdi(&ways.join(" · ").replace('\n', ", "))) }
             }
         } } }
-        (context.pager(items(&list).len()))
+        (context.pager(list.items.len()))
         form.part method="post" action=(context.to(with_search(&context, "/companies/search").as_str())) {
             @if listed == 0 { p { (locale.word("page-directory-none")) } } @else { p.soft { (locale.say("companies-updated", [("count", listed.into()), ("day", day.into())])) } }
             div.actions { button.second[listed > 0] { (locale.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" })) } }
@@ -183,17 +186,23 @@ async fn update(context: PageContext) -> Shown {
 
 async fn add_first(context: PageContext, wanted: Sent) -> Shown {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
-    let known = match wanted.one("pick").parse::<usize>().ok() {
-        Some(place) => context.get(&Url::new("/v1/directory").with("q", words)).await?["items"][place].clone(),
-        None if name.is_empty() => json!({ "company": words }),
-        None => json!(register::read(&context, name).await?.who),
+    let (company, [email, address, web]) = match wanted.one("pick").parse::<usize>().ok() {
+        Some(place) => {
+            let listed: Vec<ListedJson> = context.items(&Url::new("/v1/directory").with("q", words)).await?;
+            listed
+                .into_iter()
+                .nth(place)
+                .map(|one| (one.company, [one.email, one.address, one.web]))
+                .unwrap_or_default()
+        }
+        None if name.is_empty() => (words.to_owned(), Default::default()),
+        None => {
+            let who = register::read(&context, name).await?.who;
+            (who.company, [who.email, who.address, who.web])
+        }
     };
-    let [email, address, web] = ["email", "address", "web"].map(|way| (way, text(&known[way])));
-    let shown = if name.is_empty() {
-        text(&known["company"]).to_owned()
-    } else {
-        register::read(&context, name).await?.who.company
-    };
+    let [email, address, web] = [("email", email.as_text()), ("address", address.as_text()), ("web", web.as_text())];
+    let shown = if name.is_empty() { company } else { register::read(&context, name).await?.who.company };
     Ok(add_form(&context, &Sent::of(&[("known", name), ("name", &shown), email, address, web]), ""))
 }
 
@@ -240,20 +249,21 @@ async fn add(mut context: PageContext, sent: Sent) -> Shown {
     let [email, address, web] =
         ["email", "address", "web"].map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
     let url = Url::new("/v1/companies");
-    let mut added =
-        context.try_post(&url, json!({ "name": name, "email": email, "address": address, "web": web })).await;
+    let mut added = context
+        .try_post_for::<Who>(&url, json!({ "name": name, "email": email, "address": address, "web": web }))
+        .await;
     let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
-    if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| text(&added["id"]).to_owned()) {
-        added = context.try_post(&url.part(&id).word("note"), json!({ "what": has })).await;
+    if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| added.id.to_owned()) {
+        added = context.try_post_for(&url.part(&id).word("note"), json!({ "what": has })).await;
     }
     match added {
         Ok(added) => {
-            let (name, id) = (text(&added["company"]), if is_new { "companies-added" } else { "companies-noted" });
-            Ok(context.done(&company_path(text(&added["who"])), context.locale.say(id, [("name", name.into())])))
+            let (name, id) = (&added.company, if is_new { "companies-added" } else { "companies-noted" });
+            Ok(context.done(&company_path(&added.handle), context.locale.say(id, [("name", name.into())])))
         }
-        Err(ClientError::Answered(error)) if error["code"] == "usage" => {
+        Err(ClientError::Answered(error)) if error.code == "usage" => {
             context.said = Some(late(context.reason(&error)));
-            Ok(add_form(&context, &sent, text(&error["facts"]["what"])))
+            Ok(add_form(&context, &sent, error.fact("what")))
         }
         Err(error) => Err(context.trouble(&error)),
     }

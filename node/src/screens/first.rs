@@ -21,11 +21,13 @@ use axum::{
 };
 use maud::{Markup, html};
 use rand_core::Rng;
+use serde::de::IgnoredAny;
 use tokio::sync::oneshot;
 use zeroize::Zeroizing;
 
 use crate::{
     client::Url,
+    features::node::routes::StatusJson,
     messages::{Facts, Lang, Messages},
     page::{
         Field, Locale, Page, PageContext, Sent, Shown, back,
@@ -264,13 +266,13 @@ async fn start(
     context.page.start_at_login().await;
     let _ = made.send(passphrase);
     let begun = std::time::Instant::now();
-    while begun.elapsed() < START_WITHIN && context.try_get(&Url::new("/v1/status")).await.is_err() {
+    while begun.elapsed() < START_WITHIN && context.try_get::<IgnoredAny>(&Url::new("/v1/status")).await.is_err() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
 
 async fn details(context: PageContext) -> Shown {
-    let name = context.get(&Url::new("/v1/status")).await?["name"].as_str().unwrap_or_default().to_owned();
+    let StatusJson { name, .. } = context.get(&Url::new("/v1/status")).await?;
     let locale = &context.locale;
     let field = |name, id, kind, complete, value| Field { name, label: locale.word(id), kind, complete, value };
     let content = html! {

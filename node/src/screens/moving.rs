@@ -2,15 +2,15 @@
 
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::{editing::write, today::address_fields};
 use crate::{
+    api::json::FieldJson,
     client::Url,
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
-        Holding, Lent, Page, PageContext, Sent, Shown, Tab, back, bdi, company, covers, get, get_post, go, items,
-        own_details, take_back_path, text, things,
+        Holding, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, covers, get, get_post, go,
+        own_details, take_back_path, things,
         things::{ME, of_fields},
         time,
     },
@@ -28,18 +28,17 @@ fn paths() -> [String; 3] {
 }
 
 /// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
-async fn moved(context: &PageContext, mine: &[Value]) -> Vec<String> {
-    let home = context.try_get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
-    let name = |field: &Value| things::parts(text(&field["path"])).2.to_owned();
-    let lines = items(&home).iter().filter(|line| FIELDS.contains(&name(line).as_str()));
-    let is_same =
-        lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own["value"] == line["value"]));
-    paths().into_iter().chain(lines.filter(|_| is_same).map(|line| text(&line["path"]).to_owned())).collect()
+async fn moved(context: &PageContext, mine: &[FieldJson]) -> Result<Vec<String>, Trouble> {
+    let home = context.items_if_any(&Url::new("/v1/fields").with("path", "address/home")).await?;
+    let name = |field: &FieldJson| things::parts(&field.path).2.to_owned();
+    let lines = home.iter().filter(|line| FIELDS.contains(&name(line).as_str()));
+    let is_same = lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own.value == line.value));
+    Ok(paths().into_iter().chain(lines.filter(|_| is_same).map(|line| line.path.clone())).collect())
 }
 
 /// The address as one line.
-fn address(context: &PageContext, mine: &[Value]) -> String {
-    let fields = mine.iter().filter(|field| paths().iter().any(|path| path == text(&field["path"])));
+fn address(context: &PageContext, mine: &[FieldJson]) -> String {
+    let fields = mine.iter().filter(|field| paths().contains(&field.path));
     of_fields(&context.locale, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
@@ -62,7 +61,7 @@ async fn first(context: PageContext) -> Shown {
 async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
     let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
     let locale = &context.locale;
-    let paths = moved(context, &mine).await;
+    let paths = moved(context, &mine).await?;
     let (now, holders) = (address(context, &mine), holders(&lent.following(), &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let by_letter = letters::choices(context, &following).await?;
@@ -89,7 +88,7 @@ async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
 }
 
 async fn change(mut context: PageContext, sent: Sent) -> Shown {
-    let paths = moved(&context, &own_details(&context).await?).await;
+    let paths = moved(&context, &own_details(&context).await?).await?;
     let fields: Vec<(String, &str)> =
         paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
     // Half an address would send somebody's parcel to a street in another city.
@@ -106,19 +105,18 @@ async fn sent(context: PageContext) -> Shown {
     let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
 
     let locale = &context.locale;
-    let paths = moved(&context, &mine).await;
+    let paths = moved(&context, &mine).await?;
     let holders = holders(&lent.following(), &paths);
     let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
     let peers = crate::features::peers::page::views(&context, &names).await?;
-    let view = |name: &str| peers.iter().find(|peer| peer["peer"] == name);
-    let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
+    let view = |name: &str| peers.iter().find(|peer| peer.peer == name);
+    let has_it = |name: &str| view(name).is_some_and(|peer| peer.due == 0 && peer.queued == 0);
     let old = keep_the_old(&context, &lent, &paths, &holders);
-    let changed =
-        mine.iter().filter(|field| paths.iter().any(|path| field["path"] == *path)).map(|field| text(&field["at"]));
+    let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at.as_str());
     let (by_letter, unaddressed) = letters::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event tells that a company has taken a value.
-    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer["online"] == true));
+    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.online));
     let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {
         div.top {
@@ -131,8 +129,8 @@ async fn sent(context: PageContext) -> Shown {
             @for holding in context.paged(&holders) {
                 li {
                     div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (locale.word("page-moved-has")) } } @else { (locale.word("page-moved-waits")) } } }
-                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] != true) {
-                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| locale.since(at)).unwrap_or_default();
+                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.online) {
+                        @let since = view(&holding.peer).and_then(|peer| time(&peer.last_seen)).map(|at| locale.since(at)).unwrap_or_default();
                         p { (locale.say("page-moved-away", [("since", since.into())])) }
                     }
                 }

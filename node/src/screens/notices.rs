@@ -9,17 +9,19 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_core::daemon::event_buffer::EventJson;
 use allod_formats::time_text;
 use allod_platform::{desktop, desktop::notification::Notification};
 use futures::future::join_all;
 use maud::Markup;
-use serde_json::Value;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
 use super::news::sources;
 use crate::{
+    api::json::{AskJson, GrantJson, Text},
     client::{ClientError, Url},
-    page::{Item, Locale, NEAR, Page, Rank, Reader, company_path, text, time},
+    features::node::routes::StatusJson,
+    page::{Item, Locale, NEAR, Page, Rank, Reader, company_path, time},
 };
 
 /// A company that asks again within this time gets no second notification.
@@ -60,8 +62,8 @@ impl Page {
     /// `unattended` says that nobody is about to see the page.
     pub async fn speak_up(self, unattended: bool) {
         let start = async {
-            let status = self.client().get(&Url::new("/v1/status")).await.unwrap_or_default();
-            if status["vault"] == "sealed" && !self.open_by_keyring().await && unattended {
+            let status = self.client().fetch::<StatusJson>(&Url::new("/v1/status")).await;
+            if status.is_ok_and(|status| status.vault == "sealed") && !self.open_by_keyring().await && unattended {
                 let locale = Locale::new(self.lang());
                 let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| locale.text(id, []));
                 self.notify(title, line, "/".to_owned());
@@ -110,25 +112,28 @@ impl Page {
                 && let Ok(Some(event)) = events.next().await
             {
                 last = event.id.unwrap_or(last);
-                let event: Value = serde_json::from_str(&event.data).unwrap_or_default();
+                let Ok(event) = serde_json::from_str::<EventJson>(&event.data) else { continue };
                 // Hashed, so that no name stays in memory when the node is locked.
-                let peer = std::hash::BuildHasher::hash_one(&names, text(&event["peer"]));
+                let peer = std::hash::BuildHasher::hash_one(&names, &event.peer);
                 told.retain(|_, at| at.elapsed() < QUIET);
                 // The person waits for an assistant's next question, so a yes ends the quiet time.
-                if event["event"] == "answered" && self.auth().is_guarded() {
+                if event.event == "answered" && self.auth().is_guarded() {
                     told.remove(&peer);
                 }
-                if event["event"] != "asked" || told.contains_key(&peer) {
+                if event.event != "asked" || told.contains_key(&peer) {
                     continue;
                 }
-                let id = text(&event["ask"]);
-                let ask = self.client().get(&Url::new("/v1/asks").part(id)).await.unwrap_or_default();
-                if ask["state"] == "open" && ask["direction"] == "in" {
+                let id = event.ask.as_text();
+                let ask = self.client().fetch::<AskJson>(&Url::new("/v1/asks").part(id)).await;
+                if let Ok(ask) = ask
+                    && ask.state == "open"
+                    && ask.direction == "in"
+                {
                     told.insert(peer, Instant::now());
                     let locale = Locale::new(self.lang());
                     let count = crate::features::asks::page::things(&locale, &ask, &[]).len();
-                    let title = locale
-                        .text("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())]);
+                    let title =
+                        locale.text("page-company-asks", [("peer", (&ask.peer).into()), ("count", count.into())]);
                     self.notify(title, locale.text("page-notice-asks", []), format!("/asks/{id}"));
                 }
             }
@@ -140,9 +145,9 @@ impl Page {
 /// The loan that ends next, if that is soon. Today shows the ends of loans elsewhere, so this is only a notification.
 async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
     let (locale, now) = (&reader.locale, time_text::now());
-    let grants = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
-    let active = grants.iter().filter(|grant| grant["state"] == "active");
-    let ends = active.filter_map(|grant| Some((time(&grant["until"])?, text(&grant["peer"]))));
+    let grants: Vec<GrantJson> = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
+    let active = grants.iter().filter(|grant| grant.state == "active");
+    let ends = active.filter_map(|grant| Some((time(&grant.until)?, &grant.peer)));
     Ok(ends.filter(|(end, _)| (now..now.after(NEAR)).contains(end)).min().map(|(end, peer)| {
         let title = locale.text("page-notice-ends", [("peer", peer.into()), ("day", locale.date(end).into())]);
         Item::new(Rank::Ends, Markup::default(), company_path(peer), Markup::default())

@@ -44,11 +44,11 @@ async fn change(context: PageContext, sent: Sent) -> Shown {
         None
     } else if wanted {
         match context.try_post(&Url::new("/v1/unlock"), json!({ "passphrase": pass })).await {
-            Ok(_) if page.set_keyring(Some(Zeroizing::new(pass.to_owned()))).await => {
+            Ok(()) if page.set_keyring(Some(Zeroizing::new(pass.to_owned()))).await => {
                 page.start_at_login().await;
                 None
             }
-            Ok(_) => Some("page-keyring-failed"),
+            Ok(()) => Some("page-keyring-failed"),
             Err(ClientError::Answered(_)) => Some("page-locked-wrong"),
             Err(error) => return Err(context.trouble(&error)),
         }

@@ -18,11 +18,12 @@ use serde_json::json;
 
 use crate::{
     client::{ClientError, Url},
-    messages::{Facts, Lang},
-    page::{
-        Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, items, late, list,
-        number, post, text,
+    features::{
+        node::routes::{DoctorJson, StatusJson},
+        records::routes::ExportPageJson,
     },
+    messages::{Facts, Lang},
+    page::{Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, late, post},
 };
 
 /// After so many days a copy is old.
@@ -42,17 +43,18 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn settings(context: PageContext) -> Shown {
-    let status = context.get(&Url::new("/v1/status")).await?;
+    let status: StatusJson = context.get(&Url::new("/v1/status")).await?;
     let locale = &context.locale;
     let copied = context.page.place().copied.clone().and_then(|at| time_text::parse_rfc3339(&at));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old = days.is_none_or(|days| days >= COPY_OLD_DAYS);
-    let began = time_text::now().before(std::time::Duration::from_secs(number(&status["uptime_s"])));
-    let problem = status["last_problem"]["id"]
-        .as_str()
+    let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
+    let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
+    let problem = status
+        .last_problem
         // A company that is away is named under Companies.
-        .filter(|_| status["last_problem"]["peer"].is_null())
-        .and_then(|id| locale.terminal(id, &Facts::of_json(&status["last_problem"]["facts"])));
+        .filter(|problem| problem.peer.is_none())
+        .and_then(|problem| locale.terminal(&problem.id, &Facts::none()));
     let content = html! {
         div.top {
             h1 { @if problem.is_some() { (locale.say("page-checked-title", [("count", 1_u64.into())])) } @else { (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" })) } }
@@ -65,7 +67,7 @@ async fn settings(context: PageContext) -> Shown {
             h2 { (locale.word("page-settings-doing")) }
             ul.ledger {
                 li { div.row { span { (locale.word("page-settings-runs")) } span.end { span.best { (locale.since(began)) } } } }
-                li { div.row { span { (locale.word("page-settings-companies")) } span.end { (locale.say("page-settings-online", [("online", number(&status["peers"]["online"]).into()), ("count", number(&status["peers"]["paired"]).into())])) } } }
+                li { div.row { span { (locale.word("page-settings-companies")) } span.end { (locale.say("page-settings-online", [("online", online.into()), ("count", paired.into())])) } } }
                 li { div.row { span { (locale.word("page-settings-copied")) } span.end.late[is_old] { @match copied { Some(at) => (locale.moment(at)), None => (locale.word("page-never")) } } } }
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
@@ -127,7 +129,7 @@ async fn passphrase(context: PageContext, sent: Sent) -> Shown {
     let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(context.locale.word(wrong))))?;
     let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
     match context.try_post(&Url::new("/v1/passphrase"), json!({ "old": old, "new": new })).await {
-        Ok(_) => Ok(context.done("/settings", context.locale.word("page-passphrase-changed"))),
+        Ok(()) => Ok(context.done("/settings", context.locale.word("page-passphrase-changed"))),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
     }
@@ -159,18 +161,18 @@ async fn language(context: PageContext, sent: Sent) -> Response {
 
 /// Reads through everything, which takes a while where there is much.
 async fn check(context: PageContext) -> Shown {
-    let answer = context.get(&Url::new("/v1/doctor")).await?;
+    let answer: DoctorJson = context.get(&Url::new("/v1/doctor")).await?;
     let locale = &context.locale;
-    let checks = list(&answer["checks"]);
-    let bad = checks.iter().filter(|check| check["ok"] != true).count();
+    let checks = &answer.checks;
+    let bad = checks.iter().filter(|check| !check.ok).count();
     let content = html! {
         (back("/settings", locale.word("page-place-settings")))
         div.top data-still { h1 { (locale.say("page-checked-title", [("count", bad.into())])) } }
         ul.ledger {
-            @for check in checks.iter().filter(|check| check["ok"] != true) {
+            @for check in checks.iter().filter(|check| !check.ok) {
                 li {
-                    @let facts = Facts::of_json(&check["facts"]);
-                    @let said = check["id"].as_str().and_then(|id| locale.terminal(id, &facts)).unwrap_or_else(|| text(&check["detail"]).to_owned());
+                    @let facts = Facts::of_map(&check.facts);
+                    @let said = locale.terminal(&check.id, &facts).unwrap_or_else(|| check.detail.clone());
                     p { b { (said) } }
                 }
             }
@@ -204,14 +206,14 @@ async fn everything(context: PageContext, wanted: Sent) -> Shown {
     let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
     let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", wanted.some("kind").or(format.kind()));
-    let mut page = context.get(&url()).await?;
+    let ExportPageJson { exported, mut page } = context.get(&url()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
-    let mut document = Document::begin(Vec::new(), format, text(&page["exported"])).map_err(broken)?;
+    let mut document = Document::begin(Vec::new(), format, &exported).map_err(broken)?;
     loop {
-        for record in items(&page) {
-            document.add(record).map_err(broken)?;
+        for record in &page.items {
+            document.add(&json!(record)).map_err(broken)?;
         }
-        let Some(next) = page["next"].as_str() else { break };
+        let Some(next) = &page.next else { break };
         page = context.get(&url().with("after", next)).await?;
     }
     let (written, _) = document.end().map_err(broken)?;
@@ -242,8 +244,8 @@ async fn ask_first(Sleeper(context): Sleeper) -> Shown {
 /// The passphrase, or the 24 words. Locked or only closed: the title says which.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let locale = &context.locale;
-    let status = context.try_get(&Url::new("/v1/status")).await.unwrap_or_default();
-    let sealed = status["vault"] != "open";
+    let status = context.try_get::<StatusJson>(&Url::new("/v1/status")).await;
+    let sealed = !status.is_ok_and(|status| status.vault == "open");
     let (title, lead) = match (sealed, context.page.auth().is_guarded()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
         (false, true) => ("agent-door", "agent-door-why"),
@@ -289,7 +291,7 @@ async fn open(Sleeper(context): Sleeper, sent: Sent) -> Shown {
     };
     match context.try_post(&Url::new("/v1/unlock"), body).await {
         Ok(_) => context.wake(),
-        Err(ClientError::Answered(error)) if matches!(text(&error["code"]), "locked" | "invalid" | "usage") => {
+        Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "locked" | "invalid" | "usage") => {
             return Ok(ask(&context, words, Some(wrong)).await);
         }
         Err(error) => return Err(context.trouble(&error)),

@@ -3,15 +3,18 @@
 use axum::{Router, response::Response, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::{companies::things_until, news::sources};
 use crate::{
+    api::json::Text,
     client::Url,
-    features::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
+    features::{
+        asks::page::{NEEDS_SHOWN, all_asks, ask_items},
+        node::routes::StatusJson,
+    },
     page::{
         Field, Item, Lent, Locale, Page, PageContext, Reader, Shown, Tab, bdi, company, frame, get, happened,
-        own_details, text, things::ME,
+        own_details, things::ME,
     },
 };
 
@@ -30,10 +33,12 @@ pub fn routes() -> Router<Page> {
 
 async fn today(context: PageContext) -> Shown {
     let mine = own_details(&context).await?;
-    let find = |name: &str| mine.iter().find(|field| text(&field["path"]) == format!("{ME}/{name}"));
-    let name = find("given_name").or_else(|| find("name")).map(|field| text(&field["value"])).unwrap_or_default();
-    let status = if name.is_empty() { context.get(&Url::new("/v1/status")).await? } else { Value::Null };
-    let first_name = status["name"].as_str().unwrap_or(name).split_whitespace().next().unwrap_or_default().to_owned();
+    let find = |name: &str| mine.iter().find(|field| field.path == format!("{ME}/{name}"));
+    let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();
+    let status: Option<StatusJson> =
+        if name.is_empty() { Some(context.get(&Url::new("/v1/status")).await?) } else { None };
+    let name = status.as_ref().map_or(name, |status| &status.name);
+    let first_name = name.split_whitespace().next().unwrap_or_default().to_owned();
     let asks = context.overview().await?.asks.clone();
     let lent = Lent::all(&context).await?;
     let events = happened::of_late(&context, None, HAPPENED_SHOWN).await?;

@@ -9,7 +9,7 @@ use super::routes::{AgentJson, HERE};
 use crate::{
     api::gate::NEEDED,
     cli::{CliError, Done, Screen, Session, answers, asking, asking::passphrase_question, forms},
-    client::{ClientError, Url},
+    client::Url,
     messages::{Facts, for_shell},
 };
 
@@ -47,16 +47,11 @@ pub async fn before(session: &Session, verb: &str) -> Done {
         return Ok(());
     }
     let url = Url::new("/v1/agents");
-    if session.client.get(&url).await.is_err_and(|error| wants_passphrase(&error)) {
+    if session.client.get(&url).await.is_err_and(|error| error.wants_passphrase()) {
         type_passphrase(session).await?;
         session.get(&url).await?;
     }
     Ok(())
-}
-
-/// Whether the node refused only because an assistant is connected.
-pub fn wants_passphrase(error: &ClientError) -> bool {
-    matches!(error, ClientError::Answered(error) if error["id"] == NEEDED)
 }
 
 async fn type_passphrase(session: &Session) -> Done {
@@ -75,7 +70,7 @@ pub async fn agent(session: &Session, args: AgentArgs) -> Done {
         Action::Add { name, runs_at } => {
             let request = json!({ "name": name, "runs_at": runs_at });
             let added = match session.client.post(&url, request.clone()).await {
-                Err(error) if wants_passphrase(&error) => {
+                Err(error) if error.wants_passphrase() => {
                     type_passphrase(session).await?;
                     session.post(&url, request).await?
                 }

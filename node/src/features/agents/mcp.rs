@@ -112,7 +112,11 @@ impl ServerHandler for Server {
         let error =
             match self.client.post(&Url::new("").part(&call.name), call.arguments.unwrap_or_default().into()).await {
                 Ok(answer) => return Ok(CallToolResult::structured(answer).into()),
-                Err(ClientError::Answered(error)) => *error,
+                // A tool's own error has no message id and no facts.
+                Err(ClientError::Answered(error)) if error.id.is_empty() => {
+                    json!({ "code": error.code, "message": error.message, "try": error.r#try })
+                }
+                Err(ClientError::Answered(error)) => json!(error),
                 Err(_) => NOT_RUNNING.json(),
             };
         let mut result = CallToolResult::structured_error(error);

@@ -9,19 +9,19 @@ use allod_formats::time_text;
 use allod_protocol::model::time::Timestamp;
 use axum::{Router, response::Response};
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{
-    commands::wants_passphrase,
     routes::{AgentJson, HERE},
     shown::{goes_to, may_keep, passphrase, path, when, wrong},
     tools::handed,
 };
 use crate::{
+    api::json::{AskJson, GrantJson, Text, UsedJson},
     client::Url,
     page::{
         Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, auth::ASSISTANTS, back, bdi, company_path,
-        get, get_post, go, list, marked, mention_own, post, text, texts, things::selector_label, time,
+        get, get_post, go, marked, mention_own, post, things::selector_label, time,
     },
 };
 
@@ -38,7 +38,7 @@ pub fn routes() -> Router<Page> {
 }
 
 pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, Trouble> {
-    Ok(serde_json::from_value(context.get(&Url::new("/v1/agents")).await?["items"].take()).unwrap_or_default())
+    context.items(&Url::new("/v1/agents")).await
 }
 
 /// One that was removed keeps its history under Companies.
@@ -51,7 +51,7 @@ async fn named(context: &PageContext, name: &str) -> Result<AgentJson, Trouble> 
 struct Week {
     has: BTreeSet<String>,
     until: Option<Timestamp>,
-    reads: Vec<Value>,
+    reads: Vec<UsedJson>,
 }
 
 impl Week {
@@ -59,14 +59,15 @@ impl Week {
         let since = time_text::rfc3339(time_text::now().before(WEEK));
         let reads =
             context.all(&Url::new("/v1/used").with("peer", &agent.id).with("since", &since), usize::MAX).await?;
-        let mut grants = context.all(&Url::new("/v1/grants").with("peer", &agent.id), usize::MAX).await?;
-        grants.retain(|grant| grant["state"] == "active");
-        let has = grants.iter().flat_map(|grant| texts(&grant["selectors"])).map(str::to_owned).collect();
-        Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant["until"])).max(), reads })
+        let mut grants: Vec<GrantJson> =
+            context.all(&Url::new("/v1/grants").with("peer", &agent.id), usize::MAX).await?;
+        grants.retain(|grant| grant.state == "active");
+        let has = grants.iter().flat_map(|grant| &grant.selectors).cloned().collect();
+        Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant.until)).max(), reads })
     }
 
     fn things_read(&self) -> usize {
-        BTreeSet::from_iter(self.reads.iter().map(|read| text(&read["path"]))).len()
+        BTreeSet::from_iter(self.reads.iter().map(|read| &read.path)).len()
     }
 
     fn holding(&self, locale: &Locale) -> Markup {
@@ -75,21 +76,22 @@ impl Week {
     }
 
     /// A line for each ask under which it read, and for each that the person refused; newest first.
-    fn days(&self, locale: &Locale, asks: &[Value]) -> Vec<(Timestamp, Markup)> {
-        let mut by_grant: BTreeMap<&str, Vec<&Value>> = BTreeMap::new();
-        self.reads.iter().for_each(|read| by_grant.entry(text(&read["grant"])).or_default().push(read));
-        let line = |ask: &Value| {
-            let (id, at, count, named, key) = match by_grant.get(text(&ask["grant"])) {
-                Some(reads) => ("agent-did-read", &reads.last()?["at"], reads.len(), reads.clone(), "path"),
-                None if ask["state"] == "declined" => {
-                    ("agent-was-refused", &ask["at"], 0, list(&ask["selectors"]).iter().collect(), "selector")
+    fn days(&self, locale: &Locale, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
+        let mut by_grant: BTreeMap<&str, Vec<&UsedJson>> = BTreeMap::new();
+        self.reads.iter().for_each(|read| by_grant.entry(&read.grant).or_default().push(read));
+        let line = |ask: &AskJson| {
+            let (id, at, count, paths): (_, _, _, BTreeSet<&String>) = match by_grant.get(ask.grant.as_text()) {
+                Some(reads) => {
+                    ("agent-did-read", &reads.last()?.at, reads.len(), reads.iter().map(|read| &read.path).collect())
+                }
+                None if ask.state == "declined" => {
+                    ("agent-was-refused", &ask.at, 0, ask.selectors.iter().map(|one| &one.selector).collect())
                 }
                 None => return None,
             };
-            let paths = BTreeSet::from_iter(named.into_iter().map(|one| text(&one[key])));
             let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(locale, &[path])));
             let said = locale.say(id, [("things", locale.list(&things).into()), ("count", count.into())]);
-            let reason = locale.say("agent-quoted", [("reason", text(&ask["reason"]).into())]);
+            let reason = locale.say("agent-quoted", [("reason", ask.reason.as_text().into())]);
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " span.soft { (reason) } }))
         };
@@ -125,7 +127,7 @@ async fn new(context: PageContext) -> Shown {
     let (locale, name) = (&context.locale, context.locale.text("agent-my", []));
     // Without the passphrase this connects nothing, and tells whether this home can have an assistant.
     let tried = context.try_post(&Url::new("/v1/agents"), json!({ "name": name, "runs_at": HERE })).await;
-    let Some(error) = tried.err().filter(|error| !wants_passphrase(error)) else {
+    let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return Ok(form(&context, &Sent::of(&[("name", &name)]), None));
     };
     let content = html! {
@@ -164,10 +166,10 @@ fn form(context: &PageContext, sent: &Sent, mistake: Option<Markup>) -> Response
 
 async fn add(context: PageContext, sent: Sent) -> Shown {
     let request = json!({ "name": sent.one("name"), "runs_at": if sent.one("where") == "here" { HERE } else { sent.one("whose") } });
-    match context.post_proved(&Url::new("/v1/agents"), request, sent.exact("pass")).await {
+    match context.post_proved::<AgentJson>(&Url::new("/v1/agents"), request, sent.exact("pass")).await {
         Ok(added) => {
             context.wake();
-            Ok(go(&path(text(&added["agent"]), "/lines")))
+            Ok(go(&path(&added.agent, "/lines")))
         }
         Err(error) => Ok(form(&context, &sent, Some(wrong(&context, &error)?))),
     }
@@ -202,8 +204,8 @@ async fn lines(context: PageContext, name: String) -> Shown {
 async fn one(context: PageContext, name: String) -> Shown {
     let (agent, locale) = (named(&context, &name).await?, &context.locale);
     let week = Week::of(&context, &agent).await?;
-    let mut asks = context.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
-    asks.retain(|ask| ask["peer"] == name);
+    let mut asks: Vec<AskJson> = context.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+    asks.retain(|ask| ask.peer == name);
     let has = Vec::from_iter(week.has.iter().map(String::as_str));
     let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
     let days = week.days(locale, &asks);
@@ -212,8 +214,8 @@ async fn one(context: PageContext, name: String) -> Shown {
         div.top {
             h1 { (locale.say("agent-read", [("peer", (&name).into()), ("count", week.things_read().into())])) }
             p.lead { (week.holding(locale)) " " (goes_to(locale, &agent.runs_at)) }
-            @for ask in asks.iter().filter(|ask| ask["state"] == "open") {
-                p { b { (locale.say("page-company-asks", [("peer", (&name).into()), ("count", list(&ask["selectors"]).len().into())])) ". " } a href={ "/asks/" (text(&ask["ask"])) } { (locale.word("page-ask-see")) } }
+            @for ask in asks.iter().filter(|ask| ask.state == "open") {
+                p { b { (locale.say("page-company-asks", [("peer", (&name).into()), ("count", ask.selectors.len().into())])) ". " } a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) } }
             }
         }
         @if let Some(why) = &agent.cut_off { p.note.bad { (locale.word(why)) } }
@@ -221,11 +223,11 @@ async fn one(context: PageContext, name: String) -> Shown {
             section.part {
                 dl.record {
                     @for value in &values {
-                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read["path"] == value["path"]).filter_map(|read| time(&read["at"])));
+                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read.path == value.path).filter_map(|read| time(&read.at)));
                         @let last = reads.last().map(|at| locale.moment(*at)).unwrap_or_default();
                         div {
-                            dt { (bdi(&selector_label(locale, text(&value["path"])))) }
-                            dd.value { (marked(handed(&value["value"]))) }
+                            dt { (bdi(&selector_label(locale, &value.path))) }
+                            dd.value { (marked(handed(&value.value))) }
                             dd.small.soft { (locale.say("agent-read-at", [("count", reads.len().into()), ("when", last.into())])) }
                         }
                     }

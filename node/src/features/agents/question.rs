@@ -9,43 +9,49 @@ use allod_protocol::model::{
 };
 use axum::response::Response;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde::de::IgnoredAny;
+use serde_json::json;
 
 use super::shown::{goes_to, may_keep, passphrase, when, wrong};
 use crate::{
+    api::json::{AskDetailJson, Text},
     client::Url,
     page::{
-        Choice, Locale, PageContext, Sent, Shown, Tab, back, bdi, go, lent_row, list, marked, number, text,
+        Choice, Locale, PageContext, Sent, Shown, Tab, back, bdi, go, lent_row, marked,
         things::{purpose, selector_label},
         time,
     },
 };
 
-fn wished(ask: &Value) -> Duration {
-    Duration::from_secs(60 * number(&ask["agent"]["minutes"]))
+fn wished(detail: &AskDetailJson) -> Duration {
+    Duration::from_secs(60 * detail.agent.as_ref().map_or(0, |agent| agent.minutes))
+}
+
+fn runs_at(detail: &AskDetailJson) -> &str {
+    detail.agent.as_ref().map_or("", |agent| &agent.runs_at)
 }
 
 /// The longer time on offer: what it asked for, or else the rest of the day.
-fn longer(locale: &Locale, ask: &Value) -> Option<Timestamp> {
+fn longer(locale: &Locale, detail: &AskDetailJson) -> Option<Timestamp> {
     let now = time_text::now();
-    if wished(ask) > AGENT_LOAN {
-        return Some(now.after(wished(ask)));
+    if wished(detail) > AGENT_LOAN {
+        return Some(now.after(wished(detail)));
     }
-    let tonight = time(&locale.end_of_day(&locale.day_ahead(0).to_string())?.into())?;
+    let tonight = time(&locale.end_of_day(&locale.day_ahead(0).to_string())?)?;
     Some(tonight.min(now.after(AGENT_LOAN_MAX))).filter(|end| *end > now.after(AGENT_LOAN))
 }
 
-fn value<'a>(ask: &'a Value, path: &str) -> Option<&'a str> {
-    list(&ask["values"]).iter().find(|value| value["path"] == path).map(|value| text(&value["value"]))
+fn value<'a>(detail: &'a AskDetailJson, path: &str) -> Option<&'a str> {
+    detail.values.iter().find(|value| value.path == path).map(|value| value.value.as_text())
 }
 
 /// The question. After a mistake, `sent` keeps what the person had unticked.
-pub fn screen(context: &PageContext, ask: &Value, sent: Option<(&Sent, Markup)>) -> Response {
-    let (locale, id, runs_at) = (&context.locale, text(&ask["ask"]), text(&ask["agent"]["runs_at"]));
-    let (span, (sent, mistake)) = (wished(ask).min(AGENT_LOAN), sent.unzip());
-    let paths = Vec::from_iter(list(&ask["selectors"]).iter().map(|each| text(&each["selector"])));
+pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent, Markup)>) -> Response {
+    let (locale, ask, id, runs_at) = (&context.locale, &detail.ask, &detail.ask.ask, runs_at(detail));
+    let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
+    let paths = Vec::from_iter(ask.selectors.iter().map(|each| each.selector.as_str()));
     let minutes = || ("minutes", (span.as_secs() / 60).into());
-    let title = || [("peer", text(&ask["peer"]).into()), ("count", paths.len().into()), minutes()];
+    let title = || [("peer", (&ask.peer).into()), ("count", paths.len().into()), minutes()];
     let content = html! {
         (back("/", locale.word("page-place-today")))
         div.top { h1 { (locale.say("agent-asks", title())) } p.lead { (goes_to(locale, runs_at)) } }
@@ -55,8 +61,8 @@ pub fn screen(context: &PageContext, ask: &Value, sent: Option<(&Sent, Markup)>)
                 p { (locale.word("page-ask-untick")) }
                 div.asked {
                     @for (place, path) in paths.iter().enumerate() {
-                        @let value = value(ask, path);
-                        @let is_delicate = ask["selectors"][place]["delicate"] == true;
+                        @let value = value(detail, path);
+                        @let is_delicate = ask.selectors[place].delicate;
                         @let is_ticked = value.is_some() && sent.map_or(!is_delicate, |sent| sent.all("lend").contains(path));
                         div.item {
                             input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked] disabled[value.is_none()];
@@ -71,10 +77,10 @@ pub fn screen(context: &PageContext, ask: &Value, sent: Option<(&Sent, Markup)>)
             }
             section.part {
                 h2 { (locale.word("agent-why")) }
-                p.lead { (locale.say("agent-quoted", [("reason", text(&ask["reason"]).into())])) }
+                p.lead { (locale.say("agent-quoted", [("reason", ask.reason.as_text().into())])) }
                 p.soft { (locale.word("agent-own-words")) }
-                @if ask["purpose"] != "RequestedServiceProvision" {
-                    p { (locale.say("page-ask-purpose", [("purpose", purpose(locale, ask).into())])) }
+                @if ask.purpose != "RequestedServiceProvision" {
+                    p { (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask.purpose).into())])) }
                 }
             }
             fieldset.part {
@@ -82,8 +88,8 @@ pub fn screen(context: &PageContext, ask: &Value, sent: Option<(&Sent, Markup)>)
                 div.choices {
                     @let hour = locale.say("agent-hour", [minutes(), ("until", locale.clock(time_text::now().after(span)).into())]);
                     (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, locale.word("agent-hour-then")))
-                    @if let Some(end) = longer(locale, ask) {
-                        @let until = locale.say(if wished(ask) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(locale, end).into())]);
+                    @if let Some(end) = longer(locale, detail) {
+                        @let until = locale.say(if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(locale, end).into())]);
                         (Choice::new("radio", "span", "u2", "longer").titled(until, locale.word("agent-longer-then")))
                     }
                 }
@@ -103,13 +109,19 @@ pub fn screen(context: &PageContext, ask: &Value, sent: Option<(&Sent, Markup)>)
 }
 
 /// The second step, before more than an hour. Nothing is lent yet.
-fn once_more(context: &PageContext, ask: &Value, sent: &Sent, end: Timestamp, mistake: Option<Markup>) -> Response {
-    let (locale, id) = (&context.locale, text(&ask["ask"]));
-    let title = || [("peer", text(&ask["peer"]).into()), ("until", when(locale, end).into())];
+fn once_more(
+    context: &PageContext,
+    detail: &AskDetailJson,
+    sent: &Sent,
+    end: Timestamp,
+    mistake: Option<Markup>,
+) -> Response {
+    let (locale, ask, id) = (&context.locale, &detail.ask, &detail.ask.ask);
+    let title = || [("peer", (&ask.peer).into()), ("until", when(locale, end).into())];
     let content = html! {
         (back(&format!("/asks/{id}"), locale.word("agent-back")))
-        div.top { h1 { (locale.say("agent-longer-ask", title())) } p.lead { (goes_to(locale, text(&ask["agent"]["runs_at"]))) } }
-        dl.record { @for path in sent.all("lend") { (lent_row(&selector_label(locale, path), value(ask, path).unwrap_or_default())) } }
+        div.top { h1 { (locale.say("agent-longer-ask", title())) } p.lead { (goes_to(locale, runs_at(detail))) } }
+        dl.record { @for path in sent.all("lend") { (lent_row(&selector_label(locale, path), value(detail, path).unwrap_or_default())) } }
         form.part method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
             @for path in sent.all("lend") { input type="hidden" name="lend" value=(path); }
             input type="hidden" name="until" value=(time_text::rfc3339(end));
@@ -122,21 +134,21 @@ fn once_more(context: &PageContext, ask: &Value, sent: &Sent, end: Timestamp, mi
 
 pub async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/asks").part(&id);
-    let ask = context.get(&url).await?;
-    if ask["state"] != "open" || ask["agent"].is_null() {
+    let detail: AskDetailJson = context.get(&url).await?;
+    if detail.ask.state != "open" || detail.agent.is_none() {
         return Ok(go(Url::new("/asks").part(&id).as_str()));
     }
     if sent.all("lend").is_empty() {
-        return Ok(screen(&context, &ask, Some((&sent, context.locale.word("page-ask-nothing-ticked")))));
+        return Ok(screen(&context, &detail, Some((&sent, context.locale.word("page-ask-nothing-ticked")))));
     }
-    if let Some(end) = longer(&context.locale, &ask).filter(|_| sent.one("span") == "longer") {
-        return Ok(once_more(&context, &ask, &sent, end, None));
+    if let Some(end) = longer(&context.locale, &detail).filter(|_| sent.one("span") == "longer") {
+        return Ok(once_more(&context, &detail, &sent, end, None));
     }
     let until = time_text::parse_rfc3339(sent.one("until"));
     let answer = json!({ "only": sent.all("lend"), "until": until.map(time_text::rfc3339) });
-    Ok(match (context.post_proved(&url.word("answer"), answer, sent.exact("pass")).await, until) {
-        (Ok(_), _) => context.done(&super::shown::path(text(&ask["peer"]), ""), context.locale.word("agent-go-on")),
-        (Err(error), Some(end)) => once_more(&context, &ask, &sent, end, Some(wrong(&context, &error)?)),
-        (Err(error), None) => screen(&context, &ask, Some((&sent, wrong(&context, &error)?))),
+    Ok(match (context.post_proved::<IgnoredAny>(&url.word("answer"), answer, sent.exact("pass")).await, until) {
+        (Ok(_), _) => context.done(&super::shown::path(&detail.ask.peer, ""), context.locale.word("agent-go-on")),
+        (Err(error), Some(end)) => once_more(&context, &detail, &sent, end, Some(wrong(&context, &error)?)),
+        (Err(error), None) => screen(&context, &detail, Some((&sent, wrong(&context, &error)?))),
     })
 }

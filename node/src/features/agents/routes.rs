@@ -26,7 +26,7 @@ use super::{
     tools::{Seen, check_passphrase_is_typed},
 };
 use crate::{
-    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, gate::Proved, known_time, routes},
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, gate::Proved, json::AgentAskJson, known_time, routes},
     messages::{for_shell, plain},
 };
 
@@ -80,14 +80,6 @@ impl AgentJson {
         let typed = |program: &str| format!("{program} mcp add allod -- {}", words.join(" "));
         [file("mcpServers", ""), file("servers", "\"type\": \"stdio\",\n      "), typed("claude"), typed("codex")]
     }
-}
-
-/// What an ask has in addition if an assistant made it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AgentAskJson {
-    pub runs_at: String,
-    /// For how long it asked. It gets 60 at most, unless the answer names an end.
-    pub minutes: u64,
 }
 
 pub async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {

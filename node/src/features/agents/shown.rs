@@ -45,9 +45,7 @@ pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) 
 /// What a form says when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble> {
     match error {
-        ClientError::Answered(error) if error["id"] == "node-wrong-passphrase" => {
-            Ok(context.locale.word("agent-wrong"))
-        }
+        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.word("agent-wrong")),
         error => Ok(bdi(&context.refusal(error)?)),
     }
 }

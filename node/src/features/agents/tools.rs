@@ -278,7 +278,7 @@ fn visible(text: &str) -> String {
 
 /// A value as an assistant gets it, and as the person is shown it before.
 pub fn handed(value: &Value) -> String {
-    let text = visible(&crate::cli::forms::value(value));
+    let text = visible(&crate::api::json::value_text(value));
     match text.char_indices().nth(VALUE_MAX_CHARS) {
         Some(_) => text.chars().take(VALUE_MAX_CHARS - 1).chain(['…']).collect(),
         None => text,

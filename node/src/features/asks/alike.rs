@@ -12,10 +12,8 @@ use allod_protocol::{
     record::SOURCE_TYPED,
     step::command::{Answer, AskDirection, AskState, AskView, Command, FieldView, Page},
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::api::{Api, answered};
+use crate::api::{Api, answered, json::AlikeJson};
 
 /// Records that are looked through at once, and how often.
 const PAGE: usize = 500;
@@ -24,17 +22,6 @@ const PAGES_MAX: usize = 20;
 const CANDIDATES_MAX: usize = 64;
 /// What each import of a card leaves.
 const CARD: &str = "vcard_version";
-
-/// A value that may be the one that is asked for.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AlikeJson {
-    /// What is asked for, and is not there.
-    pub selector: String,
-    /// Where something like it is.
-    pub path: String,
-    pub value: serde_json::Value,
-    pub r#type: String,
-}
 
 /// For each field of an open ask that has no value: where something like it is, if anywhere.
 pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<AlikeJson>, Failure> {

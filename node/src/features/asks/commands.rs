@@ -13,17 +13,13 @@ use allod_protocol::model::{
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::{AskDetailJson, AskJson, AskedJson};
+use super::routes::AskedJson;
 use crate::{
+    api::json::{AgentAskJson, AskDetailJson, AskJson, FieldJson},
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
-        agents::{commands::goes_to, routes::AgentAskJson},
-        grants,
-        grants::routes::GrantedJson,
-        peers::shown,
-        records::routes::FieldJson,
-        rules::commands::note_flags,
+        agents::commands::goes_to, grants, grants::routes::GrantedJson, peers::shown, rules::commands::note_flags,
         terms::commands::choice_lines,
     },
     messages::{Facts, for_shell},

@@ -2,15 +2,17 @@
 
 use axum::Router;
 use maud::{Markup, Render, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::routes::AnswerRequest;
 use crate::{
+    api::json::{AskDetailJson, AskJson, FieldJson, GrantJson, Text},
     client::Url,
     features::terms,
     page::{
         Choice, Field, Item, Locale, Page, PageContext, Rank, Sent, Shown, Tab, back, bdi, company_path, get, get_post,
-        go, lent_row, list, marked, mention_own, own_details, post, take_back_path, tally, text, texts,
-        things::{Thing, gather, parts, purpose, selectors_of},
+        go, lent_row, marked, mention_own, own_details, post, take_back_path, tally, texts,
+        things::{Thing, gather, parts, purpose, selectors_of, text_field},
         time,
     },
 };
@@ -32,9 +34,9 @@ pub fn routes() -> Router<Page> {
 
 /// What is asked for, with the values that would go. What is needed and what is not are never one thing.
 #[must_use]
-pub fn things(locale: &Locale, ask: &Value, values: &[Value]) -> Vec<(Thing, bool)> {
+pub fn things(locale: &Locale, ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
     let value = |selector: &str| {
-        let mut found = values.iter().filter(|value| value["selector"] == selector || value["path"] == selector);
+        let mut found = values.iter().filter(|value| value.selector.as_text() == selector || value.path == selector);
         if !selector.contains("/*/") {
             return found.next().cloned();
         }
@@ -44,12 +46,12 @@ pub fn things(locale: &Locale, ask: &Value, values: &[Value]) -> Vec<(Thing, boo
         } else {
             "page-column-many"
         };
-        (count > 0).then(|| json!({ "value": locale.text(id, [("count", count.into())]), "type": "text" }))
+        (count > 0).then(|| text_field(locale.text(id, [("count", count.into())])))
     };
     let mut things = Vec::new();
     for needed in [true, false] {
-        let asked = list(&ask["selectors"]).iter().filter(|each| (each["required"] == true) == needed);
-        let asked: Vec<&str> = asked.map(|each| text(&each["selector"])).collect();
+        let asked = ask.selectors.iter().filter(|each| each.required == needed);
+        let asked: Vec<&str> = asked.map(|each| each.selector.as_str()).collect();
         let values: Vec<_> = asked.iter().copied().map(value).collect();
         let gathered = gather(locale, asked.into_iter().zip(values.iter().map(Option::as_ref)).collect());
         things.extend(gathered.into_iter().map(|thing| (thing, needed)));
@@ -65,8 +67,8 @@ async fn all(context: PageContext) -> Shown {
         ul.ledger {
             @for ask in context.paged(&asks) {
                 li { div.row {
-                    h2.name { a href={ "/asks/" (text(&ask["ask"])) } { (asks_title(locale, ask)) } }
-                    p.end.until { (tally(things(locale, ask, &[]).len())) (time(&ask["at"]).map(|at| locale.moment(at)).unwrap_or_default()) }
+                    h2.name { a href={ "/asks/" (ask.ask) } { (asks_title(locale, ask)) } }
+                    p.end.until { (tally(things(locale, ask, &[]).len())) (time(&ask.at).map(|at| locale.moment(at)).unwrap_or_default()) }
                 } }
             }
         }
@@ -76,12 +78,12 @@ async fn all(context: PageContext) -> Shown {
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
-    let peer = text(&ask["peer"]);
+    let detail: AskDetailJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let (ask, peer) = (&detail.ask, &detail.ask.peer);
     let view = context.peer(peer).await?;
     let context = context.about(peer).await;
     let locale = &context.locale;
-    if ask["state"] != "open" {
+    if ask.state != "open" {
         let content = html! {
             (back(&company_path(peer), bdi(peer)))
             div.top { h1 { (locale.word("page-ask-over")) } }
@@ -89,40 +91,40 @@ async fn one(context: PageContext, id: String) -> Shown {
         };
         return Ok(context.question(Tab::Companies, &locale.text("page-ask-over", []), &content));
     }
-    if ask["agent"].is_object() {
-        return Ok(crate::features::agents::question::screen(&context, &ask, None));
+    if detail.agent.is_some() {
+        return Ok(crate::features::agents::question::screen(&context, &detail, None));
     }
-    if let Some(terms_first) = terms::page::before_ask(&ask) {
+    if let Some(terms_first) = terms::page::before_ask(&detail) {
         return Ok(terms_first);
     }
-    let things = things(locale, &ask, list(&ask["values"]));
+    let things = things(locale, ask, &detail.values);
     let missing = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
     let mine = own_details(&context).await?;
-    let connected = locale.day(text(&view["since"]));
+    let connected = locale.day(&view.since);
     let content = html! {
         (back("/", locale.word("page-place-today")))
         div.top {
-            h1 { (asks_title(locale, &ask)) }
+            h1 { (asks_title(locale, ask)) }
             p.lead {
-                (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask).into())]))
-                @if let Some(reason) = ask["reason"].as_str().filter(|reason| !reason.is_empty()) {
+                (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask.purpose).into())]))
+                @if let Some(reason) = ask.reason.as_deref().filter(|reason| !reason.is_empty()) {
                     br; (locale.say("page-ask-reason", [("reason", reason.into())]))
                 }
             }
             p.soft { (crate::features::domain::page::identity(locale, &view)) " " (locale.say("page-ask-words", [("day", connected.into())])) }
         }
-        (crate::features::rules::page::flags(locale, &ask))
-        (write_down(&context, &id, missing, &ask, &mine))
+        (crate::features::rules::page::flags(locale, &detail.flags))
+        (write_down(&context, &id, missing, &detail, &mine))
         form.stack method="post" action=(context.to(&format!("/asks/{id}"))) {
             fieldset.part {
                 legend { (locale.about("page-ask-exactly", peer)) }
                 p { (locale.word("page-ask-untick")) }
                 div.asked {
-                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(locale, &ask, peer, place, thing, *needed)) }
+                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(locale, ask, peer, place, thing, *needed)) }
                 }
             }
-            (until(locale, &ask, peer))
-            (terms::page::in_ask(locale, &ask))
+            (until(locale, ask, peer))
+            (terms::page::in_ask(locale, &detail))
             section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-ask-may-remember", peer)) } }
             div.actions {
                 button.counts { (locale.word("page-ask-lend")) }
@@ -135,7 +137,7 @@ async fn one(context: PageContext, id: String) -> Shown {
 }
 
 /// A thing that is asked for. What is needed and there is ticked; what is delicate or not needed is left to the person.
-fn item(locale: &Locale, ask: &Value, peer: &str, place: usize, thing: &Thing, needed: bool) -> Markup {
+fn item(locale: &Locale, ask: &AskJson, peer: &str, place: usize, thing: &Thing, needed: bool) -> Markup {
     let id = format!("thing{place}");
     html! {
         div.item {
@@ -146,7 +148,7 @@ fn item(locale: &Locale, ask: &Value, peer: &str, place: usize, thing: &Thing, n
                 " " span.stays {
                     @if needed { (locale.about("page-ask-stays-needed", peer)) } @else { (locale.word("page-ask-stays")) }
                     @if thing.is_delicate() { " " (locale.word("page-ask-delicate")) }
-                    @if let Some(benefit) = ask["benefit"].as_str().filter(|benefit| !needed && !benefit.is_empty()) {
+                    @if let Some(benefit) = ask.benefit.as_deref().filter(|benefit| !needed && !benefit.is_empty()) {
                         " " (locale.say("page-ask-benefit", [("peer", peer.into()), ("benefit", benefit.into())]))
                     }
                 }
@@ -157,26 +159,31 @@ fn item(locale: &Locale, ask: &Value, peer: &str, place: usize, thing: &Thing, n
 
 /// What is asked for and not there yet can be written down here: it stays at home until it is lent. Where something like it
 /// is kept under another name, that is filled in.
-fn write_down(context: &PageContext, id: &str, mut fields: Vec<&str>, ask: &Value, mine: &[Value]) -> Markup {
+fn write_down(
+    context: &PageContext,
+    id: &str,
+    mut fields: Vec<&str>,
+    detail: &AskDetailJson,
+    mine: &[FieldJson],
+) -> Markup {
     let locale = &context.locale;
     fields.retain(|selector| !selector.contains("/*/"));
     if fields.is_empty() {
         return html! {};
     }
-    let is_needed = |field: &&str| {
-        list(&ask["selectors"]).iter().any(|asked| asked["selector"] == *field && asked["required"] == true)
-    };
+    let is_needed = |field: &&str| detail.ask.selectors.iter().any(|asked| asked.selector == *field && asked.required);
     let like = |field: &str| {
         let (kind, _, name) = parts(field);
-        let own_address = || mine.iter().find(|own| kind == "address" && parts(text(&own["path"])).2 == name);
-        list(&ask["alike"]).iter().find(|like| like["selector"] == field).or_else(own_address)
+        let own_address = || mine.iter().find(|own| kind == "address" && parts(&own.path).2 == name);
+        let alike = detail.alike.iter().find(|like| like.selector == field);
+        alike.map(|like| &like.value).or_else(|| Some(&own_address()?.value))
     };
     html! {
         details open[fields.iter().any(is_needed)] {
             summary { span { (locale.say("page-ask-missing", [("things", mention_own(locale, &fields).into())])) } }
             form.opened method="post" action=(context.to(&format!("/set/again?then=/asks/{id}"))) {
                 @for field in fields {
-                    @let value = like(field).map_or("", |like| text(&like["value"]));
+                    @let value = like(field).map_or("", Text::as_text);
                     (Field::text(field, bdi(&crate::page::things::selector_label(locale, field)), value))
                 }
                 div.actions { button { (locale.word("page-keep")) } }
@@ -185,10 +192,10 @@ fn write_down(context: &PageContext, id: &str, mut fields: Vec<&str>, ask: &Valu
     }
 }
 
-fn until(locale: &Locale, ask: &Value, peer: &str) -> Markup {
-    let asked = time(&ask["until"]);
+fn until(locale: &Locale, ask: &AskJson, peer: &str) -> Markup {
+    let asked = time(&ask.until);
     let shorter = locale.day_ahead(SHORTER_DAYS).to_string();
-    let shorter_at = locale.end_of_day(&shorter).and_then(|end| time(&json!(end)));
+    let shorter_at = locale.end_of_day(&shorter).and_then(|end| time(&end));
     html! {
         fieldset.part {
             legend { (locale.word("page-ask-until")) }
@@ -204,9 +211,9 @@ fn until(locale: &Locale, ask: &Value, peer: &str) -> Markup {
                     div.field { label for="u3" { b { (locale.word("page-ask-until-other")) } } input type="date" name="day" min=(locale.day_ahead(0).to_string()) aria-label=(locale.text("page-ask-until-which", [])); }
                 }
             }
-            @if ask["mode"] == "follow" {
+            @if ask.mode == "follow" {
                 (Choice::new("checkbox", "follow", "follow", "yes").checked(true).titled(locale.word("page-ask-follow"), locale.about("page-ask-follow-how", peer)))
-            } @else if ask["mode"] == "once" { p.soft { (locale.word("page-ask-once")) } }
+            } @else if ask.mode == "once" { p.soft { (locale.word("page-ask-once")) } }
             @else { p.soft { (locale.word("page-ask-reference")) } }
         }
     }
@@ -218,46 +225,45 @@ async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
         return Ok(context.tell(&format!("/asks/{id}"), context.locale.word("page-ask-nothing-ticked")));
     }
     let url = Url::new("/v1/asks").part(&id);
-    let ask = context.get(&url).await?;
-    let mut answer = json!({ "only": only });
+    let ask: AskJson = context.get(&url).await?;
+    let mut answer =
+        AnswerRequest { only: Some(only.into_iter().map(str::to_owned).collect()), ..AnswerRequest::default() };
     // A day that was typed counts, also if its radio button was forgotten.
     let day = sent.some("day").unwrap_or(sent.one("until"));
     if let Some(until) = context.locale.end_of_day(day) {
-        answer["until"] = until.into();
+        answer.until = Some(until);
     } else if sent.one("until") == "day" {
         return Ok(context.tell(&format!("/asks/{id}"), context.locale.word("page-ask-no-day")));
     }
-    if ask["mode"] == "follow" && sent.one("follow").is_empty() {
-        answer["mode"] = "once".into();
+    if ask.mode == "follow" && sent.one("follow").is_empty() {
+        answer.mode = Some("once".to_owned());
     }
-    if !sent.one("terms").is_empty() {
-        answer["terms"] = sent.one("terms").into();
-    }
-    if let Err(trouble) = context.post(&url.clone().word("answer"), answer).await {
+    answer.terms = sent.some("terms").map(str::to_owned);
+    if let Err(trouble) = context.post(&url.clone().word("answer"), json!(answer)).await {
         if !sent.one("terms").is_empty() || !terms::page::holds_back(&context.get(&url).await?) {
             return Err(trouble);
         }
-        return Ok(context.tell(&format!("/asks/{id}"), context.locale.about("terms-page-held", text(&ask["peer"]))));
+        return Ok(context.tell(&format!("/asks/{id}"), context.locale.about("terms-page-held", &ask.peer)));
     }
     Ok(go(&format!("/asks/{id}/lent")))
 }
 
 async fn lent(context: PageContext, id: String) -> Shown {
-    let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
-    let Some(grant) = ask["grant"].as_str() else { return Ok(go(&format!("/asks/{id}"))) };
-    let grant = context.get(&Url::new("/v1/grants").part(grant)).await?;
-    let selectors = texts(&grant["selectors"]);
-    let peer = text(&ask["peer"]);
+    let ask: AskJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let Some(grant) = &ask.grant else { return Ok(go(&format!("/asks/{id}"))) };
+    let grant: GrantJson = context.get(&Url::new("/v1/grants").part(grant)).await?;
+    let selectors = texts(&grant.selectors);
+    let peer = &ask.peer;
     let values = context.preview(peer, &selectors).await?;
     let context = context.about(peer).await;
     let locale = &context.locale;
     let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(&selector.as_str()));
     let (lent, stayed): (Vec<_>, Vec<_>) =
         things(locale, &ask, &values).into_iter().map(|(thing, _)| thing).partition(is_lent);
-    let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), !grant["last_delivery"].is_null());
+    let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), grant.last_delivery.is_some());
     let content = html! {
         div.top {
-            h1 { (locale.say("page-lent-title", [("peer", peer.into()), ("until", locale.until(time(&grant["until"])).into())])) }
+            h1 { (locale.say("page-lent-title", [("peer", peer.into()), ("until", locale.until(time(&grant.until)).into())])) }
             p.lead aria-live="polite" { (locale.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", peer.into()), ("count", count.into())])) }
         }
         dl.record { @for thing in &lent { (lent_row(&thing.label, &thing.value)) } }
@@ -273,8 +279,8 @@ async fn say_no(_guest: PageContext, id: String) -> Shown {
 
 /// Before declining, the person may give a reason.
 async fn ask_why(context: PageContext, id: String) -> Shown {
-    let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
-    let (locale, peer) = (&context.locale, text(&ask["peer"]));
+    let ask: AskJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let (locale, peer) = (&context.locale, &ask.peer);
     let content = html! {
         (back(&format!("/asks/{id}"), locale.word("page-ask-back")))
         div.top {
@@ -296,19 +302,19 @@ async fn say_why(context: PageContext, id: String, sent: Sent) -> Shown {
 }
 
 /// The first asks, and a link to all of them.
-pub fn needs(locale: &Locale, asks: &[Value]) -> Markup {
+pub fn needs(locale: &Locale, asks: &[AskJson]) -> Markup {
     html! { ul.needs { @for item in ask_items(locale, asks) { (item) } } (all_asks(locale, asks)) }
 }
 
-pub fn all_asks(locale: &Locale, asks: &[Value]) -> Markup {
+pub fn all_asks(locale: &Locale, asks: &[AskJson]) -> Markup {
     html! { @if asks.len() > NEEDS_SHOWN { p { a href="/asks" { (locale.say("page-asks-all", [("count", asks.len().into())])) } } } }
 }
 
-pub fn ask_items(locale: &Locale, asks: &[Value]) -> Vec<Item> {
-    let item = |(place, ask): (usize, &Value)| {
-        let path = format!("/asks/{}", text(&ask["ask"]));
+pub fn ask_items(locale: &Locale, asks: &[AskJson]) -> Vec<Item> {
+    let item = |(place, ask): (usize, &AskJson)| {
+        let path = format!("/asks/{}", ask.ask);
         let needed = things(locale, ask, &[]).iter().filter(|(_, needed)| *needed).count();
-        let parts = [("needed", needed.into()), ("purpose", purpose(locale, ask).into())];
+        let parts = [("needed", needed.into()), ("purpose", purpose(locale, &ask.purpose).into())];
         let item =
             Item::new(Rank::Asks, asks_title(locale, ask), path.clone(), locale.say("page-ask-why-short", parts));
         if place == 0 { item.actions(html! { a.button href=(path) { (locale.word("page-ask-see")) } }) } else { item }
@@ -318,7 +324,7 @@ pub fn ask_items(locale: &Locale, asks: &[Value]) -> Vec<Item> {
 
 /// "Trois Ponts asks for 5 things about you".
 #[must_use]
-pub fn asks_title(locale: &Locale, ask: &Value) -> Markup {
+pub fn asks_title(locale: &Locale, ask: &AskJson) -> Markup {
     let count = things(locale, ask, &[]).len();
-    locale.say("page-company-asks", [("peer", text(&ask["peer"]).into()), ("count", count.into())])
+    locale.say("page-company-asks", [("peer", (&ask.peer).into()), ("count", count.into())])
 }

@@ -8,21 +8,18 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::alike::{self, AlikeJson};
+use super::alike;
 use crate::{
     api::{
         Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
         input::{read_mode, read_purpose, selectors},
+        json::{AskDetailJson, AskFlagJson, AskJson, AskedSelectorJson, FieldJson},
         known_time, read_time, routes, time,
     },
     features::{
         agents,
-        agents::routes::AgentAskJson,
         grants::routes::{GrantedJson, granted},
-        records::routes::FieldJson,
-        rules::routes::AskFlagJson,
         terms,
-        terms::json::TermsChoiceJson,
     },
 };
 
@@ -59,40 +56,6 @@ pub struct AskedJson {
     pub state: String,
 }
 
-/// One ask.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskJson {
-    pub ask: String,
-    pub peer: String,
-    /// `in`: we were asked. `out`: we asked.
-    pub direction: String,
-    pub selectors: Vec<AskedSelectorJson>,
-    pub purpose: String,
-    pub reason: Option<String>,
-    pub benefit: Option<String>,
-    pub mode: String,
-    pub until: Option<String>,
-    /// The asker's terms, if it brings any: the code of a ready set, or `own`.
-    pub terms: Option<String>,
-    pub at: String,
-    /// `open`, `granted`, `partly`, `declined` or `withdrawn`.
-    pub state: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub declined_because: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-}
-
-/// A selector that is asked for.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskedSelectorJson {
-    pub selector: String,
-    pub required: bool,
-    /// It is lent only if the answer names it.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub delicate: bool,
-}
-
 impl From<AskView> for AskJson {
     fn from(ask: AskView) -> Self {
         let selector = |(selector, required): (allod_protocol::model::path::Selector, bool)| AskedSelectorJson {
@@ -119,37 +82,18 @@ impl From<AskView> for AskJson {
     }
 }
 
-/// An ask, and what would leave if it were answered in full.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskDetailJson {
-    #[serde(flatten)]
-    pub ask: AskJson,
-    pub values: Vec<FieldJson>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub flags: Vec<AskFlagJson>,
-    /// The terms that they would go under, while the ask waits for us.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub under: Option<TermsChoiceJson>,
-    /// Where something like a value is that is asked for and missing.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub alike: Vec<AlikeJson>,
-    /// Present if one of the person's own assistants asks. The values are then the texts that it would read.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub agent: Option<AgentAskJson>,
-}
-
 /// What `POST /v1/asks/{id}/answer` takes.
-#[derive(Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AnswerRequest {
     /// All that was asked unless given, optional selectors too, but nothing delicate. It must name something.
-    only: Option<Vec<String>>,
+    pub only: Option<Vec<String>>,
     /// RFC 3339; as asked unless given.
-    until: Option<String>,
+    pub until: Option<String>,
     /// `follow`, `once` or `reference`; as asked unless given.
-    mode: Option<String>,
+    pub mode: Option<String>,
     /// The terms to lend under; the person's default unless given.
-    terms: Option<String>,
+    pub terms: Option<String>,
 }
 
 /// What `POST /v1/asks/{id}/decline` takes.

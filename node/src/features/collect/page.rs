@@ -4,16 +4,13 @@ use std::path::PathBuf;
 
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::folders::Why;
+use super::routes::{CollectWaitingJson, CollectedJson};
 use crate::{
+    api::json::Text,
     client::{ClientError, Url},
-    page::{
-        Field, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Trouble, bdi, go, items, list, number, post,
-        text,
-    },
+    page::{Field, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Trouble, bdi, go, post},
 };
 
 /// A browser cannot tell a page the path of a folder, so the usual ones are offered where they exist.
@@ -43,36 +40,32 @@ fn last_part(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or_default()
 }
 
-fn is_given_up(waiting: &Value) -> bool {
-    Why::deserialize(&waiting["why"]).is_ok_and(Why::is_given_up)
-}
-
-fn why(locale: &Locale, waiting: &Value) -> Markup {
-    let name = last_part(text(&waiting["file"]));
-    let inside = waiting["inside"].as_str().filter(|_| is_given_up(waiting));
+fn why(locale: &Locale, waiting: &CollectWaitingJson) -> Markup {
+    let name = last_part(&waiting.file);
+    let inside = waiting.inside.as_deref().filter(|_| waiting.why.is_given_up());
     let name = inside.map_or_else(|| name.to_owned(), |inside| format!("{name} ({inside})"));
-    locale.say(&format!("collect-why-{}", text(&waiting["why"])), [("file", name.into())])
+    locale.say(&format!("collect-why-{}", json!(waiting.why).as_text()), [("file", name.into())])
 }
 
 pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
-    let (folders, locale) = (context.get(&Url::new("/v1/collect")).await?, &context.locale);
-    let is_new = |path: PathBuf| items(&folders).iter().all(|known| known["folder"].as_str() != path.to_str());
+    let (folders, locale) = (context.items::<CollectedJson>(&Url::new("/v1/collect")).await?, &context.locale);
+    let is_new = |path: PathBuf| folders.iter().all(|known| Some(known.folder.as_str()) != path.to_str());
     let offered = USUAL.iter().filter(|(path, _)| absolute(path).canonicalize().is_ok_and(is_new));
     Ok(html! {
         section.part #folders {
             h2 { (locale.word("page-collect-title")) }
             p { (locale.word("page-collect-lead")) }
-            @if !items(&folders).is_empty() { ul.ledger { @for folder in items(&folders) { li {
-                @let path = text(&folder["folder"]);
+            @if !folders.is_empty() { ul.ledger { @for folder in &folders { li {
+                @let path = &folder.folder;
                 div.row {
                     span.yours { (bdi(path)) }
                     form.end method="post" action=(context.to("/collect/remove")) { button.plain name="folder" value=(path) { (locale.word("page-collect-stop")) span.unseen { " " (path) } } }
                 }
-                @if folder["readable"] == false { p.late { (locale.say("collect-unreadable", [("folder", path.into())])) } }
-                p.soft { (locale.say("page-collect-brought", [("count", number(&folder["records"]).into()), ("day", locale.day(text(&folder["last"])).into())])) }
-                @for waiting in list(&folder["waiting"]) {
-                    @if is_given_up(waiting) {
-                        @let file = text(&waiting["file"]);
+                @if !folder.readable { p.late { (locale.say("collect-unreadable", [("folder", path.into())])) } }
+                p.soft { (locale.say("page-collect-brought", [("count", folder.records.into()), ("day", locale.day(&folder.last).into())])) }
+                @for waiting in &folder.waiting {
+                    @if waiting.why.is_given_up() {
+                        @let file = &waiting.file;
                         p { b { (why(locale, waiting)) } " " (locale.word("page-collect-given-up")) }
                         form.actions method="post" action=(context.to("/collect/retry")) {
                             button.second name="file" value=(file) {
@@ -123,8 +116,8 @@ async fn change(context: &PageContext, sent: &Sent, route: &str, done: &str) -> 
 
 /// The files that wait. A stray file is not worth a notification.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (folders, locale) = (reader.get(&Url::new("/v1/collect")).await?, &reader.locale);
-    let waiting: Vec<_> = items(&folders).iter().flat_map(|folder| list(&folder["waiting"])).collect();
+    let (folders, locale) = (reader.all::<CollectedJson>(&Url::new("/v1/collect")).await?, &reader.locale);
+    let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();
     let title = locale.say("page-collect-waits", [("count", waiting.len().into())]);
     let item = |first| Item::new(Rank::Waits, title, "/import#folders".to_owned(), why(locale, first));
     Ok(Vec::from_iter(waiting.first().copied().map(item)))

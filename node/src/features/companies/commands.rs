@@ -18,8 +18,8 @@ use crate::{
     client::Url,
     features::{
         imports::{
-            batch::send_survey,
             files::{Content, Files, last_part},
+            survey::send_survey,
         },
         peers::shown::unproven_of,
     },

@@ -9,24 +9,23 @@ use std::time::Duration;
 use allod_formats::{time_text, time_text::parse_rfc3339};
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use self::holdings::holdings;
 pub use self::holdings::{Holders, holders};
 use super::{
+    recipient::Who,
     things::{answers, is_path, known, thing},
-    who::{CompanyJson, addressee},
+    who::CompanyJson,
 };
 use crate::{
     client::{ClientError, Url},
     page::{
         Item, Lent, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company,
-        company_path, get_post, go, items, marked, post, text,
+        company_path, get_post, go, marked, post,
         things::{is_mine, selector_label, yours},
     },
 };
-
 /// A company is news for this long after its first mail or payment: a week, and the days that a bank takes to book.
 const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
@@ -44,34 +43,32 @@ fn brief() -> Url {
     Url::new("/v1/companies").with("brief", "true")
 }
 
-fn companies(listing: &Value) -> Vec<CompanyJson> {
-    items(listing).iter().filter_map(|item| CompanyJson::deserialize(item).ok()).collect()
-}
-
 /// The companies that are not connected: contracts first and shops last.
 pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, Trouble> {
-    Ok(companies(&context.get(&brief()).await?))
+    context.items(&brief()).await
 }
 
-/// The person's requests whose answer is still due.
-pub async fn open_requests(context: &PageContext) -> Result<Vec<Value>, Trouble> {
-    let mut requests = context.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
-    requests.retain(|request| matches!(text(&request["state"]), "waiting" | "extended" | "overdue"));
-    Ok(requests)
+/// A request of the person that a company has not answered yet.
+pub struct OpenRequest {
+    pub id: String,
+    pub right: &'static str,
+    pub due: String,
+    pub is_overdue: bool,
+    /// The peer that got it over Allod.
+    pub who: String,
+    /// The id of the company, if it went by letter.
+    pub addressee: Option<String>,
 }
 
 /// Whether a request went to this company, by letter or to one of its peers.
-fn went_to(request: &Value, one: &CompanyJson) -> bool {
-    match &request["letter"]["proceeding"] {
-        Value::Null => one.peers.iter().any(|peer| request["who"] == *peer),
-        letter => one.ids.contains(&addressee(text(&letter["company"]), text(&letter["who"]))),
-    }
+fn went_to(request: &OpenRequest, one: &CompanyJson) -> bool {
+    request.addressee.as_ref().map_or_else(|| one.peers.contains(&request.who), |id| one.ids.contains(id))
 }
 
 /// The name of a company for a list of choices. A peer's says that it is one.
-pub fn told_apart(locale: &Locale, company: &Value) -> String {
-    let name = text(&company["company"]);
-    if text(&company["id"]).starts_with("c-") {
+pub fn told_apart(locale: &Locale, company: &Who) -> String {
+    let name = &company.company;
+    if company.id.starts_with("c-") {
         locale.text("page-register-peer", [("name", name.into())])
     } else {
         name.to_owned()
@@ -82,10 +79,10 @@ fn link(one: &CompanyJson) -> Markup {
     html! { a href=(company_path(&one.who.handle)) { (bdi(&one.who.company)) } }
 }
 
-fn due(locale: &Locale, request: &Value) -> Markup {
+fn due(locale: &Locale, request: &OpenRequest) -> Markup {
     // The deadline is a day, whatever the reader's time zone makes of its last second.
-    let noon = format!("{}T12:00:00Z", text(&request["due"]).get(..10).unwrap_or_default());
-    let id = if request["state"] == "overdue" { "page-register-late" } else { "page-register-due" };
+    let noon = format!("{}T12:00:00Z", request.due.get(..10).unwrap_or_default());
+    let id = if request.is_overdue { "page-register-late" } else { "page-register-due" };
     locale.say(id, [("day", locale.day(&noon).into())])
 }
 
@@ -123,7 +120,7 @@ pub fn summary(locale: &Locale, one: &CompanyJson) -> Markup {
 }
 
 /// A line for each company.
-pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[Value]) -> Markup {
+pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[OpenRequest]) -> Markup {
     html! {
         ul.ledger { @for one in list { li {
             div.row {
@@ -139,13 +136,12 @@ pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[Value]) -> Mark
 }
 
 /// The part of Companies below those that are connected.
-pub async fn section(context: &PageContext, list: &[CompanyJson], searched: &str) -> Result<Markup, Trouble> {
+pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequest], searched: &str) -> Markup {
     let locale = &context.locale;
-    let requests = if list.is_empty() { Vec::new() } else { open_requests(context).await? };
     let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
     let (contracts, rest) = context.paged(list).split_at(context.paged(list).partition_point(is_contract));
     let (others, shops) = rest.split_at(rest.partition_point(|one| !one.shop));
-    Ok(html! {
+    html! {
         section.part {
             @if !list.is_empty() {
                 h2 { (locale.word("page-register-title")) }
@@ -153,13 +149,13 @@ pub async fn section(context: &PageContext, list: &[CompanyJson], searched: &str
                 @for (title, part) in [("page-register-contracts", contracts), ("page-register-others", others)] {
                     @if !part.is_empty() {
                         @if list.iter().any(is_contract) { p { b { (locale.word(title)) } } }
-                        (ledger(locale, part, &requests))
+                        (ledger(locale, part, requests))
                     }
                 }
                 @if !shops.is_empty() {
                     details open[!searched.is_empty()] {
                         summary { (locale.say("page-register-shops", [("count", shops.len().into())])) }
-                        div.opened { p { (locale.word("page-register-shops-why")) } (ledger(locale, shops, &requests)) }
+                        div.opened { p { (locale.word("page-register-shops-why")) } (ledger(locale, shops, requests)) }
                     }
                 }
             } @else if searched.is_empty() {
@@ -172,12 +168,12 @@ pub async fn section(context: &PageContext, list: &[CompanyJson], searched: &str
                 a href="/companies/add" { (locale.word("page-register-add")) }
             }
         }
-    })
+    }
 }
 
 /// "Who has my address?", over loans, notes and evidence together.
 pub async fn having(context: &PageContext, what: &str) -> Shown {
-    let all = companies(&context.get(&Url::new("/v1/companies").with("has", what)).await?);
+    let all: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", what)).await?;
     // People and assistants borrow too, and are not in the register.
     let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
     others.retain(|other| all.iter().all(|one| !one.peers.contains(&other.peer)));
@@ -207,24 +203,19 @@ pub async fn having(context: &PageContext, what: &str) -> Shown {
 }
 
 pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Trouble> {
-    parsed(context, &context.get(&Url::new("/v1/companies").part(name)).await?)
-}
-
-fn parsed(context: &PageContext, answer: &Value) -> Result<CompanyJson, Trouble> {
-    CompanyJson::deserialize(answer).map_err(|error| context.trouble(&ClientError::Broken(error.to_string())))
+    context.get(&Url::new("/v1/companies").part(name)).await
 }
 
 /// The page of a company without Allod.
-pub async fn one(context: &PageContext, name: &str) -> Shown {
-    let one = match context.try_get(&Url::new("/v1/companies").part(name)).await {
-        Ok(answer) => parsed(context, &answer)?,
+pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenRequest>) -> Shown {
+    let one: CompanyJson = match context.try_get(&Url::new("/v1/companies").part(name)).await {
+        Ok(one) => one,
         Err(error) => return choices::which(context, &error, company_path).await,
     };
     if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
         return Ok(go(&company_path(peer)));
     }
     let (locale, who, name) = (&context.locale, &one.who, &one.who.company);
-    let mut requests = open_requests(context).await?;
     requests.retain(|request| went_to(request, &one));
     let sure = one.holds.iter().filter(|hold| hold.sure).count();
     let title = match sure {
@@ -233,7 +224,7 @@ pub async fn one(context: &PageContext, name: &str) -> Shown {
         _ if one.known_by == ["typed"] => "page-register-one-noted",
         _ => "page-register-one",
     };
-    let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await);
+    let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await?);
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top {
@@ -246,9 +237,9 @@ pub async fn one(context: &PageContext, name: &str) -> Shown {
             h2 { (locale.say("page-register-write", [("name", name.into())])) }
             ul.ledger {
                 @for request in &requests {
-                    li { div.row { a href={ "/requests/" (text(&request["request"])) } { (locale.word(&format!("right-{}", text(&request["right"])))) } span.end.until { (due(locale, request)) } } }
+                    li { div.row { a href={ "/requests/" (request.id) } { (locale.word(&format!("right-{}", request.right))) } span.end.until { (due(locale, request)) } } }
                 }
-                @for right in ["access", "rectify", "erase"].into_iter().filter(|right| requests.iter().all(|open| open["right"] != *right)) {
+                @for right in ["access", "rectify", "erase"].into_iter().filter(|right| requests.iter().all(|open| open.right != *right)) {
                     li { a href=(new.clone().with("right", right).as_str()) { (locale.word(&format!("page-register-{right}"))) } span.soft { (locale.word(&format!("page-register-{right}-how"))) } }
                 }
                 li { a href=(new.as_str()) { (locale.word("page-register-other")) } }
@@ -274,29 +265,28 @@ pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<M
     if one.holds.is_empty() {
         return Ok(html! {});
     }
-    let held = holdings(context, &one).await;
+    let held = holdings(context, &one).await?;
     Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) } })
 }
 
 async fn note(context: PageContext, name: String, sent: Sent) -> Shown {
     if !sent.one("what").is_empty() {
         let note = json!({ "what": [sent.one("what")], "not": sent.one("not") == "true", "since": sent.some("since") });
-        let noted = context.post(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
-        let said = context.locale.say("companies-noted", [("name", text(&noted["company"]).into())]);
-        return Ok(context.done(&company_path(noted["peer"].as_str().unwrap_or(&name)), said));
+        let noted: Who = context.post_for(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
+        let said = context.locale.say("companies-noted", [("name", (&noted.company).into())]);
+        return Ok(context.done(&company_path(noted.peer.as_deref().unwrap_or(&name)), said));
     }
     Ok(go(&company_path(&name)))
 }
 
 async fn remove(context: PageContext, name: String) -> Shown {
-    let removed = context.post(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
-    Ok(context
-        .tell("/companies", context.locale.say("companies-removed", [("name", text(&removed["company"]).into())])))
+    let removed: Who = context.post_for(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
+    Ok(context.tell("/companies", context.locale.say("companies-removed", [("name", (&removed.company).into())])))
 }
 
 /// The companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut all, locale, now) = (companies(&reader.get(&brief()).await?), &reader.locale, time_text::now());
+    let (mut all, locale, now) = (reader.items::<CompanyJson>(&brief()).await?, &reader.locale, time_text::now());
     all.retain(|one| one.known_by != ["typed"] && !one.shop);
     let is_new = |one: &&CompanyJson| {
         let first = one.first.as_deref().and_then(parse_rfc3339);

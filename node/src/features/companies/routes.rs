@@ -14,11 +14,12 @@ use utoipa::ToSchema;
 
 pub use super::directory::ListedJson;
 use super::{
-    directory::{self, Directory, Match},
+    directory,
+    directory::{Directory, Match},
     register::Register,
     stored::{Stored, Turn, now},
-    things,
-    who::{self, CompanyJson},
+    things, who,
+    who::CompanyJson,
 };
 use crate::{
     api::{
@@ -29,7 +30,6 @@ use crate::{
     letter::is_email,
     messages::{plain, plain_lines},
 };
-
 /// A name, or a thing that is noted. Characters.
 const WORDS_MAX: usize = 200;
 /// A postal or web address. Bytes.

@@ -24,10 +24,9 @@ use super::{
     things,
 };
 use crate::{
-    api::Api,
+    api::{Api, json::HoldJson},
     features::{peers::routes::loans, records::sender::sender},
 };
-
 /// A company of the register.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CompanyJson {
@@ -62,18 +61,6 @@ pub struct CompanyJson {
     /// In the answer of `discover`: no earlier one has listed it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub new: Option<bool>,
-}
-
-/// Something that a company has, or may have.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct HoldJson {
-    /// One of `name email phone address birthday bank_account`, a selector, or the person's own words.
-    pub what: String,
-    pub since: Option<String>,
-    pub sure: bool,
-    pub lent: bool,
-    /// `mail`, `bank`, `typed` or `peer`.
-    pub by: String,
 }
 
 /// The company of the register, or the peer, that `who` names.

@@ -4,14 +4,13 @@ use allod_formats::time_text;
 use allod_protocol::peer::petname::unadorned;
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::routes::LostDomainJson;
 use crate::{
+    api::json::{DomainJson, PeerJson},
     client::{ClientError, Url},
-    features::peers::domain::DomainJson,
-    page::{Item, Locale, Page, PageContext, Rank, Reader, Shown, Trouble, company_path, go, items, post, text},
+    page::{Item, Locale, Page, PageContext, Rank, Reader, Shown, Trouble, company_path, go, post},
 };
 
 pub fn routes() -> Router<Page> {
@@ -19,9 +18,9 @@ pub fn routes() -> Router<Page> {
 }
 
 /// What a peer calls itself, and what was checked. It belongs on every screen on which a person decides about that peer.
-pub fn identity(locale: &Locale, peer: &Value) -> Markup {
-    let name = unadorned(text(&peer["calls_itself"]));
-    match DomainJson::deserialize(&peer["domain"]).ok().and_then(|domain| sentence(locale, &domain)) {
+pub fn identity(locale: &Locale, peer: &PeerJson) -> Markup {
+    let name = unadorned(&peer.calls_itself);
+    match peer.domain.as_ref().and_then(|domain| sentence(locale, domain)) {
         Some(checked) => html! { (locale.say("page-domain-name", [("name", (&name).into())])) " " (checked) },
         None => locale.say("page-calls-itself", [("name", (&name).into())]),
     }
@@ -36,10 +35,11 @@ fn sentence(locale: &Locale, domain: &DomainJson) -> Option<Markup> {
 }
 
 /// A peer, once the first check of its domain has ended.
-pub async fn checked(context: &PageContext, name: &str) -> Result<Value, Trouble> {
+pub async fn checked(context: &PageContext, name: &str) -> Result<PeerJson, Trouble> {
     let url = Url::new("/v1/peers").part(name);
-    let peer = context.get(&url).await?;
-    if peer["domain"]["state"] == "checking" { context.post(&url.word("check"), json!({})).await } else { Ok(peer) }
+    let peer = context.peer(name).await?;
+    let is_checking = peer.domain.as_ref().is_some_and(|domain| domain.state == "checking");
+    if is_checking { context.post_for(&url.word("check"), json!({})).await } else { Ok(peer) }
 }
 
 async fn check(context: PageContext, name: String) -> Shown {
@@ -49,7 +49,7 @@ async fn check(context: PageContext, name: String) -> Shown {
 
 /// Tells of each company whose proof is gone.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (lost, locale) = (reader.get(&Url::new("/v1/domain/lost")).await?, &reader.locale);
+    let (lost, locale) = (reader.items(&Url::new("/v1/domain/lost")).await?, &reader.locale);
     let item = |LostDomainJson { peer, domain }| {
         let path = company_path(&peer);
         let again = html! {
@@ -60,5 +60,5 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .actions(again)
             .notice(locale.text("page-domain-lost", [("peer", (&peer).into())]), locale.text("page-domain-notice", []))
     };
-    Ok(items(&lost).iter().flat_map(LostDomainJson::deserialize).map(item).collect())
+    Ok(lost.into_iter().map(item).collect())
 }

@@ -12,11 +12,12 @@ use utoipa::ToSchema;
 
 use super::check;
 use crate::{
-    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, answered, routes},
-    features::peers::{
-        domain::{DomainJson, key_text},
-        routes::PeerJson,
+    api::{
+        Api, Body, DoneJson, Items, PathPart, Reply, Routes, answered,
+        json::{DomainJson, PeerJson},
+        routes,
     },
+    features::peers::domain::key_text,
 };
 
 pub fn routes() -> Routes {

@@ -4,16 +4,16 @@ use std::cmp::Reverse;
 
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::routes::GiftJson;
 use crate::{
+    api::json::FieldJson,
     client::{ClientError, Url},
     features::domain::page::identity,
     page::{
         Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, indexed,
-        items, record_path, text, things,
+        record_path, things,
         things::{field_label, kind_label, parts},
     },
 };
@@ -39,9 +39,8 @@ fn say(locale: &Locale, id: &str, gift: &GiftJson) -> Markup {
 
 /// The gifts that wait for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, locale) = (reader.get(&Url::new("/v1/gifts")).await?, &reader.locale);
-    let mut waiting: Vec<GiftJson> =
-        items(&all).iter().flat_map(GiftJson::deserialize).filter(GiftJson::waits).collect();
+    let (mut waiting, locale) = (reader.items(&Url::new("/v1/gifts")).await?, &reader.locale);
+    waiting.retain(GiftJson::waits);
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
         let notice = locale.text("page-gifts-notice", [("peer", (&gift.peer).into())]);
@@ -60,12 +59,11 @@ fn url(named: &str, decision: Option<&'static str>) -> Url {
 }
 
 async fn question(context: PageContext, named: String) -> Shown {
-    let gift = GiftJson::deserialize(&indexed(&context, &url(&named, None)).await?).unwrap_or_default();
+    let gift: GiftJson = indexed(&context, &url(&named, None)).await?;
     let giver = context.peer(&gift.id).await?;
     let mut examples = Vec::new();
     for record in &gift.newest {
-        let fields = context.get_or_null(&Url::new("/v1/fields").with("path", record)).await?;
-        examples.push(example(&context.locale, record, items(&fields)));
+        examples.push(example(&context.locale, record, &context.fields_or_none(record).await?));
     }
     let locale = &context.locale;
     let title = match (gift.accepted, gift.waits()) {
@@ -99,12 +97,12 @@ async fn question(context: PageContext, named: String) -> Shown {
 }
 
 /// A record's first values in one line.
-fn example(locale: &Locale, record: &str, fields: &[Value]) -> Markup {
+fn example(locale: &Locale, record: &str, fields: &[FieldJson]) -> Markup {
     html! {
         li {
             a.yours href=(record_path(record)) {
                 @for (place, field) in things::in_order(fields).iter().take(VALUES_SHOWN).enumerate() {
-                    @let (kind, _, name) = parts(text(&field["path"]));
+                    @let (kind, _, name) = parts(&field.path);
                     @if place > 0 { " · " }
                     (locale.say("page-gifts-value", [
                         ("label", (&field_label(locale, kind, name)).into()),
@@ -121,6 +119,6 @@ async fn decide(context: PageContext, named: String, sent: Sent) -> Shown {
         "yes" => ("accept", "page-gifts-accepted"),
         _ => ("refuse", "page-gifts-refused"),
     };
-    let gift = GiftJson::deserialize(&context.post(&url(&named, Some(word)), json!({})).await?).unwrap_or_default();
+    let gift = context.post_for(&url(&named, Some(word)), json!({})).await?;
     Ok(context.done("/", say(&context.locale, done, &gift)))
 }

@@ -2,11 +2,12 @@
 
 use clap::Args;
 
-use super::{commands, routes::GrantJson};
+use super::commands;
 use crate::{
+    api::json::{GrantJson, PeerJson},
     cli::{CliError, Done, Page, Pages, Screen, Session, forms},
     client::Url,
-    features::peers::{routes::PeerJson, shown, untold},
+    features::peers::{shown, untold},
     messages::Facts,
 };
 
@@ -92,7 +93,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
     if !session.screen.is_json() {
         let peer: PeerJson = session.fetch(&Url::new("/v1/peers").part(&args.target)).await?;
         session.screen.print(&shown::about(&session.screen, &peer))?;
-        untold::say(&session.screen, &peer.peer, peer.untold.as_ref())?;
+        shown::say_untold(&session.screen, &peer.peer, peer.untold.as_ref())?;
     }
     let url = Url::new("/v1/access").with("peer", &args.target);
     Pages::whole(session, url, &args.page).show(row, "no-grants").await

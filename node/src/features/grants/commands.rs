@@ -9,15 +9,17 @@ use allod_protocol::model::limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
-use super::routes::{GrantDetailJson, GrantJson, GrantedJson, RevokedJson, UsedJson};
+use super::routes::{GrantDetailJson, GrantedJson, RevokedJson};
 use crate::{
-    api::ToldJson,
+    api::{
+        ToldJson,
+        json::{FieldJson, GrantJson, UsedJson},
+    },
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
         log,
         peers::{shown, untold},
-        records::routes::FieldJson,
     },
     messages::{Facts, for_shell},
 };
@@ -73,8 +75,8 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let answer = session.post(&Url::new("/v1/grants"), request).await?;
     if mode == Some("give") && !screen.is_json() {
         // A refusal arrives with the news that the gift was delivered.
-        let id = answer["grant"].as_str().unwrap_or_default();
-        if session.get(&Url::new("/v1/grants").part(id)).await?["given_back"] == true {
+        let id = answers::read::<GrantedJson>(&answer)?.grant;
+        if session.fetch::<GrantJson>(&Url::new("/v1/grants").part(&id)).await?.given_back {
             return screen.say("gift-not-taken", &Facts::none().text("peer", args.peer));
         }
     }

@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::{
+    api::json::GrantJson,
     client::Url,
     page::{
-        Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_path, get_post, go, mention_theirs, text,
-        texts, things::parts,
+        Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_path, get_post, go, mention_theirs, texts,
+        things::parts,
     },
 };
 
@@ -19,15 +20,15 @@ pub fn routes() -> Router<Page> {
 }
 
 /// The part of a company's page that lists its gifts and its running loans.
-pub fn held(locale: &Locale, grants: &[Value]) -> Markup {
-    let shown: Vec<&Value> = grants.iter().filter(|grant| is_gift(grant) || is_active(grant)).collect();
+pub fn held(locale: &Locale, grants: &[GrantJson]) -> Markup {
+    let shown: Vec<&GrantJson> = grants.iter().filter(|grant| is_gift(grant) || is_active(grant)).collect();
     html! {
         @if !shown.is_empty() {
             section.part {
                 h2 { (locale.word("page-gifts-title")) }
                 ul.ledger {
                     @for grant in shown {
-                        @let selectors = texts(&grant["selectors"]);
+                        @let selectors = texts(&grant.selectors);
                         @let kinds: BTreeSet<&str> = selectors.iter().map(|selector| parts(selector).0).collect();
                         @let (state, action) = words(grant);
                         li { div.row {
@@ -35,7 +36,7 @@ pub fn held(locale: &Locale, grants: &[Value]) -> Markup {
                                 (mention_theirs(locale, &selectors)) br; span.soft { (locale.word(state)) }
                                 @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
                                     " " a href=(Url::new("/data").part(kind).as_str()) { (locale.word("page-gift-see")) }
-                                    " · " a href=(Url::new("/gifts").part(text(&grant["peer"])).part(kind).as_str()) { (locale.word("page-gift-counts")) }
+                                    " · " a href=(Url::new("/gifts").part(&grant.peer).part(kind).as_str()) { (locale.word("page-gift-counts")) }
                                 }
                             }
                             a.end href=(path(grant).as_str()) { (locale.word(action)) }
@@ -48,9 +49,9 @@ pub fn held(locale: &Locale, grants: &[Value]) -> Markup {
 }
 
 async fn first(context: PageContext, id: String) -> Shown {
-    let grant = context.get(&Url::new("/v1/grants").part(&id)).await?;
-    let context = context.about(text(&grant["peer"])).await;
-    let (locale, peer, (_, action)) = (&context.locale, text(&grant["peer"]), words(&grant));
+    let grant: GrantJson = context.get(&Url::new("/v1/grants").part(&id)).await?;
+    let context = context.about(&grant.peer).await;
+    let (locale, peer, (_, action)) = (&context.locale, &grant.peer, words(&grant));
     let (title, outcome) = match (is_gift(&grant), is_active(&grant)) {
         (true, true) => ("page-refuse-title", "page-refuse-what"),
         (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
@@ -60,7 +61,7 @@ async fn first(context: PageContext, id: String) -> Shown {
         (back(&company_path(peer), bdi(peer)))
         div.top {
             h1 { (locale.about(title, peer)) }
-            p.lead { (mention_theirs(locale, &texts(&grant["selectors"]))) }
+            p.lead { (mention_theirs(locale, &texts(&grant.selectors))) }
         }
         p { (locale.word(outcome)) }
         form.actions method="post" action=(context.to(path(&grant).as_str())) {
@@ -81,12 +82,12 @@ async fn first(context: PageContext, id: String) -> Shown {
 async fn give_back(context: PageContext, id: String, sent: Sent) -> Shown {
     let url = || Url::new("/v1/grants").part(&id);
     context.post(&url().word("give-back"), json!({ "remove": sent.one("remove") == "yes" })).await?;
-    let grant = context.get(&url()).await?;
-    Ok(go(&company_path(text(&grant["peer"]))))
+    let grant: GrantJson = context.get(&url()).await?;
+    Ok(go(&company_path(&grant.peer)))
 }
 
 /// The message ids of a grant's state, and of what can be done about it.
-fn words(grant: &Value) -> (&'static str, &'static str) {
+fn words(grant: &GrantJson) -> (&'static str, &'static str) {
     match (is_gift(grant), is_active(grant)) {
         (true, true) => ("page-gift-running", "page-refuse"),
         (true, false) => ("page-gift-ended", "page-gift-remove"),
@@ -94,14 +95,14 @@ fn words(grant: &Value) -> (&'static str, &'static str) {
     }
 }
 
-fn path(grant: &Value) -> Url {
-    Url::new("/give-back").part(text(&grant["grant"]))
+fn path(grant: &GrantJson) -> Url {
+    Url::new("/give-back").part(&grant.grant)
 }
 
-fn is_gift(grant: &Value) -> bool {
-    grant["mode"] == "give"
+fn is_gift(grant: &GrantJson) -> bool {
+    grant.mode == "give"
 }
 
-fn is_active(grant: &Value) -> bool {
-    grant["state"] == "active"
+fn is_active(grant: &GrantJson) -> bool {
+    grant.state == "active"
 }

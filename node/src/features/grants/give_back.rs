@@ -3,8 +3,9 @@
 use clap::Args;
 use serde_json::json;
 
-use super::routes::{GaveBackJson, GrantJson};
+use super::routes::GaveBackJson;
 use crate::{
+    api::json::GrantJson,
     cli::{Done, Session, forms},
     client::Url,
     messages::Facts,

@@ -2,14 +2,16 @@
 
 use axum::Router;
 use maud::html;
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::routes::RevokedJson;
 use crate::{
+    api::json::{FieldJson, GrantJson, Text},
     client::Url,
     page::{
         LINES, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get, get_post, go,
-        list, mention, mention_own, number, text, texts,
-        things::{gather, selectors_of},
+        mention, mention_own, texts,
+        things::{gather, selectors_of, text_field},
         time,
     },
 };
@@ -37,8 +39,8 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
     let mut hidden = vec![("from", peer)];
     hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
     let ends = |is_gift: bool| {
-        let mut grants = lent.grants.iter().filter(|grant| (grant["mode"] == "give") == is_gift);
-        grants.any(|grant| texts(&grant["selectors"]).into_iter().any(is_taken))
+        let mut grants = lent.grants.iter().filter(|grant| (grant.mode == "give") == is_gift);
+        grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
     };
     let content = html! {
         (back(&company_path(peer), bdi(peer)))
@@ -62,11 +64,12 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
 
 async fn take_back(context: PageContext, sent: Sent) -> Shown {
     let (peer, what) = (sent.one("from"), sent.all("what"));
-    let answer = context.post(&Url::new("/v1/peers").part(peer).word("revoke"), json!({ "selectors": what })).await?;
-    let mut url = Url::new("/taken-back").with("from", peer).with_some("until", answer["lease_until"].as_str());
-    for revoked in list(&answer["revoked"]) {
-        url = url.with("grant", text(&revoked["grant"])).with_some("at", revoked["at"].as_str());
-        url = texts(&revoked["selectors"]).into_iter().fold(url, |url, selector| url.with("what", selector));
+    let url = Url::new("/v1/peers").part(peer).word("revoke");
+    let answer: RevokedJson = context.post_for(&url, json!({ "selectors": what })).await?;
+    let mut url = Url::new("/taken-back").with("from", peer).with_some("until", answer.lease_until.as_deref());
+    for revoked in &answer.revoked {
+        url = url.with("grant", &revoked.grant).with("at", &revoked.at);
+        url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
     }
     Ok(go(url.as_str()))
 }
@@ -74,17 +77,17 @@ async fn take_back(context: PageContext, sent: Sent) -> Shown {
 /// How far it is: taken back here, heard there, dropped there.
 async fn taken_back(context: PageContext, asked: Sent) -> Shown {
     let (peer, what) = (asked.one("from"), asked.all("what"));
-    let mut grants = Vec::new();
+    let mut grants: Vec<GrantJson> = Vec::new();
     for id in asked.all("grant") {
         grants.push(context.get(&Url::new("/v1/grants").part(id)).await?);
     }
     let view = context.peer(peer).await?;
     let context = context.about(peer).await;
     let locale = &context.locale;
-    let dropped = grants.iter().all(|grant: &Value| grant["purge"] != "awaited");
-    let heard = dropped && grants.iter().all(|grant| grant["mode"] != "give") || view["queued"] == 0;
-    let at = time(&json!(asked.one("at"))).map(|at| locale.moment(at)).unwrap_or_default();
-    let until = time(&json!(asked.one("until"))).map(|until| locale.date(until));
+    let dropped = grants.iter().all(|grant| grant.purge != "awaited");
+    let heard = dropped && grants.iter().all(|grant| grant.mode != "give") || view.queued == 0;
+    let at = time(asked.one("at")).map(|at| locale.moment(at)).unwrap_or_default();
+    let until = time(asked.one("until")).map(|until| locale.date(until));
     let say = |id| locale.about(id, peer);
     let until = until.filter(|_| !dropped).map(|until| locale.say("page-taken-until", [("day", until.into())]));
     let why = crate::page::concerns::unconfirmed(locale, &grants).or(until).unwrap_or_default();
@@ -96,7 +99,7 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
         },
         (dropped, say(if dropped { "page-taken-dropped" } else { "page-taken-waiting" }), why),
     ];
-    if grants.iter().all(|grant| grant["mode"] == "give") && !grants.is_empty() {
+    if grants.iter().all(|grant| grant.mode == "give") && !grants.is_empty() {
         steps[2] = (true, locale.about("page-gift-stays", peer), html! {});
     }
     let done = steps.iter().take_while(|(done, ..)| *done).count();
@@ -115,28 +118,29 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
 }
 
 /// The values that a company has, with the selector under which it has them.
-pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<Value>)>, Trouble> {
+pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<FieldJson>)>, Trouble> {
     let selectors: Vec<String> = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect();
     let is_column = |selector: &str| selector.contains("/*/");
     let single: Vec<&str> = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect();
     let mut fields = Vec::new();
     for some in single.chunks(LINES) {
-        fields.extend(context.preview(text(&lent.grants[0]["peer"]), some).await?);
+        fields.extend(context.preview(&lent.grants[0].peer, some).await?);
     }
     let following = lent.following();
-    let said = |id| Some(json!({ "value": context.locale.text(id, []), "type": "text" }));
+    let said = |id| Some(text_field(context.locale.text(id, [])));
     let mut values = Vec::new();
     for selector in selectors {
-        let field = fields.iter().find(|field| text(&field["selector"]) == selector);
-        let grants = lent.grants.iter().filter(|grant| texts(&grant["selectors"]).contains(&selector.as_str()));
-        let lent_at = grants.filter_map(|grant| time(&grant["from"])).max();
+        let field = fields.iter().find(|field| field.selector.as_text() == selector);
+        let grants = lent.grants.iter().filter(|grant| grant.selectors.contains(&selector));
+        let lent_at = grants.filter_map(|grant| time(&grant.from)).max();
         let value = match field {
             _ if is_column(&selector) => said("page-column-all"),
             // What was lent once stays as it was then, whatever it is here now.
-            Some(field) if time(&field["at"]) > lent_at && following.holders(&selector).is_empty() => {
-                let history = context.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;
-                let then = history.into_iter().filter(|version| time(&version["at"]) <= lent_at);
-                then.max_by_key(|version| number(&version["version"])).or_else(|| Some(field.clone()))
+            Some(field) if time(&field.at) > lent_at && following.holders(&selector).is_empty() => {
+                let history: Vec<FieldJson> =
+                    context.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;
+                let then = history.into_iter().filter(|version| time(&version.at) <= lent_at);
+                then.max_by_key(|version| version.version).or_else(|| Some(field.clone()))
             }
             field => field.cloned(),
         };

@@ -7,8 +7,9 @@ use allod_protocol::{model::path::Selector, sharing::grant::overlap};
 use clap::Args;
 use serde_json::json;
 
-use super::routes::{GrantJson, RevokedGrantJson, RevokedJson};
+use super::routes::{RevokedGrantJson, RevokedJson};
 use crate::{
+    api::json::GrantJson,
     cli::{CliError, Consent, Done, Page, Pages, Screen, Session, asking, forms},
     client::Url,
     features::{grants, peers::shown},

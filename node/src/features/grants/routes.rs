@@ -13,13 +13,11 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{
-    api::{
-        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, answered, bad_parameter,
-        input::{field_path, read_mode, read_purpose, selectors},
-        known_time, read_time, routes, time, told,
-    },
-    features::{log::routes::EntryJson, records::routes::FieldJson},
+use crate::api::{
+    Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, answered, bad_parameter,
+    input::{field_path, read_mode, read_purpose, selectors},
+    json::{EntryJson, FieldJson, GrantJson, UnusualJson, UsedJson},
+    known_time, read_time, routes, time, told,
 };
 
 pub fn routes() -> Routes {
@@ -57,42 +55,6 @@ pub struct GrantedJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub signed: Option<String>,
     pub told: Vec<ToldJson>,
-}
-
-/// One grant.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct GrantJson {
-    pub grant: String,
-    pub peer: String,
-    /// `given` or `held`.
-    pub direction: String,
-    pub selectors: Vec<String>,
-    /// Selectors that were revoked while the rest of the grant stays active.
-    pub taken_back: Vec<String>,
-    pub purpose: String,
-    pub mode: String,
-    pub from: String,
-    pub until: Option<String>,
-    pub lease_until: Option<String>,
-    /// `active`, `suspended`, `revoked` or `expired`.
-    pub state: String,
-    pub ended_at: Option<String>,
-    /// Its holder ended it.
-    pub given_back: bool,
-    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub ended_early: bool,
-    /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
-    pub purge: String,
-    pub purged_at: Option<String>,
-    /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has no record of the grant since a restore.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub unconfirmed: Option<String>,
-    /// Hex of the agreement's hash.
-    pub agreement: String,
-    pub last_delivery: Option<String>,
-    pub last_use: Option<String>,
-    pub uses: u64,
 }
 
 impl GrantJson {
@@ -138,33 +100,6 @@ pub struct GrantDetailJson {
     pub grant: GrantJson,
     pub entries: Vec<EntryJson>,
     pub used: Vec<UsedJson>,
-}
-
-/// How often a field was handed out to a purpose, in a period.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UsedJson {
-    pub at: String,
-    pub peer: String,
-    pub direction: String,
-    pub grant: String,
-    pub path: String,
-    pub purpose: String,
-    pub count: u64,
-    pub from: String,
-    pub to: String,
-    /// Why it was read, in the reader's words.
-    pub reason: Option<String>,
-    /// The reader keeps it in its own database, where reads are not counted.
-    pub kept: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub unusual: Option<UnusualJson>,
-}
-
-/// In the month of a report (UTC), the peer used our things more than three times as often as usual.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnusualJson {
-    pub count: u64,
-    pub usual: u64,
 }
 
 impl From<UsedView> for UsedJson {

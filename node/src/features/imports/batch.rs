@@ -10,7 +10,7 @@ use std::{
     },
 };
 
-use allod_formats::import::{Format, LooksLike, Topic, Understood, mail::Survey};
+use allod_formats::import::{Format, LooksLike, Topic, Understood};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use futures::stream;
@@ -19,23 +19,21 @@ use hyper::{
     Method,
     body::{Bytes, Frame},
 };
-use serde_json::json;
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
     files::{Content, Files, Found},
     questions::UNSURE,
     routes::{ImportedFileJson, ImportedJson},
+    survey::send_survey,
     table_map,
 };
 use crate::{
+    api::errors::STOPPED,
     cli::{CliError, Done, Session, answers, asking, progress::with_progress},
-    client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
+    client::{Body, IMPORT_DEADLINE, Url},
     messages::{Facts, plain},
 };
-
-/// Senders in one request: with the longest names they fit its body. Count.
-const SENT_AT_ONCE: usize = 1_000;
 
 /// The largest file that the node takes. Bytes.
 const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
@@ -43,8 +41,6 @@ const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
 const PIECE_BYTES: usize = 64 * 1024;
 /// The node's refusal of a file that no reader takes.
 const UNKNOWN: &str = "node-import-unknown";
-/// The refusal of a file that was given up. It names the file itself.
-pub const STOPPED: &str = "node-file-stopped";
 /// Files inside folders and archives that are named to people as not readable; JSON has all.
 const LEFT_OUT_SHOWN: u64 = 20;
 
@@ -256,27 +252,6 @@ fn body(file: File, reading: Arc<Reading>) -> Body {
         }
     });
     Body::Raw(StreamBody::new(pieces).boxed_unsync())
-}
-
-/// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
-pub async fn send_survey(
-    client: &Client,
-    name: &str,
-    survey: &Survey,
-    import: Option<&str>,
-    dry_run: bool,
-) -> Result<ImportedJson, ClientError> {
-    let mut all = ImportedJson { import: import.map(str::to_owned), mails: Some(survey.mails), ..Default::default() };
-    let mut senders = survey.senders.values();
-    loop {
-        let some: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).collect();
-        let request = json!({ "name": name, "senders": some, "import": all.import, "dry_run": dry_run });
-        let answer = client.post(&Url::new("/v1/senders"), request).await?;
-        all.add(name, serde_json::from_value(answer).map_err(|error| ClientError::Broken(error.to_string()))?);
-        if senders.len() == 0 {
-            return Ok(all);
-        }
-    }
 }
 
 #[derive(Args, Clone, Debug)]

@@ -56,7 +56,7 @@ pub fn routes() -> Routes {
 }
 
 /// What an import did, or would do.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct ImportedJson {
     /// Its id: `allod import --undo` takes it. None where nothing was to be written.
     pub import: Option<String>,
@@ -106,7 +106,7 @@ impl ImportedJson {
 }
 
 /// One of several files.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ImportedFileJson {
     pub name: String,
     /// `read`, `known` or `unknown`.
@@ -119,7 +119,7 @@ pub struct ImportedFileJson {
 }
 
 /// A record that an import made or changed.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct BroughtJson {
     pub record: String,
     /// What a person would call it.
@@ -136,7 +136,7 @@ impl From<BroughtView> for BroughtJson {
 }
 
 /// A field that would change for a peer who has it, or a record that is about somebody else than its row.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct HeldBackJson {
     pub path: String,
     pub peer: String,
@@ -228,7 +228,7 @@ pub struct UndoneJson {
 }
 
 /// Something that was left out.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct SkippedJson {
     /// In English.
     pub r#where: String,

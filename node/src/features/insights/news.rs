@@ -3,8 +3,6 @@
 use allod_protocol::sharing::gift::is_given;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
-use serde::Deserialize;
-use serde_json::Value;
 
 use super::{
     figures::{day, measure, money, number, used},
@@ -12,7 +10,8 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
-    page::{Item, Locale, Rank, Reader, items, text},
+    features::records::search::SortedRecordJson,
+    page::{Item, Locale, Rank, Reader, things::named},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -25,14 +24,13 @@ const STALE_DAYS: i64 = 14;
 pub const KEPT: &str = "renewal";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let overview =
-        InsightsJson::deserialize(&reader.get(&Url::new("/v1/insights/overview")).await?).unwrap_or_default();
-    let kept = reader.get(&Url::new("/v1/kinds").part(KEPT).with("limit", "1000")).await?;
+    let overview: InsightsJson = reader.get(&Url::new("/v1/insights/overview")).await?;
+    let kept: Vec<SortedRecordJson> = reader.items(&Url::new("/v1/kinds").part(KEPT).with("limit", "1000")).await?;
     // An earlier version let a company give records of this kind.
-    let is_typed = |record: &&Value| text(&record["record"]).parse().is_ok_and(|record| !is_given(&record));
+    let is_typed = |record: &&SortedRecordJson| record.record.parse().is_ok_and(|record| !is_given(&record));
     let is_kept = |contract: &ContractJson| {
-        let mut all = items(&kept).iter().filter(is_typed).map(|record| &record["fields"]);
-        all.any(|fields| fields["name"]["value"] == contract.group && fields["date"]["value"] == contract.to)
+        let mut all = kept.iter().filter(is_typed).map(|record| &record.fields);
+        all.any(|fields| *named(fields, "name").1 == contract.group && *named(fields, "date").1 == contract.to)
     };
     let (locale, mut news) = (&reader.locale, Vec::new());
     let weekly = || locale.text("insights-notice", []);
@@ -59,8 +57,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             Some(comparison) => comparison,
             None => {
                 let url = Url::new("/v1/insights").with("of", "energy").with("until", &meter.last);
-                let sums = reader.get(&url).await?;
-                let mut sums = items(&sums).iter().flat_map(SumJson::deserialize);
+                let mut sums = reader.items::<SumJson>(&url).await?.into_iter();
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
                 let amount = measure(locale, last.map(|sum| number(&sum.value)).unwrap_or_default(), &meter.unit);
                 (used(locale, &meter.group, amount, day(&meter.last)), locale.text("insights-one-year", []))

@@ -7,20 +7,21 @@ use axum::Router;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
-use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::json;
 
 use super::{
     chart::{Chart, Column, table},
     figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
-    news::{self, KEPT, charges_path},
+    news,
+    news::{KEPT, charges_path},
     routes::{By, ContractJson, InsightsJson, LEFT_OUT, MeterJson, SumJson},
 };
 use crate::{
     client::Url,
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get, get_post,
-        indexed, items,
+        indexed,
     },
 };
 
@@ -37,12 +38,11 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn overview(context: &PageContext) -> Result<InsightsJson, Trouble> {
-    Ok(InsightsJson::deserialize(&indexed(context, &Url::new("/v1/insights/overview")).await?).unwrap_or_default())
+    indexed(context, &Url::new("/v1/insights/overview")).await
 }
 
 async fn sums(context: &PageContext, of: &str, by: By) -> Result<Vec<SumJson>, Trouble> {
-    let answer = context.get(&Url::new("/v1/insights").with("of", of).with("by", by.word())).await?;
-    Ok(items(&answer).iter().flat_map(SumJson::deserialize).collect())
+    context.items(&Url::new("/v1/insights").with("of", of).with("by", by.word())).await
 }
 
 fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
@@ -238,7 +238,7 @@ async fn charges(context: PageContext, name: String) -> Shown {
     let mut contracts = overview(&context).await?.contracts;
     let paid = sums(&context, &name, By::Year).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
-    let is_registered = context.get(&Url::new("/v1/companies").part(&name)).await.is_ok();
+    let is_registered = context.get::<IgnoredAny>(&Url::new("/v1/companies").part(&name)).await.is_ok();
     let (locale, all) = (&context.locale, Series::by_unit(&paid));
     let totals: Vec<Markup> = all.iter().map(|series| html! { (money(locale, series.total(), series.unit)) }).collect();
     let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();

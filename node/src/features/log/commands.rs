@@ -11,9 +11,12 @@ use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde_json::Value;
 
-use super::routes::{EntryJson, LineJson, VerifiedJson};
+use super::routes::VerifiedJson;
 use crate::{
-    api::Items,
+    api::{
+        Items,
+        json::{EntryJson, LineJson},
+    },
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::{Facts, Lang},

@@ -6,43 +6,20 @@ use allod_core::daemon::limits::{PAGE_DEFAULT, PAGE_MAX};
 use allod_protocol::step::command::{Answer, Command, EntryView, LogQuery, VerifiedView};
 use axum::Json;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
+use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Items, Paged, Parameters, Reply, Routes, answered, known_time, read_time, routes},
+    api::{
+        Api, Items, Paged, Parameters, Reply, Routes, answered,
+        json::{EntryJson, LineJson},
+        known_time, read_time, routes,
+    },
     messages::{Facts, Lang, Messages},
 };
 
 pub fn routes() -> Routes {
     routes!("log", [log, latest, verify])
-}
-
-/// One entry of a log.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct EntryJson {
-    pub at: String,
-    pub peer: String,
-    /// `sent` or `received`.
-    pub direction: String,
-    pub log: String,
-    pub seq: u64,
-    pub kind: String,
-    /// One line, in English.
-    pub summary: String,
-    /// The key and the facts of that line in the message catalogues.
-    pub summary_of: LineJson,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    pub selectors: Vec<String>,
-}
-
-/// A line of the message catalogues.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LineJson {
-    pub id: String,
-    #[schema(value_type = Object)]
-    pub facts: Map<String, Value>,
 }
 
 /// A line in English, and what it is made of.

@@ -170,7 +170,7 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
     ])?;
     if paired.is_some_and(|paired| paired > 0) {
         let peers = match session.client.get(&Url::new("/v1/peers")).await {
-            Err(error) if crate::features::agents::commands::wants_passphrase(&error) => {
+            Err(error) if error.wants_passphrase() => {
                 return screen.say("agent-status", &Facts::none());
             }
             other => other.map_err(|error| session.explain(error))?,
@@ -207,7 +207,7 @@ pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     // A home without a passphrase needs none: the node knows.
     if args.passphrase_file.is_none() {
         match session.client.post(&url, json!({})).await {
-            Err(ClientError::Answered(error)) if error["code"] == "locked" => {}
+            Err(ClientError::Answered(error)) if error.code == "locked" => {}
             outcome => {
                 let answer = outcome.map_err(|error| session.explain(error))?;
                 return session.screen.json_or_say(&answer, "unlock-done", &Facts::none());

@@ -2,7 +2,8 @@
 
 use std::{
     fs::File,
-    io::{self, BufRead, BufReader, IsTerminal, Read, Seek},
+    io,
+    io::{BufRead, BufReader, IsTerminal, Read, Seek},
     os::unix::process::CommandExt,
     process::{Command, Stdio},
 };
@@ -13,6 +14,7 @@ use serde_json::{Value, json};
 
 use super::routes::OpenedJson;
 use crate::{
+    api::errors::ErrorJson,
     cli::{CliError, Done, Session, answers, arguments, error::Failure},
     client::{ClientError, Url},
     messages::{Facts, Lang, Messages},
@@ -91,12 +93,9 @@ async fn start(session: &Session) -> Done<String> {
 fn why(mut faults: File) -> CliError {
     let mut text = String::new();
     let read = faults.rewind().and_then(|()| io::Read::by_ref(&mut faults).take(64 * 1024).read_to_string(&mut text));
-    let said = text
-        .lines()
-        .rev()
-        .find_map(|line| serde_json::from_str::<Value>(line).ok().filter(|line| line["error"].is_object()));
+    let said = text.lines().rev().find_map(|line| serde_json::from_str::<ErrorJson>(line).ok());
     match (read, said) {
-        (Ok(_), Some(said)) => Failure::from_json(&said["error"]).into(),
+        (Ok(_), Some(said)) => Failure::from(said.error).into(),
         _ => CliError::failed(Code::Failed, "cli-open-failed", Facts::none()),
     }
 }

@@ -16,8 +16,7 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::{
-    api::{Api, Body, Reply, Routes, answered, bad_parameter, errors::facts, routes, unexpected},
-    features::peers::routes::ProblemJson,
+    api::{Api, Body, Reply, Routes, answered, bad_parameter, errors::facts, json::ProblemJson, routes, unexpected},
     messages,
     messages::Facts,
     page::Page,

@@ -6,7 +6,8 @@
 
 use std::{
     fs::{OpenOptions, Permissions},
-    io::{self, Read, Write},
+    io,
+    io::{Read, Write},
     os::unix::fs::{OpenOptionsExt, PermissionsExt},
     path::{Path, PathBuf},
 };
@@ -27,11 +28,12 @@ use unicode_width::UnicodeWidthStr;
 
 use super::routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson};
 use crate::{
+    api::json::PeerJson,
     cli::{CliError, Consent, Done, Page, Pages, Screen, Session, answers, asking, error::Failure, forms},
     client::{Body, Url},
     features::{
         node::routes::{ListeningJson, StatusJson},
-        peers::{routes::PeerJson, shown},
+        peers::shown,
     },
     messages::{Facts, Lang},
 };
@@ -302,7 +304,7 @@ async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<
     loop {
         match known {
             Some(view) if view.stage == "ended" => {
-                return Err(Failure::from_json(&view.error.unwrap_or_default()).into());
+                return Err(Failure::from_json(&view.error.unwrap_or_default())?.into());
             }
             Some(view) if view.stage != seen => return Ok(view),
             _ => known = Some(session.fetch(&Url::new("/v1/pairings").part(id).with("seen", seen)).await?),

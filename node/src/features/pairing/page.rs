@@ -11,16 +11,18 @@ use axum::{
     routing,
 };
 use maud::{Markup, PreEscaped, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde::de::IgnoredAny;
+use serde_json::json;
 
-use super::routes::MOVED_DEADLINE;
+use super::routes::{InvitedJson, MOVED_DEADLINE, PairingJson};
 use crate::{
+    api::json::{PeerJson, Text},
+    client,
     client::{ANSWER_DEADLINE, Body, ClientError, Url},
-    features::peers::routes::PeerJson,
+    features::node::routes::StatusJson,
     page::{
         Choice, Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path,
-        company_places, document::bare, get, go, items, locked, number, post, text, texts, time,
+        company_places, document::bare, get, go, locked, post, time,
     },
 };
 
@@ -42,7 +44,7 @@ pub fn routes() -> Router<Page> {
 
 async fn choose(context: PageContext, given: Sent) -> Shown {
     // A locked node refuses this, so the passphrase is asked for before a code is scanned.
-    context.get(&Url::new("/v1/invitations")).await?;
+    context.get::<IgnoredAny>(&Url::new("/v1/invitations")).await?;
     choose_page(&context, given.exact("text").trim_start_matches("web+allod:"), given.some("moved"), None).await
 }
 
@@ -56,9 +58,8 @@ fn code_fields(locale: &Locale, typed: &str) -> Markup {
 
 /// Offers the companies that are not reached. The list is the same whatever code was given, so that no inviter steers the choice.
 async fn missed(context: &PageContext, typed: &str) -> Result<Markup, Trouble> {
-    let peers = context.get(&Url::new("/v1/peers")).await?;
-    let missed: Vec<PeerJson> =
-        items(&peers).iter().flat_map(PeerJson::deserialize).filter(PeerJson::is_missed).collect();
+    let mut missed = context.items(&Url::new("/v1/peers")).await?;
+    missed.retain(PeerJson::is_missed);
     let link = |peer| {
         Url::new("/connect").with("moved", peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()))
     };
@@ -75,7 +76,7 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, Trouble> {
 /// Asks for the new code of a company that the person knows, and says what using it shows.
 async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Option<String>) -> Shown {
     let known = context.peer(peer).await?;
-    let (locale, peer) = (&context.locale, text(&known["peer"]));
+    let (locale, peer) = (&context.locale, &known.peer);
     let content = html! {
         (back(&company_path(peer), bdi(peer)))
         div.top { h1 { (locale.about("page-relocated-title", peer)) } p.lead { (locale.about("page-relocated-lead", peer)) } }
@@ -101,8 +102,8 @@ async fn find_moved(context: &PageContext, peer: &str, typed: &str) -> Shown {
     let locale = &context.locale;
     match context.page.client().call(hyper::Method::POST, &url, body, MOVED_DEADLINE).await {
         Ok(_) => Ok(context.done(&company_path(peer), locale.about("page-relocated-done", peer))),
-        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            let why = match text(&error["code"]) {
+        Err(ClientError::Answered(error)) if error.code != "locked" => {
+            let why = match error.code.as_str() {
                 "usage" | "invalid" => locale.text("page-connect-not-a-code", []),
                 _ => context.reason(&error),
             };
@@ -117,7 +118,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
         return moved_page(context, peer, typed, wrong).await;
     }
     let missed = missed(context, typed).await?;
-    let is_reachable = context.get(&Url::new("/v1/status")).await?["reachable"] == true;
+    let is_reachable = context.get::<StatusJson>(&Url::new("/v1/status")).await?.reachable;
     let locale = &context.locale;
     let content = html! {
         div.top { h1 { (locale.word("page-connect-title")) } (company_places(locale, "/connect")) p.lead { (locale.word("page-connect-lead")) } }
@@ -170,10 +171,10 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>) -> Show
     if let Some(peer) = moved {
         return find_moved(context, peer, typed).await;
     }
-    match context.try_post(&Url::new("/v1/accept"), json!({ "text": typed })).await {
-        Ok(view) => Ok(go(&format!("/connect/{}", text(&view["id"])))),
-        Err(ClientError::Answered(error)) if error["code"] != "locked" => {
-            let why = match text(&error["code"]) {
+    match context.try_post_for::<PairingJson>(&Url::new("/v1/accept"), json!({ "text": typed })).await {
+        Ok(view) => Ok(go(&format!("/connect/{}", view.id))),
+        Err(ClientError::Answered(error)) if error.code != "locked" => {
+            let why = match error.code.as_str() {
                 "usage" | "invalid" => context.locale.text("page-connect-not-a-code", []),
                 "unreachable" => context.locale.text("page-connect-no-answer", []),
                 _ => context.reason(&error),
@@ -194,8 +195,8 @@ async fn show(context: PageContext, sent: Sent) -> Shown {
     if sent.one("reach") == "yes" {
         context.post(&Url::new("/v1/reachable"), json!({})).await?;
     }
-    let invited = context.post(&Url::new("/v1/invitations"), json!({})).await?;
-    let id = text(&invited["id"]);
+    let invited: InvitedJson = context.post_for(&Url::new("/v1/invitations"), json!({})).await?;
+    let id = &invited.id;
     let codes = context.page.kept::<Codes>();
     let mut codes = locked(&codes.0);
     codes.truncate(CODES_MAX - 1);
@@ -214,20 +215,20 @@ async fn stop(context: PageContext) -> Shown {
 
 /// Codes of ours that are shown, with their ends. They are secrets while they last, and live in memory.
 #[derive(Default)]
-struct Codes(std::sync::Mutex<Vec<Value>>);
+struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
 async fn shown(context: PageContext, id: String) -> Shown {
-    let invited = locked(&context.page.kept::<Codes>().0).iter().find(|code| code["id"] == id).cloned();
+    let invited = locked(&context.page.kept::<Codes>().0).iter().find(|code| code.id == id).cloned();
     let Some(invited) = invited else { return Ok(go("/connect")) };
     let view = poll(&context, &id, None).await?;
-    if view["stage"] != "open" {
+    if view.stage != "open" {
         return Ok(go(&format!("/connect/{id}")));
     }
-    let (locale, invitation) = (&context.locale, text(&invited["invitation"]));
+    let (locale, invitation) = (&context.locale, &invited.invitation);
     let code = qr::Code::of(invitation).map(|code| code.svg()).unwrap_or_default();
     // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in HTML.
     let code = code.find("<svg").map(|start| code[start..].to_owned()).unwrap_or_default();
-    let until = time(&invited["expires"]).map(|at| locale.clock(at)).unwrap_or_default();
+    let until = time(&invited.expires).map(|at| locale.clock(at)).unwrap_or_default();
     let content = html! {
         (back("/connect", locale.word("page-connect-title")))
         div.top { h1 { (locale.word("page-connect-scan")) } p.lead { (locale.say("page-connect-until", [("time", until.into())])) } }
@@ -239,31 +240,36 @@ async fn shown(context: PageContext, id: String) -> Shown {
 }
 
 /// How far a pairing is. The long poll is cut short, since a person is waiting for the page.
-async fn poll(context: &PageContext, id: &str, seen: Option<&str>) -> Result<Value, Trouble> {
+async fn poll(context: &PageContext, id: &str, seen: Option<&str>) -> Result<PairingJson, Trouble> {
     let url = Url::new("/v1/pairings").part(id).with_some("seen", seen);
     let asked = tokio::time::timeout(std::time::Duration::from_millis(400), context.get(&url));
-    asked.await.unwrap_or_else(|_| Ok(json!({ "stage": seen.unwrap_or("open") })))
+    asked
+        .await
+        .unwrap_or_else(|_| Ok(PairingJson { stage: seen.unwrap_or("open").to_owned(), ..PairingJson::default() }))
 }
 
 /// `name` is the one that the person gave the company. A pairing only knows the one that it began with.
 async fn stage(context: PageContext, id: String, renamed: Sent) -> Shown {
     let mut view = poll(&context, &id, None).await?;
-    if view["stage"] == "waiting" {
+    if view.stage == "waiting" {
         view = match poll(&context, &id, Some("waiting")).await? {
-            later if later["stage"] == "waiting" => view,
+            later if later.stage == "waiting" => view,
             later => later,
         };
     }
     let locale = &context.locale;
-    let peer = renamed.some("name").unwrap_or_else(|| text(&view["peer"]));
-    let content = match text(&view["stage"]) {
+    let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
+    let content = match view.stage.as_str() {
         "comparing" => {
-            let company = crate::features::domain::page::checked(&context, text(&view["peer"])).await?;
+            let company = crate::features::domain::page::checked(&context, view.peer.as_text()).await?;
             html! { (compare(&context, &id, &view, &company)) (missed(&context, "").await?) }
         }
         "waiting" => waiting(locale, &context.here.to_string(), peer),
         "paired" => return Ok(context.done(&company_path(peer), locale.about("page-connected", peer))),
-        "ended" => stopped(locale, "page-connect-failed", &html! { b { (context.reason(&view["error"])) } }),
+        "ended" => {
+            let error = client::read(view.error.unwrap_or_default()).map_err(|error| context.trouble(&error))?;
+            stopped(locale, "page-connect-failed", &html! { b { (context.reason(&error)) } })
+        }
         _ => html! {
             div.top { h1 { (locale.word("page-connect-calling")) } p.lead { (locale.word("page-connect-calling-how")) } }
             div.actions data-wait { a.button href={ "/connect/" (id) } { (locale.word("page-look-again")) } a href="/connect" { (locale.word("page-stop")) } }
@@ -272,14 +278,14 @@ async fn stage(context: PageContext, id: String, renamed: Sent) -> Shown {
     Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content))
 }
 
-fn compare(context: &PageContext, id: &str, view: &Value, company: &Value) -> Markup {
-    let (locale, peer) = (&context.locale, text(&view["peer"]));
-    let others = number(&view["others_tried"]);
+fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson) -> Markup {
+    let (locale, peer) = (&context.locale, view.peer.as_text());
+    let others = view.others_tried;
     html! {
         (back("/connect", locale.word("page-connect-title")))
         div.top { h1 { (locale.about("page-words-title", peer)) } p.lead { (locale.word("page-words-how")) } }
-        @if let Some(account) = view["account"].as_str() { div.note { p { (locale.say("page-words-account", [("account", account.into())])) } } }
-        ol.words lang="en" { @for word in texts(&view["words"]) { li { (word) } } }
+        @if let Some(account) = &view.account { div.note { p { (locale.say("page-words-account", [("account", account.into())])) } } }
+        ol.words lang="en" { @for word in &view.words { li { (word) } } }
         @if others > 0 { div.note.bad role="alert" { p { (locale.say("page-words-others", [("count", others.into())])) } } }
         form.part method="post" action=(context.to(&format!("/connect/{id}/words"))) {
             input type="hidden" name="peer" value=(peer);
@@ -292,14 +298,14 @@ fn compare(context: &PageContext, id: &str, view: &Value, company: &Value) -> Ma
 async fn words(context: PageContext, id: String, sent: Sent) -> Shown {
     let same = sent.one("same") == "yes";
     let url = Url::new("/v1/pairings").part(&id).word("confirm");
-    let answer = context.try_post(&url, json!({ "same": same })).await;
+    let answer = context.try_post_for::<PairingJson>(&url, json!({ "same": same })).await;
     if !same {
         let locale = &context.locale;
         let content = stopped(locale, "page-words-stopped", &locale.word("page-words-stopped-why"));
         return Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content));
     }
     let view = answer.map_err(|error| context.trouble(&error))?;
-    let (known, wanted) = (text(&view["peer"]), sent.one("name"));
+    let (known, wanted) = (view.peer.as_text(), sent.one("name"));
     // A refused name does not stop the pairing: it can be changed on the company's page.
     let rename = Url::new("/v1/peers").part(known).word("rename");
     let is_renamed = wanted != known && context.try_post(&rename, json!({ "to": wanted })).await.is_ok();

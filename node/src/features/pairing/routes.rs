@@ -48,7 +48,7 @@ pub struct InviteRequest {
 }
 
 /// An invitation to show.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct InvitedJson {
     /// Its pairing's id.
     pub id: String,

@@ -3,13 +3,9 @@
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::{
-    doubts,
-    routes::PeerJson,
-    shown,
-    untold::{self, UntoldPeerJson},
-};
+use super::{doubts, shown, untold::UntoldPeerJson};
 use crate::{
+    api::json::PeerJson,
     cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::Facts,
@@ -99,7 +95,7 @@ async fn list(session: &Session, page: &Page) -> Done {
         return Ok(());
     }
     let all: Vec<UntoldPeerJson> = answers::items(&session.get(&Url::new("/v1/untold")).await?)?;
-    all.iter().try_for_each(|one| untold::say(&session.screen, &one.peer, Some(&one.untold)))
+    all.iter().try_for_each(|one| shown::say_untold(&session.screen, &one.peer, Some(&one.untold)))
 }
 
 async fn show(session: &Session, name: &str) -> Done {
@@ -126,7 +122,7 @@ async fn show(session: &Session, name: &str) -> Done {
         let facts = Facts::none().text("peer", &peer.peer).text("id", forms::short(&peer.id));
         forms::say_with_try(screen, "peer-self-named", &facts)?;
     }
-    untold::say(screen, &peer.peer, peer.untold.as_ref())?;
+    shown::say_untold(screen, &peer.peer, peer.untold.as_ref())?;
     doubts::say(screen, name, &peer.doubts)?;
     for concern in &peer.concerns {
         let facts = Facts::none().number("count", concern.count).text("peer", &peer.peer);

@@ -5,26 +5,16 @@ use allod_protocol::{
     peer::{domain, domain::Standing},
     sharing::grant::hex,
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::{api::reply::known_time, cli::screen::Screen, messages::Facts};
+use crate::{
+    api::{json::DomainJson, reply::known_time},
+    cli::screen::Screen,
+    messages::Facts,
+};
 
 /// A key as the file names it.
 pub fn key_text(key: &[u8; 32]) -> String {
     format!("ed25519:{}", hex(key))
-}
-
-/// The domain that a peer names.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DomainJson {
-    /// In ASCII, so that letters of other scripts show as punycode.
-    pub name: String,
-    pub key: String,
-    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was proven before).
-    pub state: String,
-    /// When the domain last named the key.
-    pub checked: Option<String>,
 }
 
 impl From<Standing> for DomainJson {

@@ -2,10 +2,9 @@
 
 use allod_formats::time_text;
 use allod_protocol::{model::refusal::Refusal, step::command::DoubtView};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{
+    api::json::DoubtJson,
     cli::{error::Done, forms, screen::Screen},
     messages::Facts,
 };
@@ -14,15 +13,6 @@ use crate::{
 pub const PAUSED: &str = "doubt-paused";
 /// A restored backup of the peer waits for a yes. `resume --backup` gives it.
 pub const BACKUP_WAITS: &str = "doubt-backup-waits";
-
-/// One doubt.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct DoubtJson {
-    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`, `doubt-contested`. The peer's about us begin with `doubt-we-`.
-    pub id: String,
-    /// The end of the pause, the date of the backup, or when the second computer was seen.
-    pub at: Option<String>,
-}
 
 impl From<DoubtView> for DoubtJson {
     fn from(doubt: DoubtView) -> Self {

@@ -2,12 +2,13 @@
 
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::doubts::{BACKUP_WAITS, PAUSED};
 use crate::{
+    api::json::{DoubtJson, PeerJson},
     client::Url,
-    page::{Field, Locale, Page, PageContext, Shown, Trouble, company_path, list, post, text},
+    page::{Field, Locale, Page, PageContext, Shown, Trouble, company_path, post},
 };
 
 pub fn routes() -> Router<Page> {
@@ -15,18 +16,18 @@ pub fn routes() -> Router<Page> {
 }
 
 /// The sentence of a company's first doubt, for lists.
-pub fn first(locale: &Locale, peer: &Value) -> Option<Markup> {
-    list(&peer["doubts"]).first().map(|doubt| sentence(locale, text(&peer["peer"]), doubt))
+pub fn first(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+    peer.doubts.first().map(|doubt| sentence(locale, &peer.peer, doubt))
 }
 
-fn sentence(locale: &Locale, name: &str, doubt: &Value) -> Markup {
-    let at = locale.day(text(&doubt["at"]));
-    locale.say(&format!("page-{}", text(&doubt["id"])), [("peer", name.into()), ("at", at.into())])
+fn sentence(locale: &Locale, name: &str, doubt: &DoubtJson) -> Markup {
+    let at = locale.day(&doubt.at);
+    locale.say(&format!("page-{}", doubt.id), [("peer", name.into()), ("at", at.into())])
 }
 
 /// A note for each doubt, with what the person can do about it.
-pub fn notes(context: &PageContext, peer: &Value) -> Markup {
-    let (locale, name) = (&context.locale, text(&peer["peer"]));
+pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
+    let (locale, name) = (&context.locale, &peer.peer);
     let path = |action: &str| format!("{}/{action}", company_path(name));
     let yes = |action: &str| {
         html! {
@@ -36,10 +37,10 @@ pub fn notes(context: &PageContext, peer: &Value) -> Markup {
         }
     };
     html! {
-        @for doubt in list(&peer["doubts"]) {
+        @for doubt in &peer.doubts {
             div.note {
                 p { (sentence(locale, name, doubt)) }
-                @match text(&doubt["id"]) {
+                @match doubt.id.as_str() {
                     PAUSED => { (yes("resume")) }
                     BACKUP_WAITS => { (yes("accept-backup")) }
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
@@ -66,28 +67,28 @@ async fn accept_backup(context: PageContext, name: String) -> Shown {
 }
 
 /// How these companies are doing now.
-pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<Value>, Trouble> {
+pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson>, Trouble> {
     /// Requests at once; the control socket has other callers too.
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();
     for some in names.chunks(AT_ONCE) {
         let urls: Vec<Url> = some.iter().map(|name| Url::new("/v1/peers").part(name)).collect();
-        views.extend(futures::future::try_join_all(urls.iter().map(|url| context.get(url))).await?);
+        views.extend(futures::future::try_join_all(urls.iter().map(|url| context.get::<PeerJson>(url))).await?);
     }
     Ok(views)
 }
 
 /// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
-pub fn name_field(locale: &Locale, peer: &Value) -> Markup {
+pub fn name_field(locale: &Locale, peer: &PeerJson) -> Markup {
     let label = locale.word("page-company-call");
     html! {
-        @if let Some(account) = peer["account"].as_str() {
+        @if let Some(account) = &peer.account {
             p { (locale.say("page-company-account", [("account", account.into())])) }
         }
-        @if peer["self_named"] == true {
+        @if peer.self_named {
             (Field::text("chosen", html! { (label) " " span.hint { (locale.word("page-company-self-named")) } }, ""))
         } @else {
-            (Field::text("name", label, text(&peer["peer"])))
+            (Field::text("name", label, &peer.peer))
         }
     }
 }

@@ -7,17 +7,15 @@ use allod_protocol::{
     step::command::{Answer, Command, Direction, GrantView, Page, PeerView},
 };
 use axum::Json;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{
-    domain::DomainJson,
-    doubts::DoubtJson,
-    untold::{UntoldJson, UntoldPeerJson},
-};
+use super::untold::UntoldPeerJson;
 use crate::{
     api::{
-        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, answered, known_time, routes, time, unexpected,
+        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, answered,
+        json::{ChangesJson, ConcernJson, DoubtJson, PeerJson, PositionJson, ProblemJson},
+        known_time, routes, time, unexpected,
     },
     messages,
     messages::Facts,
@@ -25,86 +23,6 @@ use crate::{
 
 pub fn routes() -> Routes {
     routes!("peers", [peers, untold, changes, peer, rename, peer_account, sync])
-}
-
-/// One relationship.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PeerJson {
-    /// Never changes; it is taken wherever a peer is named.
-    pub id: String,
-    /// Our own name for it.
-    pub peer: String,
-    /// `person` or `vendor`, as it says itself.
-    pub kind: Option<String>,
-    /// Its own name for itself, which nothing proves.
-    pub calls_itself: String,
-    /// The account that our invitation named, or that was set here since.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub account: Option<String>,
-    /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub self_named: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub domain: Option<DomainJson>,
-    pub since: String,
-    pub online: bool,
-    pub last_seen: Option<String>,
-    /// Until when what it lends may be read without hearing from it.
-    pub lease_until: Option<String>,
-    pub theirs: PositionJson,
-    pub mine: PositionJson,
-    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends is suspended.
-    pub state: String,
-    /// It is frozen since this home is an older copy than the peer knows.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub knows_newer: bool,
-    /// It is a company that has not said that it reads requests.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub needs_letters: bool,
-    /// Doubts about who one of the two sides is, after somebody restored a backup.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub doubts: Vec<DoubtJson>,
-    /// Entries of ours that it has not acknowledged.
-    pub queued: u64,
-    /// Fields whose newest version it does not have yet.
-    pub due: u64,
-    pub addresses: Vec<String>,
-    /// Why it was not reached last.
-    pub last_problem: Option<ProblemJson>,
-    /// Problems that do not stop the relationship.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub concerns: Vec<ConcernJson>,
-    /// What was taken back, if it has not heard of that.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub untold: Option<UntoldJson>,
-}
-
-/// One thing that is wrong with a peer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ConcernJson {
-    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its key in the message catalogues.
-    pub id: String,
-    /// The minutes by which its clock differs, or the age of the keys in days; else 0.
-    pub count: u64,
-}
-
-/// Where a log stands.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PositionJson {
-    pub seq: u64,
-}
-
-/// Something that went wrong, and when.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ProblemJson {
-    /// Its key in the message catalogues.
-    pub id: String,
-    /// In English.
-    pub message: String,
-    pub at: String,
-    /// With whom, where that is not said beside it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
 }
 
 impl ProblemJson {
@@ -188,17 +106,6 @@ async fn untold(api: Api) -> Reply<Items<UntoldPeerJson>> {
     let all =
         api.run(AllUntold).await?.0.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() });
     Ok(Json(Items::all(all.collect())))
-}
-
-/// What changed.
-#[derive(Serialize, ToSchema)]
-pub struct ChangesJson {
-    /// The `after` of the next request. It counts from the start of this process.
-    revision: u64,
-    /// Their ids; `null` if any of them may have changed.
-    peers: Option<Vec<String>>,
-    /// Changes whenever the list of open asks may have.
-    asks: u64,
 }
 
 /// The peers whose name, state, grants, asks or logs changed after a revision.

@@ -2,12 +2,9 @@
 
 use allod_protocol::{model::refusal::Refusal, peer::petname::unadorned};
 
-use super::{
-    domain::sentence,
-    doubts,
-    routes::{PeerJson, ProblemJson},
-};
+use super::{domain::sentence, doubts};
 use crate::{
+    api::json::{PeerJson, ProblemJson, UntoldJson},
     cli::{Done, Screen, Session, answers, forms},
     client::Url,
     messages::Facts,
@@ -94,4 +91,16 @@ pub fn last_problem(screen: &Screen, problem: Option<&ProblemJson>) -> String {
     };
     let at = screen.time(&problem.at);
     if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
+}
+
+/// Prints what a peer has not heard, and what to do about it.
+pub fn say_untold(screen: &Screen, peer: &str, untold: Option<&UntoldJson>) -> Done {
+    let Some(untold) = untold else { return Ok(()) };
+    let facts = Facts::none()
+        .text("peer", peer)
+        .text("things", forms::things(screen, &untold.selectors))
+        .text("since", screen.time(&untold.since))
+        .text("reading", super::untold::reading(untold.readable_until.as_deref()))
+        .text("until", screen.time(&untold.readable_until));
+    forms::say_with_try(screen, "peer-untold", &facts)
 }

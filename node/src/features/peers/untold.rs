@@ -1,4 +1,4 @@
-//! What was taken back from a peer that has not heard of it: its JSON, and what terminal and page say.
+//! What was taken back from a peer that has not heard of it: its JSON, and what the page says.
 
 use std::time::Duration;
 
@@ -6,29 +6,19 @@ use allod_formats::{time_text, time_text::parse_rfc3339};
 use allod_protocol::step::command::Untold;
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::{
-    api::{known_time, time},
-    cli::{Done, Screen, forms},
+    api::{
+        json::{PeerJson, UntoldJson},
+        known_time, time,
+    },
     client::{ClientError, Url},
-    messages::Facts,
-    page::{Item, LINES, Locale, Rank, Reader, company_path, items, mention, mention_own, text},
+    page::{Item, LINES, Locale, Rank, Reader, company_path, mention, mention_own},
 };
 
 /// How long Today still tells of it once the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
-
-/// What was taken back from a peer that has not heard of it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UntoldJson {
-    pub selectors: Vec<String>,
-    /// When the peer was last heard.
-    pub since: String,
-    /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
-    pub readable_until: Option<String>,
-}
 
 /// A peer that has not heard that something was taken back.
 #[derive(Serialize, Deserialize, ToSchema)]
@@ -54,18 +44,6 @@ pub fn reading(until: Option<&str>) -> &'static str {
         Some(_) => "until",
         None => "open",
     }
-}
-
-/// Prints it, and what to do about it.
-pub fn say(screen: &Screen, peer: &str, untold: Option<&UntoldJson>) -> Done {
-    let Some(untold) = untold else { return Ok(()) };
-    let facts = Facts::none()
-        .text("peer", peer)
-        .text("things", forms::things(screen, &untold.selectors))
-        .text("since", screen.time(&untold.since))
-        .text("reading", reading(untold.readable_until.as_deref()))
-        .text("until", screen.time(&untold.readable_until));
-    forms::say_with_try(screen, "peer-untold", &facts)
 }
 
 impl UntoldJson {
@@ -98,14 +76,13 @@ pub fn moved_path(peer: &str) -> String {
 }
 
 /// The sentence for lists, if the peer has something to hear.
-pub fn short(locale: &Locale, peer: &Value) -> Option<Markup> {
-    let untold = UntoldJson::deserialize(&peer["untold"]).ok()?;
-    Some(html! { b { (untold.title(locale, text(&peer["peer"]))) } })
+pub fn short(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+    Some(html! { b { (peer.untold.as_ref()?.title(locale, &peer.peer)) } })
 }
 
 /// The note for a company's page, if it has something to hear.
-pub fn note(locale: &Locale, peer: &Value) -> Option<Markup> {
-    let (name, untold) = (text(&peer["peer"]), UntoldJson::deserialize(&peer["untold"]).ok()?);
+pub fn note(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+    let (name, untold) = (&peer.peer, peer.untold.as_ref()?);
     Some(html! {
         div.note #untold {
             p { b { (untold.title(locale, name)) } }
@@ -118,7 +95,7 @@ pub fn note(locale: &Locale, peer: &Value) -> Option<Markup> {
 
 /// Tells of each peer that has not heard.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, locale, now) = (reader.get(&Url::new("/v1/untold")).await?, &reader.locale, time_text::now());
+    let (all, locale, now) = (reader.items(&Url::new("/v1/untold")).await?, &reader.locale, time_text::now());
     let is_news = |one: &UntoldPeerJson| {
         one.untold.readable_until.as_deref().and_then(parse_rfc3339).is_none_or(|until| now < until.after(SHOWN_AFTER))
     };
@@ -130,5 +107,5 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .actions(what_to_do)
             .notice(notice, locale.text("page-untold-notice-then", []))
     };
-    Ok(items(&all).iter().flat_map(UntoldPeerJson::deserialize).filter(is_news).take(LINES).map(item).collect())
+    Ok(all.into_iter().filter(is_news).take(LINES).map(item).collect())
 }

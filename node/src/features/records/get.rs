@@ -3,7 +3,7 @@
 //! One field asked for by name is its value and nothing else, so that it can be used in a script's line; everything about it is in JSON
 //! and in `history`.
 
-use std::io::{self, IsTerminal};
+use std::{io, io::IsTerminal};
 
 use allod_protocol::model::{
     path::{FieldPath, Kind},
@@ -11,8 +11,9 @@ use allod_protocol::model::{
 };
 use clap::Args;
 
-use super::routes::{FieldJson, RecordJson};
+use super::routes::RecordJson;
 use crate::{
+    api::json::FieldJson,
     cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     messages::{Facts, plain_lines},

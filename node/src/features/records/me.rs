@@ -4,8 +4,9 @@ use allod_protocol::model::{path::Kind, schema::Schema};
 use clap::Args;
 use serde_json::{Value, json};
 
-use super::routes::{FieldJson, WrittenJson};
+use super::routes::WrittenJson;
 use crate::{
+    api::json::FieldJson,
     cli::{
         Session, answers, asking,
         error::Done,
@@ -48,7 +49,7 @@ pub async fn me(session: &Session, args: MeArgs) -> Done {
 /// The fields of the person's own card; none if it does not exist yet.
 async fn card(session: &Session) -> Done<Value> {
     match session.client.get(&Url::new("/v1/fields").with("path", CARD)).await {
-        Err(ClientError::Answered(error)) if error["code"] == "not_found" => Ok(json!({ "items": [] })),
+        Err(ClientError::Answered(error)) if error.code == "not_found" => Ok(json!({ "items": [] })),
         answer => answer.map_err(|error| session.explain(error)),
     }
 }

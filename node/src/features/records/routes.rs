@@ -26,6 +26,7 @@ use crate::{
     api::{
         Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, answered, bad_parameter,
         input::{field_path, path, read_kind, read_purpose, record_path},
+        json::FieldJson,
         known_time, routes, told,
     },
     messages::Lang,
@@ -82,29 +83,6 @@ impl From<WrittenView> for VersionJson {
     }
 }
 
-/// One field.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct FieldJson {
-    pub path: String,
-    /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
-    pub value: serde_json::Value,
-    pub r#type: String,
-    pub version: u64,
-    pub at: String,
-    pub source: String,
-    /// Who lends it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    /// Under which selector it would leave, where that is the question.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub selector: Option<String>,
-    /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-}
-
 impl From<FieldView> for FieldJson {
     fn from(field: FieldView) -> Self {
         Self {
@@ -142,16 +120,16 @@ impl From<RecordView> for RecordJson {
 }
 
 /// A record with its values.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ExportedJson {
-    record: String,
+    pub record: String,
     /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
     /// A given value also has `accepted`.
     #[schema(value_type = Object)]
-    fields: Map<String, serde_json::Value>,
+    pub fields: Map<String, serde_json::Value>,
     /// As in a field.
     #[serde(skip_serializing_if = "Option::is_none")]
-    about: Option<String>,
+    pub about: Option<String>,
 }
 
 impl From<ExportedRecord> for ExportedJson {
@@ -169,12 +147,12 @@ impl From<ExportedRecord> for ExportedJson {
 }
 
 /// A page of an export.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ExportPageJson {
     /// Now.
-    exported: String,
+    pub exported: String,
     #[serde(flatten)]
-    page: Items<ExportedJson>,
+    pub page: Items<ExportedJson>,
 }
 
 /// What `POST /v1/remove` takes.

@@ -48,7 +48,7 @@ pub struct FoundJson {
     #[serde(default)]
     pub beside: serde_json::Value,
     pub value: serde_json::Value,
-    r#type: String,
+    pub r#type: String,
     at: String,
     source: String,
     /// Who lends it.
@@ -72,10 +72,10 @@ impl From<Found> for FoundJson {
 }
 
 /// A kind, and how many records it has.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct KindJson {
-    kind: String,
-    records: u64,
+    pub kind: String,
+    pub records: u64,
 }
 
 fn failed(error: rusqlite::Error) -> Failure {
@@ -213,12 +213,12 @@ async fn kinds(api: Api) -> Reply<Items<KindJson>> {
 }
 
 /// A record in the list of its kind.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct SortedRecordJson {
-    record: String,
+    pub record: String,
     /// `value` and `type` by field name, without files.
     #[schema(value_type = Object)]
-    fields: serde_json::Value,
+    pub fields: serde_json::Value,
 }
 
 /// The records of one kind, newest first and then by name.

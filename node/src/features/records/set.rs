@@ -5,7 +5,8 @@
 
 use std::{
     fs::File,
-    io::{self, IsTerminal, Read},
+    io,
+    io::{IsTerminal, Read},
     path::Path,
 };
 
@@ -22,10 +23,10 @@ use serde_json::{Value, json};
 
 use super::{routes::WrittenJson, sender::ADDRESS};
 use crate::{
-    cli::{CliError, Done, Session, asking, forms},
+    api::json::HoldJson,
+    cli::{CliError, Done, Session, answers, asking, forms},
     client::Url,
     messages::Facts,
-    page::json::{items, list, text},
 };
 
 /// What one request may carry. Bytes.
@@ -255,15 +256,22 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
         .collect())
 }
 
+/// The part of a company that a move concerns. The register imports the records, so its own type is out of reach.
+#[derive(serde::Deserialize, utoipa::ToSchema)]
+struct Holder {
+    company: String,
+    who: String,
+    holds: Vec<HoldJson>,
+}
+
 /// After a change of address: who still has the old one, and the command that writes to each.
 async fn after_move(session: &Session) -> Done {
     // The address is saved by now, so a register that can't be read is no failure.
     let listed = session.client.get(&Url::new("/v1/companies").with("has", ADDRESS)).await.unwrap_or_default();
-    for company in items(&listed) {
-        let any = |key: &str| list(&company["holds"]).iter().any(|hold| hold[key] == true);
-        if !any("lent") {
-            let facts = Facts::none().text("peer", text(&company["company"])).number("sure", any("sure").into());
-            let facts = facts.text("who", text(&company["who"]));
+    for Holder { company, who, holds } in answers::items(&listed)? {
+        if !holds.iter().any(|hold| hold.lent) {
+            let is_sure = holds.iter().any(|hold| hold.sure);
+            let facts = Facts::none().text("peer", company).number("sure", is_sure.into()).text("who", who);
             session.screen.say("letter-how-move", &facts)?;
         }
     }

@@ -6,12 +6,13 @@ use serde_json::json;
 
 use super::routes::{ForgottenJson, ResumedJson};
 use crate::{
+    api::json::PeerJson,
     cli::{Consent, Done, Session, answers, asking},
     client::Url,
     features::{
         grants,
         grants::revoke::{open_grants, preview_grants},
-        peers::{doubts, routes::PeerJson, shown},
+        peers::{doubts, shown},
     },
     messages::Facts,
 };

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Body, PathPart, Reply, Routes, ToldJson, answered, input::selectors, routes, told},
-    features::grants::routes::{GrantJson, RevokedJson, revoked},
+    api::{Api, Body, PathPart, Reply, Routes, ToldJson, answered, input::selectors, json::GrantJson, routes, told},
+    features::grants::routes::{RevokedJson, revoked},
 };
 
 pub fn routes() -> Routes {

@@ -12,13 +12,10 @@ use super::{
     right::RightWord,
 };
 use crate::{
+    api::json::PeerJson,
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
-    features::{
-        companies::who::CompanyJson,
-        peers::{routes::PeerJson, shown},
-        records::sender::ADDRESS,
-    },
+    features::{companies::who::CompanyJson, peers::shown, records::sender::ADDRESS},
     messages::Facts,
 };
 

@@ -16,8 +16,7 @@ use utoipa::ToSchema;
 
 use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, tallies};
 use crate::{
-    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, read_time, routes},
-    features::records::routes::FieldJson,
+    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, json::FieldJson, read_time, routes},
     page::things::parts,
 };
 

@@ -13,12 +13,12 @@ use super::{
     right::RightWord,
 };
 use crate::{
+    api::json::FieldJson,
     cli::{CliError, Consent, Done, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
         grants::commands::{Whom, say_granted, show_leaving},
         peers::shown,
-        records::routes::FieldJson,
     },
     messages::Facts,
     page::things::parts,

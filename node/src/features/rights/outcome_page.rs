@@ -8,20 +8,21 @@ use allod_protocol::{
 };
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{
-    json::{RequestJson, RightTallyJson},
+    json::{NewRightRequest, RequestJson, RightTallyJson},
     outcome::{is_annex, lendable},
+    right::RightWord,
     shown::correct_path,
 };
 use crate::{
+    api::json::{FieldJson, PeerJson, Text},
     client::Url,
-    features::{domain::page::identity, records::routes::FieldJson},
+    features::domain::page::identity,
     page::{
-        Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, items,
-        marked, record_path, text, things,
+        Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, marked,
+        record_path, things,
         things::{ME, field_label, kind_label, of_fields, parts},
     },
 };
@@ -92,12 +93,11 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
 }
 
 async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, Trouble> {
-    let answer = context.get(&Url::new("/v1/rights").part(id).word("values")).await?;
-    Ok(items(&answer).iter().flat_map(FieldJson::deserialize).collect())
+    context.items(&Url::new("/v1/rights").part(id).word("values")).await
 }
 
 fn written(locale: &Locale, field: &FieldJson) -> String {
-    things::shortened(&things::value(locale, &json!(field)))
+    things::shortened(&things::value(locale, field))
 }
 
 fn record_of(field: &FieldJson) -> &str {
@@ -128,7 +128,7 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
                         div {
                             dt { (bdi(&field_label(locale, kind, field))) }
                             dd.value { (marked(bdi(&written(locale, one)))) }
-                            dd { (locale.word("page-answer-criteria")) " " q { (bdi(&things::value(locale, &json!(why)))) } }
+                            dd { (locale.word("page-answer-criteria")) " " q { (bdi(&things::value(locale, why))) } }
                         }
                     }
                 }
@@ -140,7 +140,7 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
             ul.ledger {
                 @for fields in context.paged(&records) {
                     @let (kind, record) = (parts(&fields[0].path).0, record_of(&fields[0]));
-                    @let original = by_path.get(format!("{record}/copy_of").as_str()).map_or(kind, |of| parts(text(&of.value)).0);
+                    @let original = by_path.get(format!("{record}/copy_of").as_str()).map_or(kind, |of| parts(of.value.as_text()).0);
                     @let shown = fields.iter().filter(|one| !one.path.ends_with(CONCLUDED) && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2));
                     li {
                         div.row {
@@ -176,26 +176,24 @@ fn tick(locale: &Locale, value: &str, label: &str, shown: &str, is_ticked: bool)
 }
 
 async fn choose_loan(context: PageContext, id: String) -> Shown {
-    let (request, peers) =
-        (context.get(&Url::new("/v1/rights").part(&id)).await?, context.get(&Url::new("/v1/peers")).await?);
+    let request: RequestJson = context.get(&Url::new("/v1/rights").part(&id)).await?;
+    let mut others: Vec<PeerJson> = context.items(&Url::new("/v1/peers")).await?;
     let (locale, here) = (&context.locale, Url::new("/requests").part(&id));
-    let is_other =
-        |peer: &&Value| peer["kind"] == "vendor" && peer["state"] == "paired" && peer["peer"] != request["who"];
-    let others: Vec<&Value> = items(&peers).iter().filter(is_other).collect();
+    others.retain(|peer| peer.kind.as_text() == "vendor" && peer.state == "paired" && peer.peer != request.who);
     let mut columns: BTreeMap<String, Vec<FieldJson>> = BTreeMap::new();
     for one in lendable(values(&context, &id).await?) {
         columns.entry(column_of(&one)).or_default().push(one);
     }
     let content = html! {
         (back(here.as_str(), locale.word("page-answer-back")))
-        div.top { h1 { (locale.about("page-answer-lend-title", text(&request["who"]))) } }
+        div.top { h1 { (locale.about("page-answer-lend-title", &request.who)) } }
         @if others.is_empty() { p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } } } @else {
             form.stack method="post" action=(context.to(&format!("{}/lend", here.as_str()))) {
                 fieldset.part {
                     legend { (locale.word("page-answer-lend-to")) }
                     div.choices {
-                        @for peer in others {
-                            (Choice::new("radio", "peer", text(&peer["id"]), text(&peer["peer"])).required(true).titled(bdi(text(&peer["peer"])), identity(locale, peer)))
+                        @for peer in &others {
+                            (Choice::new("radio", "peer", &peer.id, &peer.peer).required(true).titled(bdi(&peer.peer), identity(locale, peer)))
                         }
                     }
                 }
@@ -253,8 +251,8 @@ async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
 async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
     let (locale, who, record) = (&context.locale, sent.one("who"), sent.some("record").unwrap_or(ME));
     let peer = context.peer(who).await?;
-    let mut fields = things::in_order(items(&context.get(&Url::new("/v1/fields").with("path", record)).await?));
-    fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| text(&field["path"]).ends_with(end)));
+    let mut fields = things::in_order(&context.items(&Url::new("/v1/fields").with("path", record)).await?);
+    fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| field.path.ends_with(end)));
     let all = of_fields(locale, &fields);
     let content = html! {
         (back("/requests", locale.word("page-requests")))
@@ -281,14 +279,17 @@ async fn correct(context: PageContext, sent: Sent) -> Shown {
         let form = correct_path(sent.one("who"), sent.one("record"));
         return Ok(context.tell(&form, context.locale.word("page-answer-tick-one")));
     }
-    let mut new = json!({ "who": context.peer(sent.one("who")).await?["id"], "right": "rectify", "paths": paths, "text": sent.one("text") });
-    let answer = match context.try_post(&Url::new("/v1/rights"), new.clone()).await {
-        Err(crate::client::ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
+    let who = context.peer(sent.one("who")).await?.id;
+    let (paths, text) = (paths.into_iter().map(str::to_owned).collect(), sent.one("text").to_owned());
+    let new = NewRightRequest { who, right: RightWord::Rectify, paths, text };
+    let answer: RequestJson = match context.try_post_for(&Url::new("/v1/rights"), json!(new)).await {
+        Err(crate::client::ClientError::Answered(error)) if error.id == "peer-too-old" => {
             context.say_next(context.locale.about("letter-too-old", sent.one("who")));
-            new["lang"] = context.locale.lang().as_str().into();
-            context.post(&Url::new("/v1/letters"), new).await?
+            let lang = context.locale.lang().as_str();
+            let new = json!({ "who": new.who, "right": new.right, "paths": new.paths, "text": new.text, "lang": lang });
+            context.post_for(&Url::new("/v1/letters"), new).await?
         }
         other => other.map_err(|error| context.trouble(&error))?,
     };
-    Ok(go(&super::shown::path(text(&answer["request"]))))
+    Ok(go(&super::shown::path(&answer.request)))
 }

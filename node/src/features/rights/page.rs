@@ -1,20 +1,21 @@
 //! A person's requests on the page: all of them, a new one, and how far one has come.
 
+use allod_protocol::exchanges::rights::Right;
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::{
     json::{ExplanationJson, RequestJson},
-    letters::page::{self as letters, choosing},
+    letters::{page as letters, page::choosing},
     shown::{last_day, path, standing},
 };
 use crate::{
     client::Url,
+    features::companies::{page::OpenRequest, who::addressee},
     page::{
-        Locale, Page, PageContext, Shown, Tab, back, bdi, company_places, get, get_post, go, mention_own,
-        nothing_there, post,
+        Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, company_places, get, get_post, go, mention_own,
+        post,
         things::{kind_label, parts},
     },
 };
@@ -32,9 +33,25 @@ pub fn routes() -> Router<Page> {
         .merge(super::queue_page::routes())
 }
 
+/// The person's requests that no company has answered yet.
+pub async fn open_requests(context: &PageContext) -> Result<Vec<OpenRequest>, Trouble> {
+    let mut all: Vec<RequestJson> = context.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
+    all.retain(|request| matches!(request.state.as_str(), "waiting" | "extended" | "overdue"));
+    let open = |request: RequestJson| OpenRequest {
+        id: request.request,
+        right: Right::from(request.right).word(),
+        due: request.due,
+        is_overdue: request.state == "overdue",
+        who: request.who,
+        addressee: request.letter.map(|letter| addressee(&letter.proceeding.company, &letter.proceeding.who)),
+    };
+    Ok(all.into_iter().map(open).collect())
+}
+
 async fn all(context: PageContext) -> Shown {
-    let listed = context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
-    let mut requests: Vec<RequestJson> = listed.iter().rev().flat_map(RequestJson::deserialize).collect();
+    let mut requests: Vec<RequestJson> =
+        context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
+    requests.reverse();
     // A draft that was dropped was never a request.
     requests.retain(|one| {
         one.state != "withdrawn" || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
@@ -68,8 +85,7 @@ async fn all(context: PageContext) -> Shown {
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let found = RequestJson::deserialize(&context.get(&Url::new("/v1/rights").part(&id)).await?);
-    let Ok(request) = found else { return Ok(nothing_there(context).await) };
+    let request: RequestJson = context.get(&Url::new("/v1/rights").part(&id)).await?;
     if request.direction == "in" {
         return super::queue_page::one(&context, &request, None).await;
     }

@@ -3,7 +3,6 @@
 use allod_formats::time_text;
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{
@@ -30,8 +29,7 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn received(context: &PageContext) -> Result<Vec<RequestJson>, Trouble> {
-    let listed = context.all(&Url::new("/v1/rights").with("direction", "in"), LISTED_MAX).await?;
-    Ok(listed.iter().flat_map(RequestJson::deserialize).collect())
+    context.all(&Url::new("/v1/rights").with("direction", "in"), LISTED_MAX).await
 }
 
 fn title(locale: &Locale, requests: &[RequestJson]) -> Markup {
@@ -46,9 +44,8 @@ pub async fn link(context: &PageContext) -> Result<Markup, Trouble> {
 
 /// For Today: the most urgent request to us, and the answers that we got in the last days.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (locale, listed) = (&reader.locale, reader.all(&Url::new("/v1/rights")).await?);
-    let (ours, theirs): (Vec<_>, Vec<_>) =
-        listed.iter().flat_map(RequestJson::deserialize).partition(|one| one.direction == "out");
+    let (locale, listed) = (&reader.locale, reader.all::<RequestJson>(&Url::new("/v1/rights")).await?);
+    let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(|one| one.direction == "out");
     let urgent = theirs.iter().filter(|one| one.next.is_some()).min_by_key(|one| &one.due).map(|one| {
         let rank = if one.state == "overdue" { Rank::Overdue } else { Rank::Due };
         Item::new(rank, title(locale, &theirs), QUEUE.to_owned(), standing(locale, one))
@@ -96,10 +93,9 @@ async fn queue(context: PageContext) -> Shown {
 /// One request to us. `typed` is an answer that was turned down, so that nothing has to be typed again.
 pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Sent>) -> Shown {
     let (locale, is_open) = (&context.locale, request.next.is_some());
-    let preview = context.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;
-    let (preview, outcome) =
-        (RightPreviewJson::deserialize(&preview).unwrap_or_default(), outcome(context, request).await?);
-    let value = |value: &Value| bdi(&things::shortened(&things::value(locale, &json!({ "value": value }))));
+    let preview: RightPreviewJson = context.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;
+    let outcome = outcome(context, request).await?;
+    let value = |value: &Value| bdi(&things::shortened(&things::read(locale, value)));
     let content = html! {
         (back(QUEUE, locale.word("page-queue")))
         div.top {
@@ -184,11 +180,8 @@ async fn reply(mut context: PageContext, id: String, sent: Sent) -> Shown {
     let Err(error) = context.try_post(&url().word("answer"), answer).await else {
         return Ok(go(Url::new("/requests").part(&id).as_str()));
     };
-    match (&error, RequestJson::deserialize(&context.get(&url()).await?)) {
-        (ClientError::Answered(error), Ok(request)) => {
-            context.said = Some(html! { (context.reason(error)) });
-            one(&context, &request, Some(&sent)).await
-        }
-        _ => Err(context.trouble(&error)),
-    }
+    let request = context.get(&url()).await?;
+    let ClientError::Answered(error) = &error else { return Err(context.trouble(&error)) };
+    context.said = Some(html! { (context.reason(error)) });
+    one(&context, &request, Some(&sent)).await
 }

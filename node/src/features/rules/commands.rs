@@ -3,8 +3,9 @@
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::{AskFlagJson, RuleAction, RuleJson, RuleLoanJson};
+use super::routes::{RuleAction, RuleJson, RuleLoanJson};
 use crate::{
+    api::json::AskFlagJson,
     cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::Url,
     features::{peers::shown, watching::commands::revoke_line},

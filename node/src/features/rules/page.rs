@@ -5,12 +5,14 @@ use axum::Router;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
+use super::routes::{RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson};
 use crate::{
+    api::json::{AskFlagJson, PeerJson, Text},
     client::{ClientError, Url},
     features::domain::page::identity,
     page::{
         Choice, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, bdi, company_path, company_places,
-        get_post, items, list, mention, mention_own, number, post, take_back_path, text, texts,
+        get_post, mention, mention_own, post, take_back_path, texts,
         things::{kind_label, purpose},
         time,
     },
@@ -30,22 +32,20 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn all(context: PageContext) -> Shown {
-    let (rules, locale) = (context.get(&Url::new("/v1/rules")).await?, &context.locale);
-    let (lending, refusing): (Vec<&Value>, Vec<&Value>) =
-        items(&rules).iter().partition(|rule| rule["action"] == "lend");
-    let (peers, candidates) =
-        (context.get(&Url::new("/v1/peers")).await?, context.get(&Url::new("/v1/rules/candidates")).await?);
-    let without_rule =
-        items(&candidates).iter().filter(|one| items(&rules).iter().all(|rule| rule["who"] != one["who"]));
-    let peer_of = |one: &Value| items(&peers).iter().find(|peer| peer["peer"] == one["who"]);
-    let offered: Vec<_> = without_rule.filter_map(|one| Some((peer_of(one)?, &one["selectors"]))).collect();
+    let (rules, locale) = (context.items::<RuleJson>(&Url::new("/v1/rules")).await?, &context.locale);
+    let (lending, refusing): (Vec<_>, Vec<_>) = rules.iter().partition(|rule| rule.action == RuleAction::Lend);
+    let peers: Vec<PeerJson> = context.items(&Url::new("/v1/peers")).await?;
+    let candidates: Vec<RuleCandidateJson> = context.items(&Url::new("/v1/rules/candidates")).await?;
+    let without_rule = candidates.iter().filter(|one| rules.iter().all(|rule| rule.who.as_ref() != Some(&one.who)));
+    let peer_of = |one: &RuleCandidateJson| peers.iter().find(|peer| peer.peer == one.who);
+    let offered: Vec<_> = without_rule.filter_map(|one| Some((peer_of(one)?, &one.selectors[..]))).collect();
     let title = match (refusing.len(), lending.len()) {
         (0, 0) => locale.word("rules-none"),
         (no, yes) => locale.say("page-rules-title", [("no", no.into()), ("yes", yes.into())]),
     };
     let content = html! {
         div.top { h1 { (title) } (company_places(locale, "/rules")) p.lead { (locale.word("page-rules-lead")) } }
-        section.part { h2 { (locale.word("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, items(&peers))) }
+        section.part { h2 { (locale.word("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, &peers)) }
         section.part {
             h2 { (locale.word("rules-lends")) }
             (ledger(&context, &lending))
@@ -70,7 +70,7 @@ fn purposes(locale: &Locale, terms: &[&str]) -> Markup {
     if terms == ADS {
         return locale.word("page-rules-ads");
     }
-    either(locale, terms.iter().map(|term| purpose(locale, &json!({ "purpose": term }))).collect())
+    either(locale, terms.iter().map(|term| purpose(locale, term)).collect())
 }
 
 fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
@@ -78,53 +78,53 @@ fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
 }
 
 /// "Toits d’Avril", or "Whoever asks for your phone".
-fn name(locale: &Locale, rule: &Value) -> Markup {
-    let (what, terms) = (texts(&rule["what"]), texts(&rule["purposes"]));
+fn name(locale: &Locale, rule: &RuleJson) -> Markup {
+    let (what, terms) = (texts(&rule.what), texts(&rule.purposes));
     let things = if what.is_empty() {
         locale.word("page-rules-something")
     } else {
         either(locale, what.iter().map(|what| thing(locale, what)).collect())
     };
     let wish = html! { (things) " " (purposes(locale, &terms)) };
-    match rule["who"].as_str() {
+    match rule.who.as_deref() {
         Some(who) if what.is_empty() && terms.is_empty() => bdi(who),
         Some(who) => locale.say("page-rules-when", [("peer", who.into()), ("wish", wish.into())]),
-        None if rule["relationship"].is_string() => locale.word("rules-stranger"),
+        None if rule.relationship.is_some() => locale.word("rules-stranger"),
         None => locale.say("page-rules-whoever", [("wish", wish.into())]),
     }
 }
 
-fn ledger(context: &PageContext, rules: &[&Value]) -> Markup {
+fn ledger(context: &PageContext, rules: &[&RuleJson]) -> Markup {
     let locale = &context.locale;
-    let line = |rule: &Value| {
-        let (name, lends) = (name(locale, rule), texts(&rule["selectors"]));
-        let day = locale.day(text(&rule["last"]));
+    let line = |rule: &RuleJson| {
+        let (name, lends) = (name(locale, rule), texts(&rule.selectors));
+        let day = locale.day(&rule.last);
         html! {
             div.row {
                 h3.name { (name) }
-                form.end method="post" action=(context.to(Url::new("/rules").part(text(&rule["rule"])).word("end").as_str())) {
+                form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end").as_str())) {
                     button.second { (locale.word("page-rules-end")) span.unseen { " " (name) } }
                 }
             }
             p {
                 @if !lends.is_empty() { (locale.say("page-rules-gets", [("things", mention(locale, &lends).into())])) " " }
-                @else if rule["action"] == "lend" { (locale.word("page-rules-idle")) " " }
-                (locale.say("page-rules-answered", [("count", number(&rule["answered"]).into()), ("peer", text(&rule["last_peer"]).into()), ("day", day.into())]))
+                @else if rule.action == RuleAction::Lend { (locale.word("page-rules-idle")) " " }
+                (locale.say("page-rules-answered", [("count", rule.answered.into()), ("peer", rule.last_peer.as_text().into()), ("day", day.into())]))
             }
         }
     };
     html! { @if !rules.is_empty() { ul.ledger { @for rule in rules { li { (line(rule)) } } } } }
 }
 
-fn refuse_form(context: &PageContext, peers: &[Value]) -> Markup {
+fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
     let locale = &context.locale;
     let fields = html! {
         div.field {
             label for="no" { (locale.word("page-rules-who")) " " span.hint { (locale.word("page-rules-who-hint")) } }
             select #no name="no" required {
                 option value="" { (locale.word("page-rules-choose")) }
-                @for peer in peers.iter().filter(|peer| peer["state"] != "closed" && peer["kind"] != "agent") {
-                    option value={ "who " (text(&peer["id"])) } { (text(&peer["peer"])) }
+                @for peer in peers.iter().filter(|peer| peer.state != "closed" && peer.kind.as_text() != "agent") {
+                    option value={ "who " (peer.id) } { (peer.peer) }
                 }
                 optgroup label=(locale.text("page-rules-by-thing", [])) {
                     @for what in THINGS { option value={ "what " (what) } { (thing(locale, what)) } }
@@ -139,7 +139,7 @@ fn refuse_form(context: &PageContext, peers: &[Value]) -> Markup {
     context.drawer(locale.word("page-rules-refuse"), "/rules", "page-rules-refuse-do", fields)
 }
 
-fn lend_form(context: &PageContext, offered: &[(&Value, &Value)]) -> Markup {
+fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Markup {
     let locale = &context.locale;
     let fields = html! {
         fieldset.part {
@@ -147,9 +147,9 @@ fn lend_form(context: &PageContext, offered: &[(&Value, &Value)]) -> Markup {
             p { (locale.word("rules-limits")) }
             div.choices {
                 @for (peer, selectors) in offered {
-                    @let id = text(&peer["id"]);
+                    @let id = &peer.id;
                     @let hint = html! { (locale.say("page-rules-gets", [("things", mention(locale, &texts(selectors)).into())])) " " (identity(locale, peer)) };
-                    (Choice::new("radio", "again", id, id).required(true).titled(bdi(text(&peer["peer"])), hint))
+                    (Choice::new("radio", "again", id, id).required(true).titled(bdi(&peer.peer), hint))
                 }
             }
         }
@@ -182,39 +182,39 @@ async fn act(context: &PageContext, url: &Url, body: Value, done: &str, then: &s
 
 /// What rules lent, until the person keeps it or takes it back.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (loans, locale) = (reader.get(&Url::new("/v1/rules/loans")).await?, &reader.locale);
-    let item = |loan: &Value| {
-        let (peer, selectors, grant) = (text(&loan["peer"]), texts(&loan["selectors"]), text(&loan["grant"]));
-        let (things, day) = (mention(locale, &selectors), locale.day(text(&loan["at"])));
-        let parts = [("things", things.into()), ("purpose", purpose(locale, loan).into()), ("day", day.into())];
+    let (loans, locale) = (reader.items(&Url::new("/v1/rules/loans")).await?, &reader.locale);
+    let item = |loan: &RuleLoanJson| {
+        let (peer, selectors, grant) = (&loan.peer, texts(&loan.selectors), &loan.grant);
+        let (things, day) = (mention(locale, &selectors), locale.day(&loan.at));
+        let parts =
+            [("things", things.into()), ("purpose", purpose(locale, &loan.purpose).into()), ("day", day.into())];
         let line = locale.say("page-rules-lent-what", parts);
         let actions = html! {
-            @if loan["active"] == true {
-                a.button href=(take_back_path(peer, &selectors.iter().map(ToString::to_string).collect::<Vec<_>>())) { (locale.word("page-rules-take-back")) }
+            @if loan.active {
+                a.button href=(take_back_path(peer, &loan.selectors)) { (locale.word("page-rules-take-back")) }
             }
             form method="post" action=(reader.to(&format!("/rules/keep/{grant}"))) { button.second { (locale.word("page-rules-keep")) } }
             a href="/rules" { (locale.word("page-rules")) }
         };
-        let end =
-            if loan["active"] == true { locale.until(time(&loan["until"])) } else { locale.word("rules-loan-over") };
+        let end = if loan.active { locale.until(time(&loan.until)) } else { locale.word("rules-loan-over") };
         // Each loan has a link of its own, so that each is notified.
         Item::new(Rank::ByRule, locale.about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
             .end(end)
             .actions(actions)
             .notice(locale.text("page-rules-lent", [("peer", peer.into())]), locale.text("page-rules-notice", []))
     };
-    Ok(items(&loans).iter().map(item).collect())
+    Ok(loans.iter().map(item).collect())
 }
 
 /// What stands out in an ask. It goes above the question.
-pub fn flags(locale: &Locale, ask: &Value) -> Markup {
+pub fn flags(locale: &Locale, flags: &[AskFlagJson]) -> Markup {
     html! {
-        @if !list(&ask["flags"]).is_empty() {
+        @if !flags.is_empty() {
             section.note {
                 h2 { (locale.word("page-rules-flags")) }
-                @for flag in list(&ask["flags"]) {
-                    @let things = html! { b { (mention_own(locale, &texts(&flag["selectors"]))) } };
-                    p { (locale.say(&format!("rules-beyond-{}", text(&flag["beyond"])), [("things", things.into())])) }
+                @for flag in flags {
+                    @let things = html! { b { (mention_own(locale, &texts(&flag.selectors))) } };
+                    p { (locale.say(&format!("rules-beyond-{}", flag.beyond), [("things", things.into())])) }
                 }
             }
         }

@@ -17,6 +17,7 @@ use crate::{
     api::{
         Api, Body, DoneJson, Items, PathPart, Reply, Routes,
         input::{path, read_purpose},
+        json::AskFlagJson,
         known_time, routes, time,
     },
     features::companies::who,
@@ -82,14 +83,6 @@ pub struct RuleLoanJson {
     pub at: String,
     pub until: Option<String>,
     pub active: bool,
-}
-
-/// Something to notice about an ask before answering it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskFlagJson {
-    /// `purpose`: its purpose does not usually need these. `before`: the peer has not asked for these before.
-    pub beyond: String,
-    pub selectors: Vec<String>,
 }
 
 impl AskFlagJson {

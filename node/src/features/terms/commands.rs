@@ -10,10 +10,11 @@ use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Value, json};
 
 use super::{
-    json::{AgreementJson, ClauseJson, ProposalJson, TermsChangeJson, TermsChoiceJson, TermsJson, title},
+    json::{AgreementJson, ProposalJson, TermsJson, title},
     routes::TermsAnswerWord,
 };
 use crate::{
+    api::json::{AskDetailJson, AskJson, ClauseJson, TermsChangeJson, TermsChoiceJson},
     cli::{CliError, Done, Page, Pages, Screen, Session, answers, forms},
     client::{ClientError, Url},
     features::{
@@ -233,17 +234,10 @@ fn show_proposal(screen: &Screen, answer: &Value, detail: Detail) -> Done {
     one.answers.iter().try_for_each(next)
 }
 
-/// The part of an ask that concerns its terms.
-#[derive(serde::Deserialize, utoipa::ToSchema)]
-struct AskTerms {
-    ask: String,
-    peer: String,
-    under: Option<TermsChoiceJson>,
-}
-
 async fn show_ask(session: &Session, id: String) -> Done {
     let screen = &session.screen;
-    let AskTerms { ask, peer, under } = session.fetch(&Url::new("/v1/asks").part(&id)).await?;
+    let AskDetailJson { ask: AskJson { ask, peer, .. }, under, .. } =
+        session.fetch(&Url::new("/v1/asks").part(&id)).await?;
     let Some(choice) = under else { return Err(Refusal::TermsAnswered { id }.into()) };
     if screen.is_json() {
         return screen.json(&json!(choice));

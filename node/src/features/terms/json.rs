@@ -1,7 +1,5 @@
 //! Terms, proposals and agreements as the control API shows them.
 
-use std::collections::BTreeMap;
-
 use allod_protocol::{
     sharing::{
         grant::hex,
@@ -19,23 +17,12 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::reply::{ToldJson, known_time},
+    api::{
+        json::{ClauseJson, TermsChangeJson, TermsChoiceJson},
+        reply::{ToldJson, known_time},
+    },
     messages::{Lang, plain},
 };
-
-/// One clause.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ClauseJson {
-    /// The word of a ready clause, or `own`.
-    pub clause: String,
-    pub text: String,
-    /// `software`, `check` or `promise`.
-    pub kept_by: String,
-    /// Its line in W3C DPV 2.3, which is compared and shown but never evaluated.
-    pub machine: String,
-    /// The signed sentence in each language.
-    pub sentences: BTreeMap<String, String>,
-}
 
 impl ClauseJson {
     /// Whether it is in somebody's own words.
@@ -72,13 +59,6 @@ impl From<&Clause> for ClauseJson {
 
 fn each(clauses: &[Clause]) -> Vec<ClauseJson> {
     clauses.iter().map(Into::into).collect()
-}
-
-/// One point on which two texts differ. A side that says nothing on it has none.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct TermsChangeJson {
-    pub person: Option<ClauseJson>,
-    pub company: Option<ClauseJson>,
 }
 
 fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
@@ -223,17 +203,6 @@ impl From<View> for AgreementJson {
             signed: AgreementSignaturesJson { mine, theirs },
         }
     }
-}
-
-/// The terms that the answer to an ask would go under.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct TermsChoiceJson {
-    /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the proposal.
-    pub state: String,
-    pub proposal: Option<String>,
-    pub clauses: Vec<ClauseJson>,
-    /// How the company's terms differ from the person's, while that waits for an answer.
-    pub changes: Vec<TermsChangeJson>,
 }
 
 impl TermsChoiceJson {

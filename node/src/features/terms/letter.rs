@@ -1,20 +1,18 @@
 //! Terms as a letter, for a company that cannot sign them in Allod. It asks for an answer, and never takes silence for one.
 
 use allod_core::failure::Failure;
-use serde_json::Value;
 
 use super::json::TermsJson;
 use crate::{
-    api::Api,
+    api::{Api, errors::ErrorBody},
     features::{companies::who, records::sender},
     letter::{Letter, long_date},
     messages::{Lang, Messages},
-    page::json::text,
 };
 
 /// Whether a proposal failed because the company cannot get it through Allod.
-pub fn is_needed(error: &Value) -> bool {
-    ["no-peer", "peer-closed", "peer-too-old"].contains(&text(&error["id"]))
+pub fn is_needed(error: &ErrorBody) -> bool {
+    ["no-peer", "peer-closed", "peer-too-old"].contains(&error.id.as_str())
 }
 
 /// The name of the letter's files.

@@ -6,20 +6,23 @@ use allod_protocol::{
 };
 use axum::{Router, response::Response};
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{
-    json::{ClauseJson, ProposalJson, TermsChangeJson, TermsChoiceJson, TermsJson, title},
+    json::{ProposalJson, TermsJson, title},
     letter, receipt,
 };
 use crate::{
+    api::json::{AskDetailJson, AskJson, ClauseJson, GrantJson, TermsChangeJson},
     client::{ClientError, Url},
-    features::{companies::page as register, domain::page::identity},
+    features::{
+        companies::{page as register, recipient::Who},
+        domain::page::identity,
+    },
     letter::Letter,
     page::{
         Choice, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company_places,
-        get, get_post, go, items, list, marked, mention_own, nothing_there, post, text, texts, things::purpose,
+        get, get_post, go, marked, mention_own, post, texts, things::purpose,
     },
 };
 
@@ -63,7 +66,7 @@ fn choice(kind: &str, name: &str, value: &str, is_checked: bool, label: Markup, 
 }
 
 async fn all_sets(context: &PageContext) -> Result<Vec<TermsJson>, Trouble> {
-    Ok(items(&context.get(&Url::new("/v1/terms")).await?).iter().flat_map(TermsJson::deserialize).collect())
+    context.items(&Url::new("/v1/terms")).await
 }
 
 /// The person's default. A company has none.
@@ -73,12 +76,12 @@ fn default_of(sets: &[TermsJson]) -> Option<&TermsJson> {
 
 async fn mine(context: PageContext) -> Shown {
     let (locale, sets) = (&context.locale, all_sets(&context).await?);
-    let listed = context.all(&Url::new("/v1/proposals"), LISTED_MAX).await?;
-    let mut proposals: Vec<ProposalJson> = listed.iter().rev().flat_map(ProposalJson::deserialize).collect();
+    let mut proposals: Vec<ProposalJson> = context.all(&Url::new("/v1/proposals"), LISTED_MAX).await?;
+    proposals.reverse();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
-    let companies =
-        if default.is_some() { items(&context.get(&Url::new("/v1/companies")).await?).to_vec() } else { Vec::new() };
+    let companies: Vec<Who> =
+        if default.is_some() { context.items(&Url::new("/v1/companies")).await? } else { Vec::new() };
     let content = html! {
         div.top {
             h1 { (locale.say("terms-page-title", [("count", default.map_or(0, |set| set.clauses.len()).into())])) }
@@ -124,7 +127,7 @@ async fn mine(context: PageContext) -> Shown {
                         div.field {
                             label for="who" { (locale.word("terms-page-which")) " " span.hint { (locale.word("terms-page-which-hint")) } }
                             select #who name="who" {
-                                @for one in &companies { option value=(text(&one["who"])) { (register::told_apart(locale, one)) } }
+                                @for one in &companies { option value=(one.handle) { (register::told_apart(locale, one)) } }
                             }
                         }
                         div.actions { button { (locale.word("terms-page-propose-do")) } }
@@ -209,8 +212,9 @@ async fn keep(context: PageContext, sent: Sent) -> Shown {
 
 async fn propose(context: PageContext, sent: Sent) -> Shown {
     let (who, terms) = (sent.one("who"), sent.one("terms"));
-    match context.try_post(&Url::new("/v1/proposals"), json!({ "who": who, "terms": terms })).await {
-        Ok(answer) => Ok(go(&path(text(&answer["proposal"])))),
+    match context.try_post_for::<ProposalJson>(&Url::new("/v1/proposals"), json!({ "who": who, "terms": terms })).await
+    {
+        Ok(answer) => Ok(go(&path(&answer.proposal))),
         Err(ClientError::Answered(error)) if letter::is_needed(&error) => {
             Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms).as_str()))
         }
@@ -221,7 +225,7 @@ async fn propose(context: PageContext, sent: Sent) -> Shown {
 async fn by_letter(context: PageContext, wanted: Sent) -> Shown {
     let (locale, who, terms) = (&context.locale, wanted.one("who"), wanted.one("terms"));
     let url = Url::new("/v1/terms").part(terms).word("letter").with("who", who).with("lang", locale.lang().as_str());
-    let letter = Letter::deserialize(&context.get(&url).await?).unwrap_or_default();
+    let letter: Letter = context.get(&url).await?;
     if let Some(format) = wanted.some("format") {
         return Ok(letter.download(&letter::stem(who), format, &[]));
     }
@@ -242,24 +246,22 @@ async fn by_letter(context: PageContext, wanted: Sent) -> Shown {
 
 async fn one(context: PageContext, id: String, wanted: Sent) -> Shown {
     if id.starts_with(AskId::PREFIX) {
-        let ask = context.get(&Url::new("/v1/asks").part(&id)).await?;
-        return Ok(match choice_of(&ask).filter(|choice| choice.state == "differs") {
-            Some(choice) => question(&context, &id, text(&ask["peer"]), &choice.changes, &ask).await?,
+        let AskDetailJson { ask, under, .. } = context.get(&Url::new("/v1/asks").part(&id)).await?;
+        return Ok(match under.filter(|choice| choice.state == "differs") {
+            Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await?,
             None => go(Url::new("/asks").part(&id).as_str()),
         });
     }
-    let Ok(one) = ProposalJson::deserialize(&context.get(&Url::new("/v1/proposals").part(&id)).await?) else {
-        return Ok(nothing_there(context).await);
-    };
+    let one: ProposalJson = context.get(&Url::new("/v1/proposals").part(&id)).await?;
     if one.direction == "out" && !one.answers.is_empty() {
         let ask = match wanted.some("ask") {
-            Some(ask) => context.get(&Url::new("/v1/asks").part(ask)).await?,
-            None => Value::Null,
+            Some(ask) => Some(context.get(&Url::new("/v1/asks").part(ask)).await?),
+            None => None,
         };
-        return question(&context, &id, &one.who, &one.changes, &ask).await;
+        return question(&context, &id, &one.who, &one.changes, ask.as_ref()).await;
     }
-    let mut loans = context.all(&Url::new("/v1/grants").with("peer", &one.who), LISTED_MAX).await?;
-    loans.retain(|loan| loan["agreement"].as_str() == one.hash.as_deref());
+    let mut loans: Vec<GrantJson> = context.all(&Url::new("/v1/grants").with("peer", &one.who), LISTED_MAX).await?;
+    loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
     let locale = &context.locale;
     let content = html! {
         (back("/terms", locale.word("terms-page")))
@@ -279,9 +281,9 @@ async fn one(context: PageContext, id: String, wanted: Sent) -> Shown {
                 p { (locale.word("terms-page-receipts-lead")) }
                 ul.ledger {
                     @for loan in context.paged(&loans) {
-                        @let file = format!("/receipts/{}", text(&loan["grant"]));
+                        @let file = format!("/receipts/{}", loan.grant);
                         li { div.row {
-                            a href=(file) { (locale.say("terms-page-receipt", [("day", locale.day(text(&loan["from"])).into()), ("things", mention_own(locale, &texts(&loan["selectors"])).into())])) }
+                            a href=(file) { (locale.say("terms-page-receipt", [("day", locale.day(&loan.from).into()), ("things", mention_own(locale, &texts(&loan.selectors)).into())])) }
                             a.end href={ (file) "?format=iso27560" } { (locale.word("terms-page-receipt-data")) }
                         } }
                     }
@@ -305,7 +307,13 @@ fn machine_lines(locale: &Locale, clauses: Vec<&ClauseJson>) -> Markup {
 }
 
 /// Shows how a company's terms differ, and asks what the person answers. `ask` is null if no ask waits for it.
-async fn question(context: &PageContext, id: &str, peer: &str, changes: &[TermsChangeJson], ask: &Value) -> Shown {
+async fn question(
+    context: &PageContext,
+    id: &str,
+    peer: &str,
+    changes: &[TermsChangeJson],
+    ask: Option<&AskJson>,
+) -> Shown {
     let known = context.peer(peer).await?;
     let locale = &context.locale;
     let say = |id: &str| locale.say(id, [("peer", peer.into()), ("count", changes.len().into())]);
@@ -319,15 +327,15 @@ async fn question(context: &PageContext, id: &str, peer: &str, changes: &[TermsC
         (None, _) => "terms-page-added".to_owned(),
         (_, None) => "terms-page-dropped".to_owned(),
     };
-    let asked: Vec<&str> = list(&ask["selectors"]).iter().map(|one| text(&one["selector"])).collect();
+    let asked: Vec<&str> = ask.iter().flat_map(|ask| &ask.selectors).map(|one| one.selector.as_str()).collect();
     let content = html! {
         (back("/terms", locale.word("terms-page")))
         div.top {
             h1 { (say("terms-page-differs")) }
-            @if !ask.is_null() {
+            @if let Some(ask) = ask {
                 p.lead {
                     (locale.say("terms-page-asks", [("things", marked(mention_own(locale, &asked)).into())])) " "
-                    (locale.say("page-ask-purpose", [("purpose", purpose(locale, ask).into())]))
+                    (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask.purpose).into())]))
                 }
             }
             p.soft { (identity(locale, &known)) }
@@ -343,11 +351,11 @@ async fn question(context: &PageContext, id: &str, peer: &str, changes: &[TermsC
         }
         (machine_lines(locale, changes.iter().filter_map(|change| change.company.as_ref()).collect()))
         form.stack method="post" action=(context.to(&path(id))) {
-            input type="hidden" name="ask" value=(text(&ask["ask"]));
+            input type="hidden" name="ask" value=(ask.map_or("", |ask| &ask.ask));
             fieldset.part {
                 legend { (locale.word("terms-page-answer")) }
                 div.choices {
-                    @for answer in ["accept", "decline"].into_iter().chain((!ask.is_null()).then_some("no")) {
+                    @for answer in ["accept", "decline"].into_iter().chain(ask.map(|_| "no")) {
                         (choice("radio", "answer", answer, false, say(&format!("terms-page-{answer}")), say(&format!("terms-page-{answer}-hint"))))
                     }
                 }
@@ -364,45 +372,42 @@ async fn answer(context: PageContext, id: String, sent: Sent) -> Shown {
         return Ok(go(ask.word("no").as_str()));
     }
     let url = Url::new("/v1/proposals").part(&id).word("answer");
-    let proposal = context.post(&url, json!({ "answer": sent.one("answer") })).await?;
-    Ok(if sent.one("ask").is_empty() { go(&path(text(&proposal["proposal"]))) } else { go(ask.as_str()) })
+    let proposal: ProposalJson = context.post_for(&url, json!({ "answer": sent.one("answer") })).await?;
+    Ok(if sent.one("ask").is_empty() { go(&path(&proposal.proposal)) } else { go(ask.as_str()) })
 }
 
 async fn download_receipt(context: PageContext, id: String, wanted: Sent) -> Shown {
-    let data = context.get(&Url::new("/v1/grants").part(&id).word("receipt")).await?;
+    let data: Value = context.get(&Url::new("/v1/grants").part(&id).word("receipt")).await?;
     let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
         _ => ("text/plain; charset=utf-8", "txt", receipt::as_text(&data, context.locale.lang())),
     };
-    Ok(crate::letter::attachment(&format!("{}.{extension}", text(&data["dct:identifier"])), kind, body))
-}
-
-fn choice_of(ask: &Value) -> Option<TermsChoiceJson> {
-    TermsChoiceJson::deserialize(&ask["under"]).ok()
+    Ok(crate::letter::attachment(&format!("{}.{extension}", receipt::id(&data)), kind, body))
 }
 
 /// Leads to the company's terms, if the person has to answer those before the ask.
-pub fn before_ask(ask: &Value) -> Option<Response> {
-    let choice = choice_of(ask).filter(|choice| ["differs", "countered"].contains(&choice.state.as_str()))?;
-    let id = text(&ask["ask"]);
+pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
+    let choice = detail.under.as_ref().filter(|choice| ["differs", "countered"].contains(&choice.state.as_str()))?;
+    let id = &detail.ask.ask;
     Some(go(Url::new("/terms").part(choice.proposal.as_deref().unwrap_or(id)).with("ask", id).as_str()))
 }
 
 /// Whether an ask cannot be answered because its terms are not signed.
-pub fn holds_back(ask: &Value) -> bool {
-    ["proposed", "countered", "declined", "differs", "cannot_sign"].contains(&text(&ask["under"]["state"]))
+pub fn holds_back(detail: &AskDetailJson) -> bool {
+    let state = detail.under.as_ref().map(|under| under.state.as_str());
+    matches!(state, Some("proposed" | "countered" | "declined" | "differs" | "cannot_sign"))
 }
 
 /// The part of an ask's form that shows the terms.
-pub fn in_ask(locale: &Locale, ask: &Value) -> Markup {
-    let Some(under) = choice_of(ask) else { return html! {} };
-    let say = |id: &str| locale.about(id, text(&ask["peer"]));
+pub fn in_ask(locale: &Locale, detail: &AskDetailJson) -> Markup {
+    let Some(under) = &detail.under else { return html! {} };
+    let say = |id: &str| locale.about(id, &detail.ask.peer);
     html! {
         section.part {
             h2 { (locale.word("terms-page-go-with")) }
             (numbered(locale, &under.clauses))
             p { b { (say(&under.standing())) } }
-            @if holds_back(ask) { (choice("checkbox", "terms", sets::BUILT_IN, false, say("terms-page-anyway"), say("terms-hint-built-in"))) }
+            @if holds_back(detail) { (choice("checkbox", "terms", sets::BUILT_IN, false, say("terms-page-anyway"), say("terms-hint-built-in"))) }
             details { summary { (say("terms-page-broken")) } div.opened { p { (say("terms-page-broken-then")) } } }
         }
     }
@@ -412,8 +417,8 @@ pub fn in_ask(locale: &Locale, ask: &Value) -> Markup {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (locale, mut news) = (&reader.locale, Vec::new());
     for state in ["countered", "proposed"] {
-        let listed = reader.all(&Url::new("/v1/proposals").with("state", state)).await?;
-        for one in listed.iter().flat_map(ProposalJson::deserialize).filter(|one| !one.answers.is_empty()) {
+        let listed: Vec<ProposalJson> = reader.all(&Url::new("/v1/proposals").with("state", state)).await?;
+        for one in listed.into_iter().filter(|one| !one.answers.is_empty()) {
             let item =
                 Item::new(Rank::Waits, standing(locale, &one), path(&one.proposal), locale.word("terms-page-waits"));
             let title = locale.text(&one.standing(), [("peer", (&one.who).into())]);

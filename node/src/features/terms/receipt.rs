@@ -13,9 +13,8 @@ use serde_json::{Value, json};
 
 use super::json::word;
 use crate::{
-    api::reply::known_time,
+    api::{json::Text, reply::known_time},
     messages::{Facts, Lang, Messages, plain},
-    page::json::{list, text},
 };
 
 /// DPV has no words for signatures and hashes, so these are ours.
@@ -173,43 +172,53 @@ pub fn linked_data(receipt: &Receipt) -> Value {
     })
 }
 
+/// The id of a receipt's grant.
+pub fn id(receipt: &Value) -> &str {
+    receipt["dct:identifier"].as_text()
+}
+
+fn list(member: &Value) -> &[Value] {
+    member.as_array().map_or(&[], Vec::as_slice)
+}
+
 /// The same receipt as text. Its times are in UTC, so that it does not depend on where it is made.
 pub fn as_text(receipt: &Value, lang: Lang) -> String {
     let (messages, process, agreement) = (Messages::of(lang), &receipt["dpv:hasProcess"][0], &receipt["agreement"]);
-    let mut lines = vec![messages.text("receipt-title", &Facts::none().text("id", text(&receipt["dct:identifier"])))];
+    let mut lines = vec![messages.text("receipt-title", &Facts::none().text("id", id(receipt)))];
     let line = |id: &str, value: &str| (!value.is_empty()).then(|| format!("{} {}", messages.word(id), plain(value)));
     let data: Vec<&str> =
-        list(&process["dpv:hasPersonalData"]).iter().map(|one| text(&one["dct:identifier"])).collect();
-    let purpose = text(&process["dpv:hasPurpose"][0]["@id"]).trim_start_matches("dpv:");
+        list(&process["dpv:hasPersonalData"]).iter().map(|one| one["dct:identifier"].as_text()).collect();
+    let purpose = process["dpv:hasPurpose"][0]["@id"].as_text().trim_start_matches("dpv:");
     lines.push(String::new());
-    lines.extend(line("receipt-holder", text(&receipt["dpv:hasDataController"]["dpv:hasName"])));
+    lines.extend(line("receipt-holder", receipt["dpv:hasDataController"]["dpv:hasName"].as_text()));
     lines.extend(line("receipt-what", &data.join(", ")));
     lines.push(messages.text("receipt-purpose", &Facts::none().text("purpose", purpose)));
-    lines.extend(line("receipt-mode", &messages.word(&format!("mode-{}", text(&process["mode"])))));
-    lines.extend(line("receipt-from", text(&process["from"]["@value"])));
-    lines.extend(line("receipt-until", text(&process["until"]["@value"])));
+    lines.extend(line("receipt-mode", &messages.word(&format!("mode-{}", process["mode"].as_text()))));
+    lines.extend(line("receipt-from", process["from"]["@value"].as_text()));
+    lines.extend(line("receipt-until", process["until"]["@value"].as_text()));
     lines.extend([String::new(), messages.word("receipt-terms")]);
     for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
         let mut sentences: Vec<&Value> = list(&clause["sentences"]).iter().collect();
         sentences.sort_by_key(|one| one["dct:language"] != lang.as_str());
-        let said =
-            sentences.iter().map(|one| format!("[{}] {}", text(&one["dct:language"]), text(&one["dct:description"])));
+        let said = sentences
+            .iter()
+            .map(|one| format!("[{}] {}", one["dct:language"].as_text(), one["dct:description"].as_text()));
         let all: Vec<String> =
             said.chain(clause["machine"].as_str().map(str::to_owned)).map(|one| plain(&one)).collect();
         lines.push(format!("{number:>2}. {}", all.join("\n    ")));
     }
     for note in list(&receipt["dct:description"]).iter().filter(|note| note["@language"] == lang.as_str()) {
-        lines.extend([String::new(), plain(text(&note["@value"]))]);
+        lines.extend([String::new(), plain(note["@value"].as_text())]);
     }
     lines.push(String::new());
     for (id, key) in [("receipt-hash", "hash"), ("receipt-text-hash", "textHash"), ("receipt-salt", "salt")] {
-        lines.extend(line(id, text(&agreement[key])));
+        lines.extend(line(id, agreement[key].as_text()));
     }
     for one in list(&receipt["signatures"]) {
-        let [by, about] = ["by", "about"].map(|key| messages.word(&format!("receipt-{key}-{}", text(&one[key]))));
+        let [by, about] = ["by", "about"].map(|key| messages.word(&format!("receipt-{key}-{}", one[key].as_text())));
         lines.extend([String::new(), format!("{by} {about}")]);
         for key in ["key", "message", "signature"] {
-            lines.extend(line(&format!("receipt-{key}"), text(&one[key])).map(|line| format!("  {line}")));
+            lines.extend(line(&format!("receipt-{key}"), one[key].as_text()).map(|line| format!("  {line}")));
         }
     }
     lines.join("\n") + "\n"

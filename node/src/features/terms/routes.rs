@@ -21,11 +21,14 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use super::{
-    json::{AgreementJson, ProposalJson, TermsChoiceJson, TermsJson},
+    json::{AgreementJson, ProposalJson, TermsJson},
     letter, receipt,
 };
 use crate::{
-    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, read_time, routes, told},
+    api::{
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, json::TermsChoiceJson, read_time,
+        routes, told,
+    },
     features::companies::who,
     letter::Letter,
     messages::Lang,

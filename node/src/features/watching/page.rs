@@ -2,14 +2,16 @@
 
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::routes::BreachJson;
 use crate::{
+    api::json::{GrantJson, UsedJson},
     client::{ClientError, Url},
-    features::domain::page::identity,
+    features::{domain::page::identity, rights::json::RequestJson},
     page::{
-        Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, go, items,
-        mention_own, nothing_there, number, post, take_back_path, text, texts, things::purpose, time,
+        Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, go,
+        mention_own, nothing_there, post, take_back_path, texts, things::purpose, time,
     },
 };
 
@@ -17,42 +19,40 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/leaks/{id}", get_post(one, done)).route("/companies/{peer}/why", post(ask_why))
 }
 
-fn things(locale: &Locale, breach: &Value) -> Markup {
-    locale.say("watching-things", [("things", mention_own(locale, &texts(&breach["selectors"])).into())])
+fn things(locale: &Locale, breach: &BreachJson) -> Markup {
+    locale.say("watching-things", [("things", mention_own(locale, &texts(&breach.selectors)).into())])
 }
 
 /// The notices that the person has not dealt with.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, locale) = (reader.get(&Url::new("/v1/breaches")).await?, &reader.locale);
-    let item = |breach: &Value| {
-        let (peer, path) = (text(&breach["peer"]), format!("/leaks/{}", text(&breach["breach"])));
+    let (all, locale) = (reader.items::<BreachJson>(&Url::new("/v1/breaches")).await?, &reader.locale);
+    let item = |breach: &BreachJson| {
+        let (peer, path) = (&breach.peer, format!("/leaks/{}", breach.breach));
         Item::new(Rank::Breach, locale.about("page-leak-title", peer), path.clone(), things(locale, breach))
             .actions(html! { a.button href=(path) { (locale.word("page-leak-see")) } })
             .notice(locale.text("page-leak-title", [("peer", peer.into())]), locale.text("page-leak-see", []))
     };
-    Ok(items(&all).iter().filter(|breach| breach["done"] == false).map(item).collect())
+    Ok(all.iter().filter(|breach| !breach.done).map(item).collect())
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let all = context.get(&Url::new("/v1/breaches")).await?;
-    let Some(breach) = items(&all).iter().find(|breach| breach["breach"] == id) else {
+    let all: Vec<BreachJson> = context.items(&Url::new("/v1/breaches")).await?;
+    let Some(breach) = all.iter().find(|breach| breach.breach == id) else {
         return Ok(nothing_there(context).await);
     };
-    let (locale, name) = (&context.locale, text(&breach["peer"]));
+    let (locale, name) = (&context.locale, &breach.peer);
     let peer = context.peer(name).await?;
-    let mut loans =
+    let mut loans: Vec<GrantJson> =
         context.all(&Url::new("/v1/grants").with("direction", "given").with("peer", name), usize::MAX).await?;
-    loans.retain(|loan| texts(&breach["grants"]).contains(&text(&loan["grant"])));
-    let still_lent: Vec<String> = texts(&breach["still_lent"]).into_iter().map(str::to_owned).collect();
+    loans.retain(|loan| breach.grants.contains(&loan.grant));
     let say = |id| locale.about(id, name);
-    let day = |at: &Value| locale.day(text(at));
     let request = |right| Url::new("/requests/new").with("who", name).with("right", right);
     let content = html! {
         (back("/", locale.word("page-place-today")))
         div.top {
             h1 { (say("page-leak-title")) }
-            p.lead { (things(locale, breach)) @if breach["since"].is_string() { " " (locale.say("watching-since", [("day", day(&breach["since"]).into())])) } }
-            p { (locale.say("page-leak-wrote", [("day", day(&breach["at"]).into())])) " " q { (bdi(text(&breach["text"]))) } }
+            p.lead { (things(locale, breach)) @if breach.since.is_some() { " " (locale.say("watching-since", [("day", locale.day(&breach.since).into())])) } }
+            p { (locale.say("page-leak-wrote", [("day", locale.day(&breach.at).into())])) " " q { (bdi(&breach.text)) } }
             p.soft { (identity(locale, &peer)) }
         }
         section.part {
@@ -60,8 +60,8 @@ async fn one(context: PageContext, id: String) -> Shown {
             ul.ledger {
                 @for loan in &loans {
                     li { div.row {
-                        span { (locale.say("page-leak-loan", [("day", day(&loan["from"]).into()), ("purpose", purpose(locale, loan).into())])) }
-                        span.end.until { @if loan["state"] == "active" { (locale.until(time(&loan["until"]))) } @else { (locale.word("rules-loan-over")) } }
+                        span { (locale.say("page-leak-loan", [("day", locale.day(&loan.from).into()), ("purpose", purpose(locale, &loan.purpose).into())])) }
+                        span.end.until { @if loan.state == "active" { (locale.until(time(&loan.until))) } @else { (locale.word("rules-loan-over")) } }
                     } }
                 }
             }
@@ -69,13 +69,13 @@ async fn one(context: PageContext, id: String) -> Shown {
         section.part {
             h2 { (locale.word("page-leak-do")) }
             ul.terms {
-                @for advice in texts(&breach["advice"]) { li { span { (locale.about(&format!("watching-advice-{advice}"), name)) } } }
-                @if !still_lent.is_empty() { li { span { a href=(take_back_path(name, &still_lent)) { (say("page-leak-take-back")) } " " (say("page-leak-stays")) } } }
+                @for advice in &breach.advice { li { span { (locale.about(&format!("watching-advice-{advice}"), name)) } } }
+                @if !breach.still_lent.is_empty() { li { span { a href=(take_back_path(name, &breach.still_lent)) { (say("page-leak-take-back")) } " " (say("page-leak-stays")) } } }
                 li { a href=(request("access").as_str()) { (say("page-leak-access")) } }
                 li { a href=(request("erase").as_str()) { (say("page-leak-erase")) } }
             }
         }
-        @if breach["done"] == false {
+        @if !breach.done {
             form.actions method="post" action=(context.to(&format!("/leaks/{id}"))) { button.second { (say("page-leak-done")) } }
         }
     };
@@ -88,14 +88,13 @@ async fn done(context: PageContext, id: String) -> Shown {
 }
 
 /// The form that asks a company about its latest unusual month, if it had one.
-pub fn why_form(context: &PageContext, peer: &str, used: &[Value]) -> Markup {
-    let Some(report) = used.iter().rfind(|report| report["unusual"].is_object()) else { return html! {} };
-    let (locale, unusual) = (&context.locale, &report["unusual"]);
+pub fn why_form(context: &PageContext, peer: &str, used: &[UsedJson]) -> Markup {
+    let last = used.iter().rev().find_map(|report| Some((report, report.unusual.as_ref()?)));
+    let (Some((report, unusual)), locale) = (last, &context.locale) else { return html! {} };
     // Months are counted in UTC, and the middle of one has the same name everywhere.
-    let middle = json!(format!("{}-15T12:00:00Z", text(&report["at"]).get(..7).unwrap_or_default()));
+    let middle = format!("{}-15T12:00:00Z", report.at.get(..7).unwrap_or_default());
     let month = time(&middle).map(|at| locale.month(at)).unwrap_or_default();
-    let [count, usual] = ["count", "usual"].map(|name| (name, number(&unusual[name]).into()));
-    let parts = [("month", month.into()), count, usual];
+    let parts = [("month", month.into()), ("count", unusual.count.into()), ("usual", unusual.usual.into())];
     let fields = html! {
         div.field {
             label for="why" { (locale.word("page-why-text")) " " span.hint { (locale.word("page-why-how")) } }
@@ -107,7 +106,7 @@ pub fn why_form(context: &PageContext, peer: &str, used: &[Value]) -> Markup {
 }
 
 async fn ask_why(context: PageContext, name: String, sent: Sent) -> Shown {
-    let new = json!({ "who": context.peer(&name).await?["id"], "right": "access", "text": sent.one("text") });
-    let answer = context.post(&Url::new("/v1/rights"), new).await?;
-    Ok(go(Url::new("/requests").part(text(&answer["request"])).as_str()))
+    let new = json!({ "who": context.peer(&name).await?.id, "right": "access", "text": sent.one("text") });
+    let answer: RequestJson = context.post_for(&Url::new("/v1/rights"), new).await?;
+    Ok(go(Url::new("/requests").part(&answer.request).as_str()))
 }

@@ -7,12 +7,13 @@ use serde_json::json;
 
 use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
 use crate::{
+    api::json::Text,
     client::Url,
     features::imports::{
         questions,
         questions::{Question, is_payments, map_of},
     },
-    page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked, text},
+    page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked},
 };
 
 /// The table at this place among the last files. A form names its file, since another tab may have brought others.
@@ -190,7 +191,7 @@ async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<Url, 
     let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
     match &outcome.read {
         Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
-            context.post(&Url::new("/v1/imports").part(text(&answer["import"])).word("undo"), json!({})).await?;
+            context.post(&Url::new("/v1/imports").part(answer.import.as_text()).word("undo"), json!({})).await?;
             Ok(Url::new("/v1/import"))
         }
         _ => Ok(next_of(&outcomes)),

@@ -1,7 +1,7 @@
 //! Where the person decides what Allod must not guess: which company a name means, and where its letters go.
 
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{read, summary};
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
         companies::who::{CompanyJson, Who},
         domain::page::identity,
     },
-    page::{Choice, Field, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, go, text},
+    page::{Choice, Field, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, go},
 };
 
 /// All that tells a company from another of its name: its evidence, its domains, and what its peers call themselves.
@@ -22,8 +22,8 @@ pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup
     let senders: Vec<_> = one.mail.iter().map(|mail| bdi(&mail.sender)).collect();
     Ok(html! {
         @for peer in &peers {
-            @let id = if peer["state"] == "closed" { "page-same-was-connected" } else { "page-same-connected" };
-            p { (locale.say(id, [("day", locale.day(text(&peer["since"])).into())])) " " (identity(locale, peer)) }
+            @let id = if peer.state == "closed" { "page-same-was-connected" } else { "page-same-connected" };
+            p { (locale.say(id, [("day", locale.day(&peer.since).into())])) " " (identity(locale, peer)) }
         }
         @if one.known_by != ["peer"] { p {
             @if one.known_by.iter().any(|way| way == "typed") { (locale.word("page-same-typed")) " " }
@@ -35,16 +35,16 @@ pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup
 
 /// Asks which company is meant, if that is what `error` says. `path` gives the screen for an id.
 pub async fn which(context: &PageContext, error: &ClientError, path: impl Fn(&str) -> String) -> Shown {
-    let facts = match error {
-        ClientError::Answered(error) if error["id"] == "node-several-companies" => &error["facts"],
+    let several = match error {
+        ClientError::Answered(error) if error.id == "node-several-companies" => error,
         other => return Err(context.trouble(other)),
     };
     let (locale, mut fits) = (&context.locale, Vec::new());
-    for id in text(&facts["fits"]).split(", ") {
+    for id in several.fact("fits").split(", ") {
         let one = read(context, id).await?;
         fits.push((path(id), portrait(context, &one).await?, one));
     }
-    let title = locale.text("page-which-title", [("name", text(&facts["name"]).into())]);
+    let title = locale.text("page-which-title", [("name", several.fact("name").into())]);
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top { h1 { (title) } p.lead { (locale.word("page-which-lead")) } }
@@ -84,8 +84,8 @@ pub fn guesses(locale: &Locale, who: &Who) -> Markup {
 /// Makes the guess that the person chose the recipient of the company with this id. Returns whether one was chosen.
 pub async fn confirm(context: &PageContext, id: &str, sent: &Sent) -> Result<bool, ClientError> {
     let Some((email, address)) = sent.exact("guess").split_once(' ') else { return Ok(false) };
-    let chosen: Value = json!({ "name": id, "email": email, "address": address.replace('\r', "") });
-    context.try_post(&Url::new("/v1/companies"), chosen).await.map(|_| true)
+    let chosen = json!({ "name": id, "email": email, "address": address.replace('\r', "") });
+    context.try_post(&Url::new("/v1/companies"), chosen).await.map(|()| true)
 }
 
 /// Where a company's letters go, and the ways to say so.

@@ -2,20 +2,13 @@
 
 use allod_formats::time_text::parse_rfc3339;
 use maud::{Markup, Render, html};
-use serde_json::Value;
 
 use super::{in_sentence, label};
 use crate::{
+    api::json::{FieldJson, HoldJson, Text},
     client::Url,
-    features::companies::{
-        paid::PaidJson,
-        things::answers,
-        who::{CompanyJson, HoldJson},
-    },
-    page::{
-        Field, Locale, PageContext, bdi, company_path, items, marked, number, own_details, text, things::of_fields,
-        time,
-    },
+    features::companies::{paid::PaidJson, things::answers, who::CompanyJson},
+    page::{Field, Locale, PageContext, Trouble, bdi, company_path, marked, own_details, things::of_fields, time},
 };
 
 /// How many companies have a value, may have it, or are known only from before it changed.
@@ -27,12 +20,12 @@ pub struct Holders {
 }
 
 /// What these companies have of one of the person's fields.
-pub fn holders(list: &[CompanyJson], field: &Value) -> Holders {
-    let (mut count, changed) = (Holders::default(), time(&field["at"]).filter(|_| number(&field["version"]) > 1));
+pub fn holders(list: &[CompanyJson], field: &FieldJson) -> Holders {
+    let (mut count, changed) = (Holders::default(), time(&field.at).filter(|_| field.version > 1));
     for one in list {
-        let Some(hold) = one.holds.iter().find(|hold| answers(&hold.what, text(&field["path"]))) else { continue };
+        let Some(hold) = one.holds.iter().find(|hold| answers(&hold.what, &field.path)) else { continue };
         let is_earlier = if hold.by == "mail" && hold.what == "email" {
-            one.mail.iter().all(|mail| !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(text(&field["value"])))
+            one.mail.iter().all(|mail| !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(field.value.as_text()))
         } else {
             changed > hold.since.as_deref().and_then(parse_rfc3339)
         };
@@ -46,41 +39,47 @@ pub fn holders(list: &[CompanyJson], field: &Value) -> Holders {
 }
 
 /// The person's value when the company got it, and whether it has changed since.
-async fn value_then(context: &PageContext, one: &CompanyJson, hold: &HoldJson, mine: &[Value]) -> (String, bool) {
+async fn value_then(
+    context: &PageContext,
+    one: &CompanyJson,
+    hold: &HoldJson,
+    mine: &[FieldJson],
+) -> Result<(String, bool), Trouble> {
     if let Some(mail) = one.mail.first().filter(|_| hold.by == "mail" && hold.what == "email") {
-        return (mail.to.clone(), false);
+        return Ok((mail.to.clone(), false));
     }
     let (since, mut then, mut is_former) = (hold.since.as_deref().and_then(parse_rfc3339), Vec::new(), false);
     for field in mine {
-        if !answers(&hold.what, text(&field["path"])) {
+        if !answers(&hold.what, &field.path) {
             continue;
         }
-        if number(&field["version"]) < 2 || time(&field["at"]) <= since {
+        if field.version < 2 || time(&field.at) <= since {
             then.push(field.clone());
             continue;
         }
-        let url = Url::new("/v1/history").with("path", text(&field["path"])).with("limit", "1000");
-        let mut versions = items(&context.try_get(&url).await.unwrap_or_default()).to_vec();
-        versions.sort_by_key(|version| number(&version["version"]));
+        let url = Url::new("/v1/history").with("path", &field.path).with("limit", "1000");
+        let mut versions: Vec<FieldJson> = context.items_if_any(&url).await?;
+        versions.sort_by_key(|version| version.version);
         // The company may be older than anything that the person typed into Allod.
-        let version = versions.iter().rfind(|version| time(&version["at"]) <= since).or(versions.first());
-        is_former |= version.is_some_and(|version| version["value"] != field["value"]);
+        let version = versions.iter().rfind(|version| time(&version.at) <= since).or(versions.first());
+        is_former |= version.is_some_and(|version| version.value != field.value);
         then.extend(version.cloned());
     }
-    (of_fields(&context.locale, &then).into_iter().next().map(|thing| thing.value).unwrap_or_default(), is_former)
+    let thing = of_fields(&context.locale, &then).into_iter().next();
+    Ok((thing.map(|thing| thing.value).unwrap_or_default(), is_former))
 }
 
 /// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
-pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Markup {
+pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     // Without own details there are no values to show.
     let mine = own_details(context).await.unwrap_or_default();
     let (locale, name) = (&context.locale, &one.who.company);
     let mut values = Vec::new();
     for hold in &one.holds {
-        values.push(value_then(context, one, hold, &mine).await);
+        values.push(value_then(context, one, hold, &mine).await?);
     }
     let action = format!("{}/note", company_path(&one.who.handle));
-    html! {
+    Ok(html! {
         @if !one.holds.is_empty() { dl.record { @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
             @let value = Some(value).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(locale, &hold.what));
             @let label = label(locale, &hold.what);
@@ -100,7 +99,7 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Markup
         } } }
         @let what = Field::text("what", locale.say("page-register-note-what", [("name", name.into())]), "");
         (context.drawer(locale.word("page-register-note"), &action, "page-register-note-do", what.render()))
-    }
+    })
 }
 
 fn evidence(locale: &Locale, one: &CompanyJson, hold: &HoldJson) -> Markup {

@@ -2,17 +2,16 @@
 
 use allod_formats::import::mail::key;
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::{
     choices::{portrait, which},
-    companies, read, summary, told_apart,
+    read, summary, told_apart,
 };
 use crate::{
     client::Url,
-    features::companies::{merge::consequences, who::CompanyJson},
-    page::{PageContext, Sent, Shown, Tab, back, bdi, company_path, search_form, text},
+    features::companies::{merge::consequences, recipient::Who, who::CompanyJson},
+    page::{PageContext, Sent, Shown, Tab, back, bdi, company_path, search_form},
 };
 
 fn path(id: &str) -> String {
@@ -59,13 +58,13 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
         return preview(&context, &one, into).await;
     }
     let (locale, id, words) = (&context.locale, &one.who.id, wanted.one("q"));
-    let mut others = companies(&context.get(&Url::new("/v1/companies")).await?);
+    let mut others: Vec<CompanyJson> = context.items(&Url::new("/v1/companies")).await?;
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // Whoever was only paid by transfer is not listed, and is found by its whole name.
     if !words.is_empty() {
-        let named = context.try_get(&Url::new("/v1/companies").part(words)).await.unwrap_or_default();
+        let named = context.get_if_any(&Url::new("/v1/companies").part(words)).await?;
         let is_new = |named: &CompanyJson| others.iter().chain([&one]).all(|other| other.who.id != named.who.id);
-        let named = CompanyJson::deserialize(&named).ok().filter(is_new);
+        let named = named.filter(is_new);
         others.extend(named);
     }
     let own = key(&one.who.company);
@@ -81,7 +80,7 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
         }
         @if others.is_empty() { p { (locale.word("page-same-nobody")) } } @else {
             ul.ledger { @for other in context.paged(&others) { li {
-                h2.name { a href=(with(id, &other.who.id)) { (bdi(&told_apart(locale, &json!(other)))) } }
+                h2.name { a href=(with(id, &other.who.id)) { (bdi(&told_apart(locale, &other.who))) } }
                 p { (summary(locale, other)) }
             } } }
         }
@@ -92,15 +91,15 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
 
 async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> Shown {
     let (locale, id) = (&context.locale, &one.who.id);
-    if let Err(error) = context.try_get(&Url::new("/v1/companies").part(into)).await {
+    if let Err(error) = context.try_get::<Who>(&Url::new("/v1/companies").part(into)).await {
         return which(context, &error, |into| with(id, into)).await;
     }
     let other = read(context, into).await?;
     let asked = json!({ "into": other.who.id, "dry_run": true });
-    let merged = context.try_post(&Url::new("/v1/companies").part(id).word("merge"), asked).await;
-    let merged = merged.map_err(|error| context.refused(&path(id), &error))?;
+    let merged = context.try_post_for(&Url::new("/v1/companies").part(id).word("merge"), asked).await;
+    let merged: CompanyJson = merged.map_err(|error| context.refused(&path(id), &error))?;
     let both = [(one, portrait(context, one).await?), (&other, portrait(context, &other).await?)];
-    let follows = CompanyJson::deserialize(&merged).iter().flat_map(consequences).collect::<Vec<_>>();
+    let follows = consequences(&merged);
     let (title, yes) = (locale.text("page-same-ask", []), locale.word("page-same-do"));
     let content = html! {
         (back(&path(id), locale.word("page-same-link")))
@@ -118,9 +117,9 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> Shown 
 
 pub async fn merge(context: PageContext, who: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/companies").part(&who).word("merge");
-    let merged = context.post(&url, json!({ "into": sent.one("into") })).await?;
-    let said = context.locale.say("companies-merged", [("name", text(&merged["company"]).into())]);
-    Ok(context.done(&company_path(merged["peer"].as_str().unwrap_or(text(&merged["who"]))), said))
+    let merged: Who = context.post_for(&url, json!({ "into": sent.one("into") })).await?;
+    let said = context.locale.say("companies-merged", [("name", (&merged.company).into())]);
+    Ok(context.done(&company_path(merged.peer.as_deref().unwrap_or(&merged.handle)), said))
 }
 
 pub async fn reset(context: PageContext, who: String) -> Shown {

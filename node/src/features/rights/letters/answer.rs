@@ -2,12 +2,7 @@
 //!
 //! The command line and the page both do this through the control API.
 
-use std::{
-    collections::BTreeMap,
-    io::{self, Cursor},
-    path::Path,
-    sync::LazyLock,
-};
+use std::{collections::BTreeMap, io, io::Cursor, path::Path, sync::LazyLock};
 
 use allod_formats::import::{
     Member,
@@ -26,10 +21,15 @@ use super::{
     proceeding::{AnswerFile, Found, LetterStepRequest, Proceeding},
 };
 use crate::{
+    api::{
+        errors::STOPPED,
+        json::{FieldJson, Text},
+        reply::Items,
+    },
+    client,
     client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
-    features::imports::batch::STOPPED,
+    features::{imports::routes::ImportedJson, records::routes::RecordJson},
     messages::Lang,
-    page::json::{items, list, number, text, texts},
 };
 
 /// The kind of the records that hold the files.
@@ -158,33 +158,34 @@ impl Filing<'_> {
         let mut imported = self.send(&url, bytes.clone()).await;
         // A table that could be payments only by a guess is kept as the company's own rows, which enter no sum.
         let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
-        if matches!(&imported, Err(ClientError::Answered(error)) if is_open(text(&error["id"]))) {
+        if matches!(&imported, Err(ClientError::Answered(error)) if is_open(&error.id)) {
             imported = self.send(&url.with("kind", &kind(who, name)), bytes).await;
         }
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
-            Err(ClientError::Answered(error)) if error["code"] == "invalid" => {
-                self.would_leave |= error["id"] == "node-import-would-leave";
-                if error["id"] == STOPPED {
-                    self.stopped = Stopped::deserialize(&error["facts"]["cause"]).ok();
+            Err(ClientError::Answered(error)) if error.code == "invalid" => {
+                self.would_leave |= error.id == "node-import-would-leave";
+                if error.id == STOPPED {
+                    self.stopped = error.facts.get("cause").and_then(|cause| Stopped::deserialize(cause).ok());
                 }
                 return Ok(());
             }
             other => other?,
         };
-        self.import = imported["import"].as_str().map(str::to_owned).or(self.import.take());
-        self.found.records += number(&imported["records"]);
-        if let Some(first) = list(&imported["brought"]).first() {
-            let listed = self.client.get(&Url::new("/v1/records").with("prefix", text(&first["record"]))).await?;
-            let names = items(&listed).iter().flat_map(|record| texts(&record["fields"])).filter(|name| *name != "id");
+        self.import = imported.import.or(self.import.take());
+        self.found.records += imported.records;
+        if let Some(first) = imported.brought.first() {
+            let listed: Items<RecordJson> =
+                self.client.fetch(&Url::new("/v1/records").with("prefix", &first.record)).await?;
+            let names = listed.items.iter().flat_map(|record| &record.fields).filter(|name| *name != "id");
             self.found.things.extend(names.map(|name| name.replace(['_', '.'], " ")));
         }
         Ok(())
     }
 
-    async fn send(&self, url: &Url, bytes: Bytes) -> Result<Value, ClientError> {
+    async fn send(&self, url: &Url, bytes: Bytes) -> Result<ImportedJson, ClientError> {
         let body = Body::Raw(Full::from(bytes).map_err(|never| match never {}).boxed_unsync());
-        self.client.call(Method::POST, url, body, IMPORT_DEADLINE).await
+        client::read(self.client.call(Method::POST, url, body, IMPORT_DEADLINE).await?)
     }
 }
 
@@ -233,14 +234,12 @@ async fn keep(client: &Client, name: &str, bytes: &[u8]) -> Result<String, Clien
 
 /// The name and the bytes of a file that was kept.
 pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
-    let fields = client.get(&Url::new("/v1/fields").with("path", record)).await?;
-    let (mut parts, others): (Vec<&Value>, Vec<&Value>) =
-        items(&fields).iter().partition(|field| field["type"] == "bytes");
-    parts.sort_by_key(|part| text(&part["path"]));
-    let name =
-        others.iter().find(|field| text(&field["path"]).ends_with("/name")).map_or("", |name| text(&name["value"]));
+    let fields: Items<FieldJson> = client.fetch(&Url::new("/v1/fields").with("path", record)).await?;
+    let (mut parts, others): (Vec<_>, Vec<_>) = fields.items.iter().partition(|field| field.r#type == "bytes");
+    parts.sort_by_key(|part| &part.path);
+    let name = others.iter().find(|field| field.path.ends_with("/name")).map_or("", |name| name.value.as_text());
     Ok((
         name.to_owned(),
-        parts.iter().flat_map(|part| BASE64.decode(text(&part["value"]).as_bytes())).flatten().collect(),
+        parts.iter().flat_map(|part| BASE64.decode(part.value.as_text().as_bytes())).flatten().collect(),
     ))
 }

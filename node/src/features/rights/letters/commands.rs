@@ -6,8 +6,8 @@ use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
 use super::{
-    LetterRefusal,
-    answer::{self, steps_url},
+    LetterRefusal, answer,
+    answer::steps_url,
     deadlines::question,
     law::Law,
     proceeding::{LetterJson, LetterStepRequest, Medium, What},
@@ -15,6 +15,7 @@ use super::{
 use crate::{
     cli::{
         CliError, Consent, Done, Screen, Session, answers, asking, forms,
+        letter_files::{places, write_new},
         new_file::{Former, NewFile},
     },
     client::Url,
@@ -22,7 +23,6 @@ use crate::{
         companies::{commands::say_how_to_address, who::CompanyJson},
         rights::json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
     },
-    letter::{places, write_new},
     messages::{Facts, plain},
 };
 

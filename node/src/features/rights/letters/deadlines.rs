@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use allod_formats::time_text::{now, parse_rfc3339};
 use allod_protocol::exchanges::rights::Right;
-use serde::Deserialize;
 
 use super::{
     calendar::Day,
@@ -155,8 +154,7 @@ pub fn question(lang: Lang, asked: &str) -> String {
 
 /// For Today: the answers that companies owe and the letters that wait, the nearest first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let listed = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
-    let mut requests: Vec<RequestJson> = listed.iter().flat_map(RequestJson::deserialize).collect();
+    let mut requests: Vec<RequestJson> = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
     let (locale, now) = (&reader.locale, now());
     let item = |request: &RequestJson| {

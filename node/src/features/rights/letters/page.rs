@@ -15,13 +15,14 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::{
-    answer::{self, steps_url},
+    answer,
+    answer::steps_url,
     deadlines::question,
     proceeding::{Found, LetterJson, LetterStepRequest, Step, What},
 };
 use crate::{
     client::Url,
-    features::rights::shown::path,
+    features::rights::{json::RequestJson, shown::path},
     letter::attachment,
     page::{
         Choice, Field, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, get, go, late, nothing_there, post,
@@ -40,8 +41,8 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn load(context: &PageContext, id: &str) -> Result<LetterJson, Trouble> {
-    let request = context.get(&Url::new("/v1/rights").part(id)).await?;
-    LetterJson::deserialize(&request["letter"]).map_err(|_| go(&path(id)).into())
+    let request: RequestJson = context.get(&Url::new("/v1/rights").part(id)).await?;
+    request.letter.ok_or_else(|| go(&path(id)).into())
 }
 
 /// The step that a form describes.

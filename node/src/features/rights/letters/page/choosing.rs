@@ -3,25 +3,27 @@
 use allod_protocol::exchanges::rights::Right;
 use clap::ValueEnum;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{hinted, load};
 use crate::{
+    api::json::{FieldJson, Text},
     client::{ClientError, Url},
     features::{
         companies::{
             page as register,
             page::{choices, choices::confirm},
+            routes::CompanyRequest,
             who::Who,
         },
         domain::page::identity,
         rights::{
+            json::RequestJson,
             letters::{answer::steps_url, law::Law},
             shown::{correct_path, path},
         },
     },
-    page::{Choice, Field, PageContext, Sent, Shown, Tab, back, bdi, company_path, go, items, late, own_details, text},
+    page::{Choice, Field, PageContext, Sent, Shown, Tab, back, bdi, company_path, go, late, own_details, texts},
 };
 
 /// Requests that are not about data, so that the GDPR's month does not apply.
@@ -39,8 +41,7 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
     if !chosen.one("who").is_empty() {
         return form(&context, &chosen).await;
     }
-    let listed = context.get(&Url::new("/v1/companies")).await?;
-    let (locale, companies) = (&context.locale, items(&listed));
+    let (locale, companies) = (&context.locale, context.items::<Who>(&Url::new("/v1/companies")).await?);
     let content = html! {
         (back("/requests", locale.word("page-requests")))
         div.top { h1 { (locale.word("page-request-who")) } }
@@ -49,8 +50,8 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
             div.actions { button { (locale.word("page-go-on")) } }
         }
         ul.ledger {
-            @for company in context.paged(companies) {
-                li { a href=(Url::new("/requests/new").with("who", text(&company["who"])).as_str()) { (bdi(&register::told_apart(locale, company))) } }
+            @for company in context.paged(&companies) {
+                li { a href=(Url::new("/requests/new").with("who", &company.handle).as_str()) { (bdi(&register::told_apart(locale, company))) } }
             }
         }
         (context.pager(companies.len()))
@@ -59,24 +60,25 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
 }
 
 /// Only the form for a letter has a law, and only a letter tells of a move.
-fn goes_over_allod(company: &Value, chosen: &Sent) -> bool {
-    company["peer"].is_string() && chosen.one("law").is_empty() && chosen.one("path").is_empty()
+fn goes_over_allod(company: &Who, chosen: &Sent) -> bool {
+    company.peer.is_some() && chosen.one("law").is_empty() && chosen.one("path").is_empty()
 }
 
 async fn form(context: &PageContext, chosen: &Sent) -> Shown {
     let (locale, card) = (&context.locale, own_details(context).await?);
-    let company = match context.try_get_or_null(&Url::new("/v1/companies").part(chosen.one("who"))).await {
+    let company: Option<Who> = match context.try_get_or_none(&Url::new("/v1/companies").part(chosen.one("who"))).await {
         Ok(company) => company,
         Err(error) => {
             let again = Url::new("/requests/new").with_some("right", chosen.some("right"));
             return choices::which(context, &error, |id| again.clone().with("who", id).as_str().to_owned()).await;
         }
     };
-    let who = company["company"].as_str().unwrap_or(chosen.one("who"));
-    let is_direct = goes_over_allod(&company, chosen);
-    let peer = if is_direct { context.peer(text(&company["peer"])).await? } else { Value::Null };
-    let is_too_old = peer["needs_letters"] == true;
-    let is_direct = is_direct && !is_too_old;
+    let who = company.as_ref().map_or(chosen.one("who"), |known| &known.company);
+    let direct = company.as_ref().filter(|known| goes_over_allod(known, chosen));
+    let peer = if let Some(known) = direct { Some(context.peer(known.peer.as_text()).await?) } else { None };
+    let is_too_old = peer.as_ref().is_some_and(|peer| peer.needs_letters);
+    let peer = peer.filter(|_| !is_too_old);
+    let addressee = company.as_ref().map_or(who, |known| known.relationship.as_ref().unwrap_or(&known.id));
     let choices = |rights: &[&str]| {
         html! {
             div.choices {
@@ -90,7 +92,7 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
     let content = html! {
         (back("/requests", locale.word("page-requests")))
         form.stack method="post" action=(context.to("/requests")) data-still {
-            input type="hidden" name="who" value=(company["relationship"].as_str().or(company["id"].as_str()).unwrap_or(who));
+            input type="hidden" name="who" value=(addressee);
             @for name in ["draft", "path"] { input type="hidden" name=(name) value=(chosen.one(name)); }
             fieldset.part {
                 legend { h1 { (locale.about("page-request-what", who)) } }
@@ -100,14 +102,14 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
             fieldset.part { legend { (locale.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
             div.field { label for="text" { (hinted(context, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
             @if is_too_old { p { (locale.about("letter-too-old", who)) } }
-            @if is_direct {
-                p { (identity(locale, &peer)) }
+            @if let Some(peer) = &peer {
+                p { (identity(locale, peer)) }
                 p { (locale.about("letter-direct", who)) }
-                p { a href=(correct_path(text(&peer["peer"]), "contact/me")) { (locale.about("letter-send-details", who)) } }
+                p { a href=(correct_path(&peer.peer, "contact/me")) { (locale.about("letter-send-details", who)) } }
             }
-            @else { (letter_fields(context, chosen, &company, &card)) }
+            @else { (letter_fields(context, chosen, &company.clone().unwrap_or_default(), &card)) }
             div.actions {
-                button { (locale.word(if is_direct { "page-request-send" } else { "letter-show" })) }
+                button { (locale.word(if peer.is_some() { "page-request-send" } else { "letter-show" })) }
                 a href="/requests/new" { (locale.word("page-request-other")) }
             }
         }
@@ -115,22 +117,24 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
     Ok(context.question(Tab::Companies, &locale.text("page-request-new", []), &content))
 }
 
-fn letter_fields(context: &PageContext, chosen: &Sent, company: &Value, card: &[Value]) -> Markup {
+fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[FieldJson]) -> Markup {
     let locale = &context.locale;
-    let field = |name| card.iter().find(|field| field["path"] == format!("contact/me/{name}"));
-    let own = |name| field(name).map_or("", |field| text(&field["value"]));
+    let field = |name| card.iter().find(|field| field.path == format!("contact/me/{name}"));
+    let own = |name| field(name).map_or("", |field| field.value.as_text());
     let law = chosen.some("law").unwrap_or(Law::of(own("country"), own("postcode"), locale.lang()).word());
-    let known = Who::deserialize(company).unwrap_or_default();
+    let known = company.clone();
     let known = if ABOUT_CONTRACT.contains(&chosen.one("right")) { known.for_a_contract() } else { known };
     // A guess stays out of the fields, where sending the form would confirm it.
-    let typed = |name| chosen.some(name).unwrap_or(if known.is_confirmed() { text(&company[name]) } else { "" });
+    let typed = |name, noted| chosen.some(name).or(Option::as_deref(noted).filter(|_| known.is_confirmed()));
+    let email = typed("email", &company.email).unwrap_or_default();
+    let address = typed("address", &company.address).unwrap_or_default();
     html! {
         fieldset.part {
             legend { (locale.word("letter-where")) }
             (choices::guesses(locale, &known))
             @if known.needs_country { p { (locale.word("page-register-country-why")) " " a href=(company_path(&known.handle)) { (locale.word("page-register-country-link")) } } }
-            (Field { name: "email", label: hinted(context, "letter-their-email"), kind: "email", complete: "off", value: typed("email") })
-            div.field { label for="address" { (locale.word("letter-their-address")) } textarea #address name="address" { (typed("address")) } }
+            (Field { name: "email", label: hinted(context, "letter-their-email"), kind: "email", complete: "off", value: email })
+            div.field { label for="address" { (locale.word("letter-their-address")) } textarea #address name="address" { (address) } }
             @if own("name").is_empty() { (Field { name: "name", label: locale.word("letter-your-name"), kind: "text", complete: "name", value: chosen.one("name") }) }
             div.field {
                 label for="law" { (locale.word("letter-where-you-live")) }
@@ -150,7 +154,7 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Value, card: &[
 
 pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
     match request(&context, &sent).await {
-        Ok(made) => Ok(go(&path(text(&made["request"])))),
+        Ok(made) => Ok(go(&path(&made.request))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));
             form(&context, &sent).await
@@ -158,47 +162,54 @@ pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
     }
 }
 
-async fn request(context: &PageContext, sent: &Sent) -> Result<Value, ClientError> {
+async fn request(context: &PageContext, sent: &Sent) -> Result<RequestJson, ClientError> {
     let who = sent.one("who");
-    let company = context.try_get_or_null(&Url::new("/v1/companies").part(who)).await?;
-    let name = company["company"].as_str().unwrap_or(who);
-    let mut new = json!({ "who": company["relationship"].as_str().unwrap_or(who), "right": sent.one("right"), "text": sent.one("text") });
-    if goes_over_allod(&company, sent) {
-        match context.try_post(&Url::new("/v1/rights"), new.clone()).await {
-            Err(ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
+    let company: Option<Who> = context.try_get_or_none(&Url::new("/v1/companies").part(who)).await?;
+    let name = company.as_ref().map_or(who, |known| &known.company);
+    let addressee = company.as_ref().and_then(|known| known.relationship.as_deref()).unwrap_or(who);
+    let (right, text) = (sent.one("right"), sent.one("text"));
+    if company.as_ref().is_some_and(|known| goes_over_allod(known, sent)) {
+        match context
+            .try_post_for(&Url::new("/v1/rights"), json!({ "who": addressee, "right": right, "text": text }))
+            .await
+        {
+            Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
                 context.say_next(context.locale.about("letter-too-old", name));
             }
             other => return other,
         }
     }
     // A guess stays a guess unless the person chose it or typed an address.
-    let typed = ["email", "address"].map(|name| (name, sent.one(name).replace('\r', "")));
-    let is_new =
-        |(name, value): &(&str, String)| !value.is_empty() && (company[*name] != *value || company["guessed"] == true);
-    if company.is_null() || typed.iter().any(is_new) {
-        let given = typed.into_iter().filter(|(_, value)| !value.is_empty());
-        let entry: Value = given.chain([("name", company["id"].as_str().unwrap_or(who).to_owned())]).collect();
-        new["who"] = context.try_post(&Url::new("/v1/companies"), entry).await?["id"].take();
+    let [email, address] =
+        ["email", "address"].map(|name| Some(sent.one(name).replace('\r', "")).filter(|typed| !typed.is_empty()));
+    let is_new = |known: &Who| {
+        let both = [(&email, &known.email), (&address, &known.address)];
+        both.iter().any(|(typed, noted)| typed.is_some() && (typed != noted || known.guessed))
+    };
+    let addressee = if let Some(known) = company.as_ref().filter(|known| !is_new(known)) {
+        confirm(context, &known.id, sent).await?;
+        addressee.to_owned()
     } else {
-        confirm(context, text(&company["id"]), sent).await?;
-    }
+        let name = company.as_ref().map_or(who, |known| &known.id).to_owned();
+        let entry = json!(CompanyRequest { name, email, address, web: None });
+        context.try_post_for::<Who>(&Url::new("/v1/companies"), entry).await?.id
+    };
     if !sent.one("name").is_empty() {
         let items = json!({ "items": [{ "path": "contact/me/name", "value": sent.one("name") }] });
         context.try_post(&Url::new("/v1/set"), items).await?;
     }
-    let former = match sent.one("draft") {
-        "" => Value::Null,
-        draft => context.try_get_or_null(&Url::new("/v1/rights").part(draft)).await?,
+    let former: Option<RequestJson> = match sent.one("draft") {
+        "" => None,
+        draft => context.try_get_or_none(&Url::new("/v1/rights").part(draft)).await?,
     };
-    if former["right"] == new["right"] {
-        new["paths"] = former["paths"].clone();
-    } else if let Some(path) = sent.some("path").filter(|_| new["right"] == "rectify") {
-        new["paths"] = json!([path]);
-    }
-    new["lang"] = sent.some("lang").unwrap_or(context.locale.lang().as_str()).into();
-    new["law"] = sent.some("law").into();
-    let made = context.try_post(&Url::new("/v1/letters"), new).await?;
-    if former["state"] == "draft" {
+    let paths = match &former {
+        Some(former) if Right::from(former.right).word() == right => texts(&former.paths),
+        _ => Vec::from_iter(sent.some("path").filter(|_| right == "rectify")),
+    };
+    let (lang, law) = (sent.some("lang").unwrap_or(context.locale.lang().as_str()), sent.some("law"));
+    let new = json!({ "who": addressee, "right": right, "text": text, "paths": paths, "lang": lang, "law": law });
+    let made = context.try_post_for(&Url::new("/v1/letters"), new).await?;
+    if former.is_some_and(|former| former.state == "draft") {
         context.try_post(&steps_url(sent.one("draft")), json!({ "what": "withdrawn" })).await?;
     }
     Ok(made)

@@ -3,21 +3,21 @@
 use std::sync::Mutex;
 
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::{
+    api::json::Text,
     client::{ClientError, Url},
     features::{
         companies::{
             page as register,
             page::told_apart,
-            who::{Who, addressee},
+            who::{CompanyJson, Who, addressee},
         },
         records::sender::ADDRESS,
-        rights::shown::path,
+        rights::{json::RequestJson, right::RightWord, shown::path},
     },
-    page::{Choice, PageContext, Trouble, bdi, company_path, items, list, locked, text},
+    page::{Choice, PageContext, Trouble, bdi, company_path, locked},
 };
 
 const LISTED_MAX: usize = 10_000;
@@ -28,8 +28,8 @@ struct Unaddressed(Mutex<Vec<String>>);
 
 /// A box to tick for each of them. `following` are those who need no letter.
 pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup, Trouble> {
-    let mut companies = items(&context.get(&Url::new("/v1/companies").with("has", ADDRESS)).await?).to_vec();
-    companies.retain(|company| !following.contains(&text(&company["peer"])));
+    let mut companies: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", ADDRESS)).await?;
+    companies.retain(|company| !following.contains(&company.who.peer.as_text()));
     let locale = &context.locale;
     Ok(html! {
         @if !companies.is_empty() {
@@ -37,12 +37,11 @@ pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup
                 legend { (locale.word("letter-move-who")) }
                 p { (locale.word("letter-move-how")) }
                 div.choices {
-                    @for (place, company) in companies.iter().enumerate() {
-                        @let (name, is_sure) = (text(&company["who"]), list(&company["holds"]).iter().any(|hold| hold["sure"] == true));
-                        @let is_confirmed = Who::deserialize(company).is_ok_and(|who| who.is_confirmed());
-                        @let hint = html! { (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" })) @if !is_confirmed { " " (locale.word("letter-move-ask-where")) } };
+                    @for (place, CompanyJson { who, holds, .. }) in companies.iter().enumerate() {
+                        @let is_sure = holds.iter().any(|hold| hold.sure);
+                        @let hint = html! { (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" })) @if !who.is_confirmed() { " " (locale.word("letter-move-ask-where")) } };
                         // A connected company that does not follow the address was left out by the person's own choice.
-                        (Choice::new("checkbox", "letter", &format!("letter{place}"), name).checked(is_sure && company["peer"].is_null()).titled(bdi(&told_apart(locale, company)), hint))
+                        (Choice::new("checkbox", "letter", &format!("letter{place}"), &who.handle).checked(is_sure && who.peer.is_none()).titled(bdi(&told_apart(locale, who)), hint))
                     }
                 }
             }
@@ -56,7 +55,7 @@ pub async fn write(context: &PageContext, companies: &[&str]) -> Result<(), Trou
     for who in companies {
         let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "lang": context.locale.lang().as_str() });
         match context.try_post(&Url::new("/v1/letters"), new).await {
-            Err(ClientError::Answered(error)) if error["id"] == "letter-unconfirmed" => {
+            Err(ClientError::Answered(error)) if error.id == "letter-unconfirmed" => {
                 unaddressed.push(register::read(context, who).await?.who.id);
             }
             written => drop(written.map_err(|error| context.refused("/move/sent", &error))?),
@@ -68,16 +67,18 @@ pub async fn write(context: &PageContext, companies: &[&str]) -> Result<(), Trou
 
 /// A row for each such letter that was written since the address changed, and one for each that lacks a recipient.
 pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
-    let mut letters = context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
-    letters.retain(|one| one["right"] == "rectify" && one["paths"][0] == ADDRESS && one["state"] != "withdrawn");
-    letters.retain(|one| text(&one["letter"]["proceeding"]["written"]) >= changed);
+    let mut letters: Vec<RequestJson> =
+        context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
+    letters.retain(|one| one.right == RightWord::Rectify && one.state != "withdrawn");
+    letters.retain(|one| one.paths.first().is_some_and(|path| path == ADDRESS));
+    letters.retain(|one| one.letter.as_ref().map_or("", |letter| &letter.proceeding.written) >= changed);
     let id =
-        |letter: &serde_json::Value| addressee(text(&letter["letter"]["proceeding"]["company"]), text(&letter["who"]));
+        |one: &RequestJson| addressee(one.letter.as_ref().map_or("", |letter| &letter.proceeding.company), &one.who);
     let (mut unaddressed, mut waiting) = (locked(&context.page.kept::<Unaddressed>().0).clone(), Vec::new());
     unaddressed.retain(|company| letters.iter().all(|letter| id(letter) != *company));
     for id in unaddressed {
-        let company = context.get_or_null(&Url::new("/v1/companies").part(&id)).await?;
-        let Some(name) = company["company"].as_str() else { continue };
+        let company = context.get_or_none(&Url::new("/v1/companies").part(&id)).await?;
+        let Some(Who { company: name, .. }) = &company else { continue };
         let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS);
         waiting.push(html! {
             li {
@@ -90,12 +91,12 @@ pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, 
         });
     }
     let rows = letters.iter().map(|one| {
-        let (who, is_draft) = (text(&one["who"]), one["state"] == "draft");
+        let (who, is_draft) = (&one.who, one.state == "draft");
         html! {
             li {
                 div.row {
                     h2.name { a href=(company_path(&id(one))) { (bdi(who)) } }
-                    p.end { a href=(path(text(&one["request"]))) { (context.locale.word(if is_draft { "letter-read" } else { "letter-back" })) span.unseen { " " (who) } } }
+                    p.end { a href=(path(&one.request)) { (context.locale.word(if is_draft { "letter-read" } else { "letter-back" })) span.unseen { " " (who) } } }
                 }
                 p { (context.locale.word(if is_draft { "letter-move-ready" } else { "letter-move-sent" })) }
             }

@@ -2,12 +2,12 @@
 
 use axum::{Router, response::Response};
 use maud::{Markup, Render, html};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::{hinted, load, step_of};
 use crate::{
     features::rights::{
+        json::RequestJson,
         letters::{
             answer::steps_url,
             law::family,
@@ -70,9 +70,9 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
 /// A reminder or a complaint as it would be. Nothing is stored until the person gets it ready.
 async fn preview(context: PageContext, id: String, sent: Sent) -> Shown {
     let (asked, home) = (LetterStepRequest { dry_run: true, ..step_of(&context, &sent) }, path(&id));
-    let draft =
-        context.try_post(&steps_url(&id), json!(asked)).await.map_err(|error| context.refused(&home, &error))?;
-    let Some(view) = LetterJson::deserialize(&draft["letter"]).ok().filter(|_| asked.what.is_letter()) else {
+    let draft: RequestJson =
+        context.try_post_for(&steps_url(&id), json!(asked)).await.map_err(|error| context.refused(&home, &error))?;
+    let Some(view) = draft.letter.filter(|_| asked.what.is_letter()) else {
         return Ok(nothing_there(context).await);
     };
     let (locale, place) = (&context.locale, view.proceeding.newest());
