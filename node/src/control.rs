@@ -26,11 +26,13 @@ fn with_routes() -> Routes {
     let info = InfoBuilder::new()
         .title("Allod's control API")
         .version(env!("CARGO_PKG_VERSION"))
-        .description(Some("HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
-             `Content-Type` is ignored, so `curl -d` works. \
-            Limits on length count bytes of UTF-8, and purposes and days may also be spelled as on the command line. \
-            While an assistant is connected, requests need the header `allod-passphrase` with the passphrase in Base64, \
-             except to see the status, stop, lock, decline and revoke."))
+        .description(Some(
+            "HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
+             `Content-Type` is ignored, so `curl -d` works. Limits on length count bytes of UTF-8, and purposes and \
+             days may also be spelled as on the command line. While an assistant is connected, requests need the \
+             header `allod-passphrase` with the passphrase in Base64, except to see the status, stop, lock, decline \
+             and revoke.",
+        ))
         .build();
     let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
     Routes::with_openapi(OpenApiBuilder::new().info(info).components(Some(errors)).build())
@@ -60,7 +62,8 @@ pub fn router(node: Arc<Node>, page: Page) -> Router {
 }
 
 /// This document.
-#[utoipa::path(get, path = "/v1/openapi.json", tag = "node", operation_id = "document", responses((status = 200, body = Object)))]
+#[utoipa::path(get, path = "/v1/openapi.json", tag = "node", operation_id = "document",
+    responses((status = 200, body = Object)))]
 async fn this_document(api: Api) -> Response {
     ([("content-type", "application/json")], api.document().to_owned()).into_response()
 }

@@ -61,7 +61,11 @@ impl Letter {
 
     /// The letter on the page. What it says about the sender is marked.
     pub fn markup(&self) -> Markup {
-        let lines = |lines: &[String]| html! { @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (plain(line)) } };
+        let lines = |lines: &[String]| {
+            html! {
+                @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (plain(line)) }
+            }
+        };
         html! {
             article.letter lang=(self.lang) aria-label=(plain(&self.subject)) {
                 p { @for line in &self.from { mark { (plain(line)) } br; } }

@@ -93,9 +93,10 @@ fn rule(owner: &str, name: &str) -> Value {
         ("CompanyRequest", "name") => words,
         ("CompanyNoteRequest", "what") => list(0, words),
         (_, "email") => text(&format!(r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
-        (_, "web") => text(
-            r"[\s\x00-\x1f\x7f-\x9f]*|(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?",
-        ),
+        (_, "web") => text(concat!(
+            r"[\s\x00-\x1f\x7f-\x9f]*|",
+            r"(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?"
+        )),
         ("DirectoryRequest", "from") => json!({ "pattern": "^/|^https://[a-z0-9.-]+(/[!-~]*)?$" }),
         (_, "sender") => json!({ "pattern": r"\." }),
         (_, "domain") => text(&format!(r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*")),
@@ -137,7 +138,8 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
             request["not"] = json!({ "required": ["value", "text"] });
             let contents = ["value", "text", "bytes"].map(has);
             let writes = json!({ "oneOf": contents, "properties": { "path": rule("/v1/history", "path") } });
-            let only_about = json!({ "allOf": [has("about")], "not": { "anyOf": [{ "anyOf": contents }, has("type"), has("concluded")] } });
+            let more = json!({ "anyOf": [{ "anyOf": contents }, has("type"), has("concluded")] });
+            let only_about = json!({ "allOf": [has("about")], "not": more });
             request["anyOf"] = json!([writes, only_about]);
         }
         _ => {}

@@ -171,7 +171,9 @@ pub fn serve_inside(router: Router, stopping: watch::Receiver<bool>) -> mpsc::Se
     tokio::spawn(async move {
         loop {
             tokio::select! {
-                Some(stream) = streams.recv() => tokio::spawn(connection(stream, router.clone(), Pace::default(), stopping.clone())),
+                Some(stream) = streams.recv() => {
+                    tokio::spawn(connection(stream, router.clone(), Pace::default(), stopping.clone()))
+                }
                 () = allod_core::daemon::node::reached(stopping.clone()) => break,
             };
         }

@@ -55,8 +55,12 @@ pub async fn with_progress<T>(
                 let percent = (done * 100).checked_div(size_bytes).unwrap_or(100);
                 match &progress {
                     Progress::Bar(bar) => bar.set_position(done),
-                    Progress::Lines => screen.note(&screen.text("import-progress", &Facts::none().number("percent", percent))),
-                    Progress::Json => screen.note(&json!({ "progress": { "bytes": done, "of": size_bytes } }).to_string()),
+                    Progress::Lines => {
+                        screen.note(&screen.text("import-progress", &Facts::none().number("percent", percent)));
+                    }
+                    Progress::Json => {
+                        screen.note(&json!({ "progress": { "bytes": done, "of": size_bytes } }).to_string());
+                    }
                 }
             }
         }

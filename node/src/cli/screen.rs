@@ -410,7 +410,8 @@ mod tests {
         let drawn = screen.draw(table(&screen));
         assert_eq!(
             drawn,
-            "Who       Things\nb\u{fc}cherei  contact/me/city, contact/me/street\n\u{672c}\u{5c4b}      contact/me/email[2J"
+            "Who       Things\nb\u{fc}cherei  contact/me/city, contact/me/street\n\
+             \u{672c}\u{5c4b}      contact/me/email[2J"
         );
     }
 
@@ -450,7 +451,8 @@ mod tests {
         let drawn = accessible.draw(table(&accessible));
         assert_eq!(
             drawn,
-            "Who: b\u{fc}cherei\nThings: contact/me/city, contact/me/street\n\nWho: \u{672c}\u{5c4b}\nThings: contact/me/email[2J"
+            "Who: b\u{fc}cherei\nThings: contact/me/city, contact/me/street\n\n\
+             Who: \u{672c}\u{5c4b}\nThings: contact/me/email[2J"
         );
     }
 

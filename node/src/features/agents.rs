@@ -18,6 +18,8 @@ use crate::cli::notes::Notes;
 
 super::commands! {
     Agent(commands::AgentArgs) => commands::agent,
-        Notes::items::<AgentJson>().or::<AgentJson>("add").example("allod agent add 'My assistant' --runs-at 'this machine'");
+        Notes::items::<AgentJson>()
+            .or::<AgentJson>("add")
+            .example("allod agent add 'My assistant' --runs-at 'this machine'");
     Mcp(mcp::McpArgs) => mcp::mcp, Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
 }

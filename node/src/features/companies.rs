@@ -18,5 +18,7 @@ use crate::cli::notes::Notes;
 
 super::commands! {
     Companies(commands::CompaniesArgs) => commands::companies,
-        Notes::items::<who::CompanyJson>().or::<routes::DirectoryJson>("find, update").example("allod companies note 'Corner Shop' address");
+        Notes::items::<who::CompanyJson>()
+            .or::<routes::DirectoryJson>("find, update")
+            .example("allod companies note 'Corner Shop' address");
 }

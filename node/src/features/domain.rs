@@ -9,5 +9,6 @@ use self::routes::OwnDomainJson;
 use crate::cli::notes::Notes;
 
 super::commands! {
-    Domain(commands::DomainArgs) => commands::domain, Notes::json::<OwnDomainJson>().example("allod domain prove shop.example");
+    Domain(commands::DomainArgs) => commands::domain,
+        Notes::json::<OwnDomainJson>().example("allod domain prove shop.example");
 }

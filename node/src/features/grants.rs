@@ -16,7 +16,9 @@ use crate::{
 
 super::commands! {
     Grant(commands::GrantArgs) => commands::grant,
-        Notes::json::<GrantedJson>().example("allod grant 'Corner Shop' contact/me/phone --purpose delivery").reminding();
+        Notes::json::<GrantedJson>()
+            .example("allod grant 'Corner Shop' contact/me/phone --purpose delivery")
+            .reminding();
     Grants(commands::GrantsArgs) => commands::grants, Notes::items::<GrantJson>().example("allod grants").reminding();
     Used(commands::UsedArgs) => commands::used, Notes::items::<UsedJson>().reminding();
     Revoke(revoke::RevokeArgs) => revoke::revoke,

@@ -15,5 +15,6 @@ super::commands! {
     Search(commands::SearchArgs) => commands::search, Notes::items::<FoundJson>().example("allod search lyon");
     Query(commands::QueryArgs) => commands::query,
         Notes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#).example("allod query 'SELECT name, city FROM contact'");
-    Insights(commands::InsightsArgs) => commands::insights, Notes::items::<SumJson>().or::<ContractJson>("renews, items:");
+    Insights(commands::InsightsArgs) => commands::insights,
+        Notes::items::<SumJson>().or::<ContractJson>("renews, items:");
 }

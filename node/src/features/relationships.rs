@@ -7,6 +7,8 @@ use self::routes::{ForgottenJson, ResumedJson};
 use crate::cli::notes::Notes;
 
 super::commands! {
-    Forget(commands::ForgetArgs) => commands::forget, Notes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
-    Resume(commands::ResumeArgs) => commands::resume, Notes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
+    Forget(commands::ForgetArgs) => commands::forget,
+        Notes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
+    Resume(commands::ResumeArgs) => commands::resume,
+        Notes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
 }

@@ -8,5 +8,6 @@ use self::routes::RuleJson;
 use crate::cli::notes::Notes;
 
 super::commands! {
-    Rules(commands::RulesArgs) => commands::rules, Notes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
+    Rules(commands::RulesArgs) => commands::rules,
+        Notes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
 }

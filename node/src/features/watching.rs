@@ -9,6 +9,7 @@ use crate::cli::notes::Notes;
 
 super::commands! {
     Breach(commands::BreachArgs) => commands::breach,
-        Notes::json::<BreachToldJson>().example("allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'");
+        Notes::json::<BreachToldJson>()
+            .example("allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'");
     Breaches(commands::BreachesArgs) => commands::breaches, Notes::items::<BreachJson>();
 }

@@ -9,7 +9,10 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use super::{Page, locale::Locale};
 use crate::messages::{Lang, plain};
 
-pub const LOGO: &str = r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/><path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#;
+pub const LOGO: &str = concat!(
+    r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/>"#,
+    r#"<path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#,
+);
 
 /// A whole document as an answer.
 pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, body: &Markup) -> Response {

@@ -8,7 +8,8 @@ use super::{auth::PageContext, locale::Locale};
 pub fn search_form(locale: &Locale, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
     html! {
         form.search role="search" action=(path) {
-            input type="search" name="q" value=(value) aria-label=(locale.text(label, [])) placeholder=(locale.text(example, []));
+            input type="search" name="q" value=(value) aria-label=(locale.text(label, []))
+                placeholder=(locale.text(example, []));
             button { (locale.word("page-search")) }
         }
     }
@@ -42,7 +43,8 @@ impl<'f> Field<'f> {
             div.field {
                 label for=(self.name) { (self.label) }
                 input type=(self.kind) id=(self.name) name=(self.name) autocomplete=(self.complete) value=(self.value)
-                    autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")] aria-describedby=[is_wrong.then_some("said")];
+                    autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
+                    aria-describedby=[is_wrong.then_some("said")];
             }
         }
     }
@@ -80,7 +82,8 @@ impl<'c> Choice<'c> {
     pub fn label(self, label: Markup) -> Markup {
         html! {
             div.choice {
-                input type=(self.kind) id=(self.id) name=(self.name) value=(self.value) checked[self.is_checked] required[self.is_required];
+                input type=(self.kind) id=(self.id) name=(self.name) value=(self.value) checked[self.is_checked]
+                    required[self.is_required];
                 label for=(self.id) { (label) }
             }
         }
@@ -97,7 +100,9 @@ impl PageContext {
         html! {
             details {
                 summary.button.second { (summary) }
-                form.opened method="post" action=(self.to(action)) { (fields) div.actions { button { (self.locale.word(button)) } } }
+                form.opened method="post" action=(self.to(action)) {
+                    (fields) div.actions { button { (self.locale.word(button)) } }
+                }
             }
         }
     }

@@ -48,7 +48,10 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         if let Some(usual) = usual::exceeded(&used) {
             event.said = html! {
                 (event.said) br;
-                span.small { (locale.say("page-used-unusual", [("count", usual.into())])) " " a href={ (company_path(&peer)) "#used" } { (locale.word("page-used-see")) } }
+                span.small {
+                    (locale.say("page-used-unusual", [("count", usual.into())])) " "
+                    a href={ (company_path(&peer)) "#used" } { (locale.word("page-used-see")) }
+                }
             };
         }
         judged.push(peer);
@@ -191,8 +194,11 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
         (peer.map_or_else(|| back("/", locale.word("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
         div.top { h1 { (locale.word("page-happened-title")) } p.lead { (locale.word("page-happened-same")) } }
         (search_form(locale, "/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
-        @if shown.is_empty() && words.is_empty() { p { (locale.word("page-happened-nothing")) } }
-        @else if shown.is_empty() { p { (locale.say("page-found-title", [("count", 0_u64.into()), ("words", asked.exact("q").into())])) } }
+        @if shown.is_empty() && words.is_empty() {
+            p { (locale.word("page-happened-nothing")) }
+        } @else if shown.is_empty() {
+            p { (locale.say("page-found-title", [("count", 0_u64.into()), ("words", asked.exact("q").into())])) }
+        }
         @for of_month in shown.chunk_by(|one, next| month(one) == month(next)) {
             section.part { h2.sentence { (month(&of_month[0])) } (list(of_month)) }
         }

@@ -89,20 +89,28 @@ listen();
 // The camera: its pictures go to Allod on this computer, which reads them.
 const camera = document.querySelector("[data-camera]");
 if (camera && navigator.mediaDevices?.getUserMedia) {
-  const button = Object.assign(document.createElement("button"), { type: "button", className: "second", textContent: camera.dataset.camera });
+  const button = Object.assign(document.createElement("button"), {
+    type: "button", className: "second", textContent: camera.dataset.camera
+  });
   camera.append(button);
   button.addEventListener("click", async () => {
-    const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, ariaLabel: button.textContent });
+    const video = Object.assign(document.createElement("video"), {
+      muted: true, playsInline: true, ariaLabel: button.textContent
+    });
     const canvas = document.createElement("canvas");
     try {
-      video.srcObject = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment", width: 1280 } });
+      video.srcObject = await navigator.mediaDevices.getUserMedia({
+        video: { facingMode: "environment", width: 1280 }
+      });
       button.replaceWith(video);
       await video.play();
       for (;;) {
         [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
         canvas.getContext("2d").drawImage(video, 0, 0);
         const body = await new Promise((done) => canvas.toBlob(done, "image/jpeg", 0.8));
-        const answer = await fetch(`/connect/frame?token=${token()}`, { method: "POST", body, headers: { "x-by-itself": "1" } });
+        const answer = await fetch(`/connect/frame?token=${token()}`, {
+          method: "POST", body, headers: { "x-by-itself": "1" }
+        });
         if (answer.redirected || !answer.ok) return location.reload();
         if (answer.status === 200) {
           document.querySelector("#text").value = await answer.text();
@@ -120,7 +128,11 @@ if (camera && navigator.mediaDevices?.getUserMedia) {
 }
 // Links of companies' web sites open here, once the person has said so to the browser.
 if (camera && navigator.registerProtocolHandler) {
-  try { navigator.registerProtocolHandler("web+allod", `${location.origin}/link?to=%s`); } catch { /* A browser that has none has the picture. */ }
+  try {
+    navigator.registerProtocolHandler("web+allod", `${location.origin}/link?to=%s`);
+  } catch {
+    /* A browser that has none has the picture. */
+  }
 }
 
 // A file dropped anywhere on the page that takes files.

@@ -27,8 +27,14 @@ impl PageContext {
         html! {
             @if skipped > 0 || lines > LINES {
                 p.actions {
-                    @if skipped > 0 { a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(LINES)) } { (self.locale.word("page-previous")) } }
-                    @if skipped + LINES < lines { a rel="next" href={ "?" (others) "skip=" (skipped + LINES) } { (self.locale.word("page-more")) } }
+                    @if skipped > 0 {
+                        a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(LINES)) } {
+                            (self.locale.word("page-previous"))
+                        }
+                    }
+                    @if skipped + LINES < lines {
+                        a rel="next" href={ "?" (others) "skip=" (skipped + LINES) } { (self.locale.word("page-more")) }
+                    }
                 }
             }
         }

@@ -23,7 +23,10 @@ pub async fn indexed<T: DeserializeOwned>(context: &PageContext, url: &Url) -> R
         let locale = &context.locale;
         let content = html! {
             div.top { h1 { (locale.word("page-data-reading")) } p.lead { (locale.word("page-data-reading-how")) } }
-            div.actions data-wait { a.button href=(context.here.to_string()) { (locale.word("page-look-again")) } a href=(record_path(ME)) { (locale.word("page-about-me")) } }
+            div.actions data-wait {
+                a.button href=(context.here.to_string()) { (locale.word("page-look-again")) }
+                a href=(record_path(ME)) { (locale.word("page-about-me")) }
+            }
         };
         Err(context.screen(Tab::Data, &locale.text("page-place-data", []), &content).into())
     })

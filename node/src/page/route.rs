@@ -27,7 +27,9 @@ macro_rules! screen {
             R: Future<Output: IntoResponse> + Send + 'static,
         {
             fn erase(self) -> Erased {
-                Arc::new(move |context, $named, $sent| self(context, $($argument),*).map(IntoResponse::into_response).boxed())
+                Arc::new(move |context, $named, $sent| {
+                    self(context, $($argument),*).map(IntoResponse::into_response).boxed()
+                })
             }
         }
     };

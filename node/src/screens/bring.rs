@@ -89,7 +89,11 @@ async fn choose(context: PageContext) -> Shown {
     let folders = crate::features::collect::page::section(&context).await?;
     let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (locale.word("page-import-title")) } (data_places(locale, "/import")) p.lead { (locale.word("page-import-lead")) } }
+        div.top {
+            h1 { (locale.word("page-import-title")) }
+            (data_places(locale, "/import"))
+            p.lead { (locale.word("page-import-lead")) }
+        }
         (file_form(&context))
         section.part {
             h2 { (locale.word("page-import-where")) }
@@ -105,14 +109,21 @@ async fn choose(context: PageContext) -> Shown {
                 h2 { (locale.word("page-import-brought")) }
                 ul.ledger {
                     @for import in &brought {
-                        li { div.row {
-                            span.yours { (bdi(&files_of(locale, import))) }
-                            span.end.soft {
-                                (time(&import.at).map(|at| locale.moment(at)).unwrap_or_default()) " "
-                                @if import.undone.is_none() { a href={ "/import/" (import.import) "/undo" } { (locale.word("page-undo")) span.unseen { " " (files_of(locale, import)) } } }
-                                @else { (locale.word("page-undone")) }
+                        li {
+                            div.row {
+                                span.yours { (bdi(&files_of(locale, import))) }
+                                span.end.soft {
+                                    (time(&import.at).map(|at| locale.moment(at)).unwrap_or_default()) " "
+                                    @if import.undone.is_none() {
+                                        a href={ "/import/" (import.import) "/undo" } {
+                                            (locale.word("page-undo")) span.unseen { " " (files_of(locale, import)) }
+                                        }
+                                    } @else {
+                                        (locale.word("page-undone"))
+                                    }
+                                }
                             }
-                        } }
+                        }
                     }
                 }
             }
@@ -146,12 +157,23 @@ fn file_form(context: &PageContext) -> Markup {
     let locale = &context.locale;
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to("/import")) {
-            div.field { label for="file" { (locale.word("page-import-choose")) " " span.hint { (locale.word("page-import-several")) } } input type="file" id="file" name="file" multiple required; }
+            div.field {
+                label for="file" {
+                    (locale.word("page-import-choose")) " " span.hint { (locale.word("page-import-several")) }
+                }
+                input type="file" id="file" name="file" multiple required;
+            }
             details {
                 summary { (locale.word("page-import-kind")) }
-                div.opened { div.field { label for="kind" { (locale.word("page-import-kind-what")) }
-                    select #kind name="kind" { option value="" { (locale.word("page-import-kind-self")) } @for kind in KINDS { option value=(kind) { (things::kind_label(locale, kind)) } } }
-                } }
+                div.opened {
+                    div.field {
+                        label for="kind" { (locale.word("page-import-kind-what")) }
+                        select #kind name="kind" {
+                            option value="" { (locale.word("page-import-kind-self")) }
+                            @for kind in KINDS { option value=(kind) { (things::kind_label(locale, kind)) } }
+                        }
+                    }
+                }
             }
             div.actions { button { (locale.word("page-import-read")) } }
         }
@@ -281,19 +303,25 @@ async fn held(context: PageContext) -> Shown {
     peers.dedup();
     let content = html! {
         (back("/import/done", locale.word("page-import-title")))
-        div.top { h1 { (locale.about_all("page-held-title", &peers)) } p.lead { (locale.say("page-held-lead", [("file", first.file.into())])) } }
+        div.top {
+            h1 { (locale.about_all("page-held-title", &peers)) }
+            p.lead { (locale.say("page-held-lead", [("file", first.file.into())])) }
+        }
         form.stack method="post" action=(context.to("/import/held")) {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
                     legend { (things::selector_label(locale, held.path)) }
                     div.asked {
-                        (choice(locale, held, &format!("a{place}"), true)) (choice(locale, held, &format!("b{place}"), false))
+                        (choice(locale, held, &format!("a{place}"), true))
+                        (choice(locale, held, &format!("b{place}"), false))
                     }
                 }
             }
             div.part {
                 p { (locale.word("page-held-until")) }
-                div.actions { button { (locale.word("page-held-keep")) } a href="/import/done" { (locale.word("page-ask-later")) } }
+                div.actions {
+                    button { (locale.word("page-held-keep")) } a href="/import/done" { (locale.word("page-ask-later")) }
+                }
             }
         }
     };
@@ -313,7 +341,10 @@ fn choice(locale: &Locale, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
             input type="radio" id=(id) name=(held.path) value=(if is_now { "now" } else { "then" }) checked[is_now];
             label for=(id) {
                 span.what { span { (locale.say(what, [("file", held.file.into())])) } } " "
-                span.value { @if shown.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&shown)) } } " "
+                span.value {
+                    @if shown.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&shown)) }
+                }
+                " "
                 span.small { (locale.about_all(who, &held.peers)) }
             }
         }
@@ -365,20 +396,32 @@ async fn done(context: PageContext) -> Shown {
                 @match &outcome.read {
                     Err(why) if outcome.waits() => {
                         p { (why) }
-                        div.actions { a.button href={ "/import/table/" (place) } { (locale.word("page-table-answer")) } }
+                        div.actions {
+                            a.button href={ "/import/table/" (place) } { (locale.word("page-table-answer")) }
+                        }
                     }
                     Err(why) => {
                         div.note.bad role="alert" { p { b { (why) } " " (locale.word("page-trouble-safe")) } }
-                        @if is_pdf(&outcome.name) { p { a href="/import/how/bank" { (locale.word("page-import-pdf")) } } }
+                        @if is_pdf(&outcome.name) {
+                            p { a href="/import/how/bank" { (locale.word("page-import-pdf")) } }
+                        }
                     }
                     Ok(answer) => {
                         (file(locale, answer))
                         @if let Some(read) = &answer.table {
                             @if !read.rows.is_empty() {
-                                h3 { (locale.word(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
+                                h3 {
+                                    (locale.word(if read.remembered {
+                                        "page-table-read-as-before"
+                                    } else {
+                                        "page-table-read"
+                                    }))
+                                }
                                 (table::payments(locale, read))
                             }
-                            @if outcome.table.is_some() { p { a href={ "/import/table/" (place) } { (locale.word("page-table-correct")) } } }
+                            @if outcome.table.is_some() {
+                                p { a href={ "/import/table/" (place) } { (locale.word("page-table-correct")) } }
+                            }
                         }
                     }
                 }
@@ -392,10 +435,17 @@ async fn done(context: PageContext) -> Shown {
                 } }
             }
         }
-        @if read == 0 && shown.iter().all(|(_, one)| !one.waits()) { (file_form(&context)) }
-        @else if read > 0 { div.actions { a.button href="/data" { (locale.word("page-import-see")) } a href="/import" { (locale.word("page-import-more")) }
-            @if let Some(id) = import_of(&outcomes) { a href={ "/import/" (id) "/undo" } { (locale.word("page-undo-this")) } }
-        } }
+        @if read == 0 && shown.iter().all(|(_, one)| !one.waits()) {
+            (file_form(&context))
+        } @else if read > 0 {
+            div.actions {
+                a.button href="/data" { (locale.word("page-import-see")) }
+                a href="/import" { (locale.word("page-import-more")) }
+                @if let Some(id) = import_of(&outcomes) {
+                    a href={ "/import/" (id) "/undo" } { (locale.word("page-undo-this")) }
+                }
+            }
+        }
     };
     Ok(context.screen(Tab::Data, &locale.text("page-import-title", []), &content))
 }
@@ -422,19 +472,34 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
             @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(locale, kind)) } }
         }
     };
-    let line = |id: &str, state: &str, count: u64| html! { @if count > 0 { li { div.row { h3.name { (locale.word(id)) } p.end { (locale.amount(&count.to_string())) } } (names(state, count)) } } };
+    let line = |id: &str, state: &str, count: u64| {
+        html! {
+            @if count > 0 {
+                li {
+                    div.row { h3.name { (locale.word(id)) } p.end { (locale.amount(&count.to_string())) } }
+                    (names(state, count))
+                }
+            }
+        }
+    };
     let has_payments = first.starts_with("transaction/");
     html! {
         @if has_payments { p { a href="/insights" { (locale.word("page-import-spending")) } } }
         @if answer.format == "mail" || has_payments {
             p {
-                @if let Some(mails) = answer.mails { (locale.say("companies-mail-read", [("count", mails.into())])) " " }
+                @if let Some(mails) = answer.mails {
+                    (locale.say("companies-mail-read", [("count", mails.into())])) " "
+                }
                 a href="/companies/found" { (locale.word("page-found-see")) }
             }
         }
         @if held > 0 {
             div.note {
-                p { b { (locale.say("page-import-held", [("count", held.into())])) } " " (locale.word("page-import-held-how")) }
+                p {
+                    b { (locale.say("page-import-held", [("count", held.into())])) }
+                    " "
+                    (locale.word("page-import-held-how"))
+                }
                 div.actions { a.button href="/import/held" { (locale.word("page-import-held-see")) } }
             }
         }
@@ -445,7 +510,9 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
             @if !skipped.is_empty() {
                 li {
                     div.row { h3.name { (locale.word("page-import-left-out")) } p.end { (skipped.len()) } }
-                    ul.tight { @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(locale, part)) } } }
+                    ul.tight {
+                        @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(locale, part)) } }
+                    }
                 }
             }
         }
@@ -472,7 +539,10 @@ async fn undo_first(context: PageContext, id: String) -> Shown {
     let when = time(&import.at).map(|at| locale.moment(at)).unwrap_or_default();
     let content = html! {
         (back("/import", locale.word("page-import-title")))
-        div.top { h1 { (locale.say("page-undo-title", [("file", (&files_of(locale, &import)).into())])) } p.lead { (locale.say("page-undo-when", [("when", when.into())])) } }
+        div.top {
+            h1 { (locale.say("page-undo-title", [("file", (&files_of(locale, &import)).into())])) }
+            p.lead { (locale.say("page-undo-when", [("when", when.into())])) }
+        }
         ul.terms {
             li { span { (locale.say("page-undo-new", [("count", import.new.into())])) } }
             @if import.changed > 0 { li { span { (locale.word("page-undo-changed")) } } }
@@ -495,11 +565,20 @@ async fn undo(context: PageContext, id: String, sent: Sent) -> Shown {
         (back("/import", locale.word("page-import-title")))
         div.top { h1 { (locale.word("page-undo-held")) } p.lead { (locale.word("page-undo-held-how")) } }
         ul.tight {
-            @for each in held { li {
-                (marked(things::selector_label(locale, &each.path))) " " (locale.about("page-import-held-by", &each.peer))
-            } }
+            @for each in held {
+                li {
+                    (marked(things::selector_label(locale, &each.path))) " "
+                    (locale.about("page-import-held-by", &each.peer))
+                }
+            }
         }
-        (context.confirm(&format!("/import/{id}/undo"), &[("yes", "yes")], locale.word("page-undo-held-do"), "/import", "page-undo-leave"))
+        (context.confirm(
+            &format!("/import/{id}/undo"),
+            &[("yes", "yes")],
+            locale.word("page-undo-held-do"),
+            "/import",
+            "page-undo-leave",
+        ))
     };
     Ok(context.question(Tab::Data, &locale.text("page-undo", []), &content))
 }

@@ -46,7 +46,10 @@ fn count_things(locale: &Locale, holding: &Holding) -> usize {
 /// A tally, and "4 things until 3 March".
 pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
     let count = count_things(locale, holding);
-    html! { (tally(count)) (locale.say("page-things-until", [("count", count.into()), ("until", locale.until(holding.until).into())])) }
+    html! {
+        (tally(count))
+        (locale.say("page-things-until", [("count", count.into()), ("until", locale.until(holding.until).into())]))
+    }
 }
 
 /// `q` is part of a name. `has` is a thing that they have: a word like `address`, or a path.
@@ -87,28 +90,51 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
         div.top {
             h1 { (title) }
             (company_places(locale, "/companies"))
-            @if known > LINES || !words.is_empty() { (search_form(locale, "/companies", ["page-companies-search"; 2], wanted.exact("q"))) }
-            @else if known == 0 {
+            @if known > LINES || !words.is_empty() {
+                (search_form(locale, "/companies", ["page-companies-search"; 2], wanted.exact("q")))
+            } @else if known == 0 {
                 p.lead { (locale.word("page-companies-empty")) }
                 div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } }
             }
         }
-        @if !peers.is_empty() { ul.ledger {
-            @for peer in &peers {
-                @let name = &peer.peer;
-                li {
-                    div.row {
-                        h2.name { (company(name)) }
-                        p.end.until { (holdings.get(name).map_or_else(|| locale.word("page-has-nothing"), |holding| things_until(locale, holding))) }
+        @if !peers.is_empty() {
+            ul.ledger {
+                @for peer in &peers {
+                    @let name = &peer.peer;
+                    li {
+                        div.row {
+                            h2.name { (company(name)) }
+                            p.end.until {
+                                (holdings.get(name).map_or_else(
+                                    || locale.word("page-has-nothing"),
+                                    |holding| things_until(locale, holding),
+                                ))
+                            }
+                        }
+                        @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
+                            p {
+                                b {
+                                    (locale.say(
+                                        "page-company-it-asks",
+                                        [("count", crate::features::asks::page::things(locale, ask, &[]).len().into())],
+                                    ))
+                                }
+                                " "
+                                a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) }
+                            }
+                        }
+                        @let state = crate::features::peers::page::first(locale, peer)
+                            .or_else(|| untold::short(locale, peer))
+                            .or_else(|| standing(locale, peer));
+                        @if let Some(state) = state {
+                            p { (state) }
+                        } @else if let Some(at) = last_use(name) {
+                            p { (locale.say("page-company-used", [("when", locale.moment(at).into())])) }
+                        }
                     }
-                    @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
-                        p { b { (locale.say("page-company-it-asks", [("count", crate::features::asks::page::things(locale, ask, &[]).len().into())])) } " " a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) } }
-                    }
-                    @if let Some(state) = crate::features::peers::page::first(locale, peer).or_else(|| untold::short(locale, peer)).or_else(|| standing(locale, peer)) { p { (state) } }
-                    @else if let Some(at) = last_use(name) { p { (locale.say("page-company-used", [("when", locale.moment(at).into())])) } }
                 }
             }
-        } }
+        }
         (without_allod)
         (context.pager(names.len().max(others.len())))
         @if known > 0 { div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } } }
@@ -175,17 +201,27 @@ async fn one(context: PageContext, name: String) -> Shown {
             @if is_company { (register::same::namesakes(&context, &entry)) }
             @if let Some(note) = untold::note(locale, &peer) { (note) }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
-            @if let Some(state) = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != "paired") { div.note {
-                p { (state) }
-                @if is_company && peer.last_problem.is_some() && peer.untold.is_none() { p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } } }
-                @if peer.state == "restored" { form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) { button { (locale.word("page-resume")) } } }
-            } }
+            @if let Some(state) = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != "paired") {
+                div.note {
+                    p { (state) }
+                    @if is_company && peer.last_problem.is_some() && peer.untold.is_none() {
+                        p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } }
+                    }
+                    @if peer.state == "restored" {
+                        form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) {
+                            button { (locale.word("page-resume")) }
+                        }
+                    }
+                }
+            }
         }
         @if !asks.is_empty() { (needs(locale, &asks)) }
         @if count > 0 {
             section.part {
                 (values_list(locale, &name, &values, &used))
-                div.actions { a.button.second href=(take_back_path(&name, &[])) { (locale.word("page-take-back-all")) } }
+                div.actions {
+                    a.button.second href=(take_back_path(&name, &[])) { (locale.word("page-take-back-all")) }
+                }
             }
         }
         (besides)
@@ -196,7 +232,13 @@ async fn one(context: PageContext, name: String) -> Shown {
             section.part data-still {
                 h2 { (locale.word("page-company-told")) }
                 ul.ledger {
-                    @for thing in told.iter().take(LINES) { li { div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) } } } }
+                    @for thing in told.iter().take(LINES) {
+                        li {
+                            div.row {
+                                span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) }
+                            }
+                        }
+                    }
                 }
             }
         }
@@ -205,12 +247,19 @@ async fn one(context: PageContext, name: String) -> Shown {
             section.part {
                 h2 { (locale.word("page-happened-short")) }
                 (happened::list(&events))
-                p { a href=(Url::new("/happened").with("peer", &name).as_str()) { (locale.word("page-happened-title")) } }
+                p {
+                    a href=(Url::new("/happened").with("peer", &name).as_str()) { (locale.word("page-happened-title")) }
+                }
             }
         }
         @if is_company { (register::same::section(&context, &entry)) }
         @let new_name = crate::features::peers::page::name_field(locale, &peer);
-        (context.drawer(locale.word("page-company-rename"), &format!("{}/name", company_path(&name)), "page-save", new_name))
+        (context.drawer(
+            locale.word("page-company-rename"),
+            &format!("{}/name", company_path(&name)),
+            "page-save",
+            new_name,
+        ))
         section.note {
             h2 { (locale.about("page-end-short", &name)) }
             p { (locale.say("page-end-what", [("peer", (&name).into()), ("count", count.into())])) }
@@ -255,7 +304,13 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
                     .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 div {
                     dt { (bdi(&thing.label)) }
-                    dd.value { @if thing.value.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&thing.value)) } }
+                    dd.value {
+                        @if thing.value.is_empty() {
+                            span.soft { (locale.word("page-value-none")) }
+                        } @else {
+                            (marked(&thing.value))
+                        }
+                    }
                     dd.row.small {
                         span.soft { (locale.say("page-used-month", [("count", times.into())])) }
                         a.end href=(take_back_path(peer, &thing.selectors)) {
@@ -287,16 +342,22 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
     html! {
         section.part #used {
             h2 { (title) }
-            @if let Some(usual) = usual::exceeded(used) { p { (locale.say("page-used-unusual", [("count", usual.into())])) } }
+            @if let Some(usual) = usual::exceeded(used) {
+                p { (locale.say("page-used-unusual", [("count", usual.into())])) }
+            }
             @if shown.len() > 1 {
                 figure.chart {
                     svg height="150" role="img" aria-label=(locale.text("page-used-chart", [])) {
                         @for (place, (month, times)) in shown.iter().rev().enumerate() {
                             @let height = (*times * 100).div_ceil(most);
                             @let x = step * (place + 11 - shown.len()) as f64;
-                            rect.bar.now[place + 1 == shown.len()] x=(format!("{:.2}%", x + 1.5)) y=(126 - height) width="6%" height=(height) rx="2" {}
+                            rect.bar.now[place + 1 == shown.len()] x=(format!("{:.2}%", x + 1.5)) y=(126 - height)
+                                width="6%" height=(height) rx="2"
+                            {}
                             text.say x=(format!("{:.2}%", x + 4.5)) y=(120 - height) { (times) }
-                            text x=(format!("{:.2}%", x + 4.5)) y="145" { (month_name(month).chars().take(3).collect::<String>()) }
+                            text x=(format!("{:.2}%", x + 4.5)) y="145" {
+                                (month_name(month).chars().take(3).collect::<String>())
+                            }
                         }
                         line.axis x1="0" x2="100%" y1="126" y2="126" {}
                     }
@@ -308,12 +369,21 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
                 div.opened.scroll {
                     table {
                         caption { (locale.say("page-used-caption", [("month", month_name(newest).into())])) }
-                        thead { tr { th scope="col" { (locale.word("page-used-what")) } th scope="col" { (locale.word("page-used-for")) } th.number scope="col" { (locale.word("page-used-times")) } } }
+                        thead {
+                            tr {
+                                th scope="col" { (locale.word("page-used-what")) }
+                                th scope="col" { (locale.word("page-used-for")) }
+                                th.number scope="col" { (locale.word("page-used-times")) }
+                            }
+                        }
                         tbody {
                             @for ((path, purpose, reason), times) in &rows {
                                 tr {
                                     th scope="row" { (things::selector_label(locale, path)) }
-                                    td { (locale.text(&format!("purpose-{purpose}"), [])) @if !reason.is_empty() { " " q { (bdi(reason)) } } }
+                                    td {
+                                        (locale.text(&format!("purpose-{purpose}"), []))
+                                        @if !reason.is_empty() { " " q { (bdi(reason)) } }
+                                    }
                                     td.number { (times) }
                                 }
                             }
@@ -368,7 +438,13 @@ async fn end_first(context: PageContext, name: String) -> Shown {
             li { span { (locale.about("page-end-lent-you", &name)) } }
             li { span { (locale.word("page-may-remember")) } }
         }
-        (context.confirm(&format!("{}/end", company_path(&name)), &[], html! { span { (locale.about("page-end-do", &name)) } }, &company_path(&name), "page-end-not"))
+        (context.confirm(
+            &format!("{}/end", company_path(&name)),
+            &[],
+            html! { span { (locale.about("page-end-do", &name)) } },
+            &company_path(&name),
+            "page-end-not",
+        ))
     };
     Ok(context.question(Tab::Companies, &locale.text("page-end-title", [("peer", (&name).into())]), &content))
 }

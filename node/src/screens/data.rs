@@ -74,7 +74,10 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
         (search_box(locale, ""))
         ul.ledger {
             li {
-                div.row { h2.name { a href=(record_path(ME)) { (locale.word("page-about-me")) } } (who_has_some(locale, lent.having(things::is_mine).len() + holders)) }
+                div.row {
+                    h2.name { a href=(record_path(ME)) { (locale.word("page-about-me")) } }
+                    (who_has_some(locale, lent.having(things::is_mine).len() + holders))
+                }
                 p.yours {
                     @if mine.is_empty() { span.soft { (locale.word("page-value-none")) } }
                     @for (place, thing) in of_fields(locale, &mine).iter().take(4).enumerate() {
@@ -90,9 +93,20 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
                     li { h2.name { a href=(screen) { (locale.word(title)) } } }
                 } @else if others > 0 {
                     li {
-                        div.row { h2.name { a href={ "/data/" (name) } { (kind_label(locale, name)) } } (who_has_some(locale, lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len())) }
+                        div.row {
+                            h2.name { a href={ "/data/" (name) } { (kind_label(locale, name)) } }
+                            (who_has_some(
+                                locale,
+                                lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len(),
+                            ))
+                        }
                         @let counted = format!("page-records-{name}");
-                        p.yours { (locale.say(if locale.has(&counted) { &counted } else { "page-records" }, [("count", others.into())])) }
+                        p.yours {
+                            (locale.say(
+                                if locale.has(&counted) { &counted } else { "page-records" },
+                                [("count", others.into())],
+                            ))
+                        }
                     }
                 }
             }
@@ -100,7 +114,12 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
         details {
             summary.button.second { (locale.word("page-add")) }
             form.opened action="/add" {
-                div.field { label for="kind" { (locale.word("page-add-what")) } select #kind name="kind" { @for (kind, _) in ADDED { option value=(kind) { (locale.word(&format!("page-add-{kind}"))) } } } }
+                div.field {
+                    label for="kind" { (locale.word("page-add-what")) }
+                    select #kind name="kind" {
+                        @for (kind, _) in ADDED { option value=(kind) { (locale.word(&format!("page-add-{kind}"))) } }
+                    }
+                }
                 div.actions { button { (locale.word("page-go-on")) } }
             }
         }
@@ -126,7 +145,14 @@ async fn found(context: &PageContext, words: &str) -> Shown {
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
     let content = html! {
         (back("/data", locale.word("page-place-data")))
-        div.top { h1 { (locale.say(if is_all { "page-found-title" } else { "page-found-many" }, [("count", count.into()), ("words", words.into())])) } }
+        div.top {
+            h1 {
+                (locale.say(
+                    if is_all { "page-found-title" } else { "page-found-many" },
+                    [("count", count.into()), ("words", words.into())],
+                ))
+            }
+        }
         (search_box(locale, words))
         ul.ledger {
             @for (screen, title) in screens { li { a href=(screen) { (locale.word(title)) } } }
@@ -136,10 +162,23 @@ async fn found(context: &PageContext, words: &str) -> Shown {
                 @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field.beside));
                 li {
                     div.row {
-                        a.yours href=(record_path(path)) { @let shown = hits(&things::written(locale, path, &field.r#type, &field.value), words); @if holders > 0 { (marked(shown)) } @else { (shown) } }
+                        a.yours href=(record_path(path)) {
+                            @let shown = hits(&things::written(locale, path, &field.r#type, &field.value), words);
+                            @if holders > 0 { (marked(shown)) } @else { (shown) }
+                        }
                         p.end.until { (locale.say("page-have", [("count", holders.into())])) }
                     }
-                    p.small.soft { @if things::is_mine(path) { (locale.word("page-about-me")) } @else { (kind_label(locale, kind)) } ", " (field_label(locale, kind, name)) @if let Some(of) = &field.record { ", " (bdi(of)) } @if !beside.is_empty() { ", " (beside) } }
+                    p.small.soft {
+                        @if things::is_mine(path) {
+                            (locale.word("page-about-me"))
+                        } @else {
+                            (kind_label(locale, kind))
+                        }
+                        ", "
+                        (field_label(locale, kind, name))
+                        @if let Some(of) = &field.record { ", " (bdi(of)) }
+                        @if !beside.is_empty() { ", " (beside) }
+                    }
                 }
             }
         }
@@ -181,7 +220,18 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         (search_box(locale, ""))
         ul.ledger {
             @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
-                li { div.row { h2.name { a href=(record_path(&record.record)) { (bdi(&name_of(&record.record, |name| things::value_named(locale, &record.fields, name)))) } } p.end.soft { (beside(locale, &record.fields)) } } }
+                li {
+                    div.row {
+                        h2.name {
+                            a href=(record_path(&record.record)) {
+                                (bdi(&name_of(&record.record, |name| {
+                                    things::value_named(locale, &record.fields, name)
+                                })))
+                            }
+                        }
+                        p.end.soft { (beside(locale, &record.fields)) }
+                    }
+                }
             }
         }
         (context.pager(context.skipped() + records.len()))
@@ -227,7 +277,9 @@ async fn record(context: PageContext, path: String) -> Shown {
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (locale.word("page-record-marked")) } }
         dl.record {
-            @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() { (one_field(&context, [&lent, &following], register::holders(&others, field), place, field, versions)) }
+            @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
+                (one_field(&context, [&lent, &following], register::holders(&others, field), place, field, versions))
+            }
         }
         (context.pager(fields.len()))
         @if path == ME { p { a href="/move" { (locale.word("page-move-link")) } } }
@@ -235,12 +287,22 @@ async fn record(context: PageContext, path: String) -> Shown {
             summary.button.second { (locale.word("page-add-line")) }
             form.opened method="post" action=(context.to("/set")) {
                 input type="hidden" name="record" value=(path);
-                div.field { label for="what" { (locale.word("page-add-what")) } input #what name="what" list="known" required; datalist #known { @for field in things::schema(&kind).iter().flat_map(|schema| &schema.fields) { option value=(field_label(locale, &kind, field.name.as_str())) {} } } }
+                div.field {
+                    label for="what" { (locale.word("page-add-what")) }
+                    input #what name="what" list="known" required;
+                    datalist #known {
+                        @for field in things::schema(&kind).iter().flat_map(|schema| &schema.fields) {
+                            option value=(field_label(locale, &kind, field.name.as_str())) {}
+                        }
+                    }
+                }
                 (Field::text("is", locale.word("page-write-down"), ""))
                 div.actions { button { (locale.word("page-keep")) } }
             }
         }
-        @if path != ME && !fields.is_empty() { p { a href=(Url::new("/remove").with("path", &path).as_str()) { (locale.word("page-remove-record")) } } }
+        @if path != ME && !fields.is_empty() {
+            p { a href=(Url::new("/remove").with("path", &path).as_str()) { (locale.word("page-remove-record")) } }
+        }
     };
     Ok(context.screen(Tab::Data, &title, &content))
 }
@@ -290,26 +352,69 @@ fn one_field(
                         form.opened method="post" action=(context.to("/set")) {
                             input type="hidden" name="path" value=(path);
                             div.field {
-                                label for=(input) { (label) @if !told.is_empty() { " " span.hint { (locale.about_all("page-change-goes", &told)) } } }
-                                @if is_long { textarea id=(input) name="value" { (written) } } @else { input type=(if field.r#type == "date" { "date" } else { "text" }) id=(input) name="value" value=(if field.r#type == "decimal" || field.r#type == "boolean" { &value } else { &written }); }
+                                label for=(input) {
+                                    (label)
+                                    @if !told.is_empty() {
+                                        " " span.hint { (locale.about_all("page-change-goes", &told)) }
+                                    }
+                                }
+                                @if is_long {
+                                    textarea id=(input) name="value" { (written) }
+                                } @else {
+                                    @let kind = if field.r#type == "date" { "date" } else { "text" };
+                                    @let is_localised = field.r#type == "decimal" || field.r#type == "boolean";
+                                    input type=(kind) id=(input) name="value"
+                                        value=(if is_localised { &value } else { &written });
+                                }
                             }
-                            div.actions { button { (locale.word("page-save")) } a href=(Url::new("/remove").with("path", path).as_str()) { (locale.word("page-remove")) } }
+                            div.actions {
+                                button { (locale.word("page-save")) }
+                                a href=(Url::new("/remove").with("path", path).as_str()) {
+                                    (locale.word("page-remove"))
+                                }
+                            }
                         }
                     }
                 }
                 details name=(group) {
                     summary {
-                        @if holders.len() + sure == 0 && maybe > 0 { (locale.say("page-having-may", [("count", maybe.into())])) }
-                        @else if holders.len() + sure == 0 && earlier > 0 { (locale.say("page-having-earlier", [("count", earlier.into())])) }
-                        @else { (locale.say("page-have", [("count", (holders.len() + sure).into())])) }
+                        @if holders.len() + sure == 0 && maybe > 0 {
+                            (locale.say("page-having-may", [("count", maybe.into())]))
+                        } @else if holders.len() + sure == 0 && earlier > 0 {
+                            (locale.say("page-having-earlier", [("count", earlier.into())]))
+                        } @else {
+                            (locale.say("page-have", [("count", (holders.len() + sure).into())]))
+                        }
                     }
                     div.opened {
-                        @if sure + maybe + earlier > 0 { p { a href=(Url::new("/companies").with("has", path).as_str()) { (locale.word("page-having-see")) } } }
-                        @else if holders.is_empty() { p { (locale.word("page-have-nobody")) } }
+                        @if sure + maybe + earlier > 0 {
+                            p {
+                                a href=(Url::new("/companies").with("has", path).as_str()) {
+                                    (locale.word("page-having-see"))
+                                }
+                            }
+                        } @else if holders.is_empty() {
+                            p { (locale.word("page-have-nobody")) }
+                        }
                         ul.tight {
-                            @if holders.len() > HOLDERS_SHOWN { li { a href=(Url::new("/companies").with("has", path).as_str()) { (locale.say("page-all-companies", [("count", holders.len().into())])) } } }
+                            @if holders.len() > HOLDERS_SHOWN {
+                                li {
+                                    a href=(Url::new("/companies").with("has", path).as_str()) {
+                                        (locale.say("page-all-companies", [("count", holders.len().into())]))
+                                    }
+                                }
+                            }
                             @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
-                                li.row { (company(peer)) span.end.until { (locale.until(*until)) " " a href=(take_back_path(peer, &[path.to_owned()])) { (locale.word("page-take-back")) span.unseen { " " (locale.about("page-from", peer)) } } } }
+                                li.row {
+                                    (company(peer))
+                                    span.end.until {
+                                        (locale.until(*until)) " "
+                                        a href=(take_back_path(peer, &[path.to_owned()])) {
+                                            (locale.word("page-take-back"))
+                                            span.unseen { " " (locale.about("page-from", peer)) }
+                                        }
+                                    }
+                                }
                             }
                         }
                     }
@@ -319,7 +424,14 @@ fn one_field(
                     div.opened {
                         ul.happened {
                             @for version in versions {
-                                li { time { (time(&version.at).map(|at| locale.moment(at)).unwrap_or_default()) } p { span.yours { (things::value(locale, version)) } br; span.small.soft { (source(locale, version)) } } }
+                                li {
+                                    time { (time(&version.at).map(|at| locale.moment(at)).unwrap_or_default()) }
+                                    p {
+                                        span.yours { (things::value(locale, version)) }
+                                        br;
+                                        span.small.soft { (source(locale, version)) }
+                                    }
+                                }
                             }
                         }
                     }

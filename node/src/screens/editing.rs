@@ -124,7 +124,13 @@ async fn add(context: PageContext, sent: Sent) -> Shown {
                 div.top { h1 { (title) } p.lead { (locale.word("page-add-lead")) } }
                 @for field in fields {
                     @let input = if field.value_type.as_str() == "date" { "date" } else { "text" };
-                    (Field { name: field.name.as_str(), label: html! { (field_label(locale, kind, field.name.as_str())) }, kind: input, complete: "off", value: "" })
+                    (Field {
+                        name: field.name.as_str(),
+                        label: html! { (field_label(locale, kind, field.name.as_str())) },
+                        kind: input,
+                        complete: "off",
+                        value: "",
+                    })
                 }
             }
             div.actions { button { (locale.word("page-keep")) } a href="/data" { (locale.word("page-not-now")) } }
@@ -181,7 +187,13 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
             li { span { (locale.word("page-remove-gone")) } }
             @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
         }
-        (context.confirm("/remove", &[("path", &path)], locale.word("page-remove-do"), &record_path(&path), "page-remove-not"))
+        (context.confirm(
+            "/remove",
+            &[("path", &path)],
+            locale.word("page-remove-do"),
+            &record_path(&path),
+            "page-remove-not",
+        ))
     };
     Ok(context.question(Tab::Data, &what, &content))
 }

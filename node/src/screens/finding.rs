@@ -46,11 +46,22 @@ async fn find(context: PageContext) -> Shown {
                 div.field {
                     label for="file" { (locale.word("page-find-mail")) }
                     input type="file" id="file" name="file" multiple aria-describedby="only";
-                    p.hint #only { (locale.word("page-find-only")) " " a href="/import/how/mail" { (locale.word("page-find-how")) } }
+                    p.hint #only {
+                        (locale.word("page-find-only")) " " a href="/import/how/mail" { (locale.word("page-find-how")) }
+                    }
                 }
-                p { @if payments > 0 { (locale.say("page-find-payments", [("count", payments.into())])) } @else { a href="/import/how/bank" { (locale.word("page-find-no-payments")) } } }
+                p {
+                    @if payments > 0 {
+                        (locale.say("page-find-payments", [("count", payments.into())]))
+                    } @else {
+                        a href="/import/how/bank" { (locale.word("page-find-no-payments")) }
+                    }
+                }
             }
-            div.actions { button { (locale.word("page-find-do")) } a href="/companies/search" { (locale.word("page-find-by-name")) } }
+            div.actions {
+                button { (locale.word("page-find-do")) }
+                a href="/companies/search" { (locale.word("page-find-by-name")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &title, &content))
@@ -85,12 +96,21 @@ async fn found(context: PageContext) -> Shown {
     let title = locale.text("page-found-companies", [("count", count.into())]);
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
-        div.top { h1 { (title) } @if count > 0 { p.lead { (locale.word("page-found-companies-lead")) } } @else { p { a href="/companies/find" { (locale.word("page-register-find")) } } } }
+        div.top {
+            h1 { (title) }
+            @if count > 0 {
+                p.lead { (locale.word("page-found-companies-lead")) }
+            } @else {
+                p { a href="/companies/find" { (locale.word("page-register-find")) } }
+            }
+        }
         @if !paid.is_empty() && context.skipped() == 0 {
             section.part {
                 h2 { (locale.word("page-found-paid")) }
                 (register::ledger(locale, &paid[..paid.len().min(PAID_SHOWN)], &[]))
-                @if paid.len() > PAID_SHOWN { p { a href="/companies" { (locale.say("page-all-companies", [("count", count.into())])) } } }
+                @if paid.len() > PAID_SHOWN {
+                    p { a href="/companies" { (locale.say("page-all-companies", [("count", count.into())])) } }
+                }
             }
         }
         @if !context.paged(&writing).is_empty() {
@@ -98,13 +118,22 @@ async fn found(context: PageContext) -> Shown {
                 fieldset.part {
                     legend { (locale.word("page-found-writing")) }
                     p { (locale.word("page-found-untick")) }
-                    div.choices { @for (place, one) in context.paged(&writing).iter().enumerate() {
-                        (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle).checked(true).titled(bdi(&one.who.company), register::summary(locale, one)))
-                    } }
+                    div.choices {
+                        @for (place, one) in context.paged(&writing).iter().enumerate() {
+                            (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle)
+                                .checked(true)
+                                .titled(bdi(&one.who.company), register::summary(locale, one)))
+                        }
+                    }
                 }
                 @for one in context.paged(&writing) { input type="hidden" name="shown" value=(one.who.handle); }
-                @if context.skipped() + context.paged(&writing).len() < writing.len() { input type="hidden" name="skipped" value=(context.skipped()); }
-                div.actions { button { (locale.word("page-found-keep")) } button.second name="none" value="true" { (locale.word("page-found-keep-none")) } }
+                @if context.skipped() + context.paged(&writing).len() < writing.len() {
+                    input type="hidden" name="skipped" value=(context.skipped());
+                }
+                div.actions {
+                    button { (locale.word("page-found-keep")) }
+                    button.second name="none" value="true" { (locale.word("page-found-keep-none")) }
+                }
             }
         }
         (context.pager(writing.len()))
@@ -155,22 +184,44 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
                 input type="hidden" name="name" value=(name);
             }
         }
-        @if !list.items.is_empty() { ul.ledger { @for (place, one) in (context.skipped()..).zip(context.paged(&list.items)) {
-            @let known = one.known_as.as_deref();
-            @let pick = with_search(&context, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
-            li {
-                div.row {
-                    a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) { bdi { (hits(&one.company, words)) } }
-                    p.end.until { (locale.word(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" })) }
+        @if !list.items.is_empty() {
+            ul.ledger {
+                @for (place, one) in (context.skipped()..).zip(context.paged(&list.items)) {
+                    @let known = one.known_as.as_deref();
+                    @let pick =
+                        with_search(&context, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
+                    li {
+                        div.row {
+                            a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) {
+                                bdi { (hits(&one.company, words)) }
+                            }
+                            p.end.until {
+                                (locale.word(if known.is_some() {
+                                    "page-directory-known"
+                                } else {
+                                    "page-directory-unknown"
+                                }))
+                            }
+                        }
+                        @let ways: Vec<&str> =
+                            [&one.domain, &one.email, &one.address].into_iter().filter_map(Option::as_deref).collect();
+                        p.small.soft { (bdi(&ways.join(" · ").replace('\n', ", "))) }
+                    }
                 }
-                @let ways: Vec<&str> = [&one.domain, &one.email, &one.address].into_iter().filter_map(Option::as_deref).collect();
-                p.small.soft { (bdi(&ways.join(" · ").replace('\n', ", "))) }
             }
-        } } }
+        }
         (context.pager(list.items.len()))
         form.part method="post" action=(context.to(with_search(&context, "/companies/search").as_str())) {
-            @if listed == 0 { p { (locale.word("page-directory-none")) } } @else { p.soft { (locale.say("companies-updated", [("count", listed.into()), ("day", day.into())])) } }
-            div.actions { button.second[listed > 0] { (locale.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" })) } }
+            @if listed == 0 {
+                p { (locale.word("page-directory-none")) }
+            } @else {
+                p.soft { (locale.say("companies-updated", [("count", listed.into()), ("day", day.into())])) }
+            }
+            div.actions {
+                button.second[listed > 0] {
+                    (locale.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" }))
+                }
+            }
         }
         p { a href=(with_search(&context, "/companies/add").as_str()) { (locale.word("page-directory-by-hand")) } }
     };
@@ -224,17 +275,29 @@ fn add_form(context: &PageContext, sent: &Sent, wrong: &str) -> Response {
                 div.top { h1 { (title) } }
                 @if known.is_empty() {
                     (field("name", "page-register-add-name", "text"))
-                    div.field { label for="has" { (locale.word("page-register-add-has")) " " span.hint { (locale.word("page-register-add-has-how")) } } textarea #has name="has" { (sent.one("has")) } }
+                    div.field {
+                        label for="has" {
+                            (locale.word("page-register-add-has")) " "
+                            span.hint { (locale.word("page-register-add-has-how")) }
+                        }
+                        textarea #has name="has" { (sent.one("has")) }
+                    }
                 }
             }
             fieldset.part {
                 legend { (locale.word("page-register-where")) }
                 p { (locale.word("page-register-where-how")) }
                 (field("email", "companies-thing-email", "email"))
-                div.field { label for="address" { (locale.word("companies-thing-address")) } textarea #address name="address" autocomplete="off" { (sent.one("address")) } }
+                div.field {
+                    label for="address" { (locale.word("companies-thing-address")) }
+                    textarea #address name="address" autocomplete="off" { (sent.one("address")) }
+                }
                 (field("web", "page-register-add-web", "text"))
             }
-            div.actions { button { (locale.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) } a href=(up) { (locale.word("page-not-now")) } }
+            div.actions {
+                button { (locale.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) }
+                a href=(up) { (locale.word("page-not-now")) }
+            }
             input type="hidden" name="known" value=(known);
             @if !known.is_empty() { input type="hidden" name="name" value=(shown); }
         }

@@ -92,7 +92,10 @@ async fn language(context: PageContext) -> Response {
             input type="hidden" name="restore" value="yes";
             @for locale in [english, french] {
                 @let lang = locale.lang().as_str();
-                p lang=(lang) { (locale.word("page-first-before")) " " button.plain form="before" name="lang" value=(lang) { (locale.word("page-first-use-words")) } }
+                p lang=(lang) {
+                    (locale.word("page-first-before")) " "
+                    button.plain form="before" name="lang" value=(lang) { (locale.word("page-first-use-words")) }
+                }
             }
         }
     };
@@ -117,7 +120,12 @@ async fn name(context: PageContext) -> Response {
         form.stack method="post" action=(context.to("/first/name")) {
             div.part {
                 div.top { (step(locale, 1)) h1 { label for="name" { (locale.word("page-first-name")) } } }
-                div.field { input #name name="name" autocomplete="name" required aria-describedby=(if context.said.is_some() { "said where" } else { "where" }) autofocus[context.said.is_some()] value=(known); span.hint #where { (locale.word("page-first-name-where")) } }
+                div.field {
+                    input #name name="name" autocomplete="name" required
+                        aria-describedby=(if context.said.is_some() { "said where" } else { "where" })
+                        autofocus[context.said.is_some()] value=(known);
+                    span.hint #where { (locale.word("page-first-name-where")) }
+                }
             }
             div.actions { button { (locale.word("page-go-on")) } }
         }
@@ -148,10 +156,18 @@ async fn passphrase(context: PageContext) -> Response {
         (context.said_first())
         form.stack method="post" action=(context.to("/first/passphrase")) {
             div.part {
-                div.top { (step(locale, 2)) h1 { (locale.word("page-first-passphrase")) } p.lead { (locale.word("page-first-passphrase-how")) } }
+                div.top {
+                    (step(locale, 2))
+                    h1 { (locale.word("page-first-passphrase")) }
+                    p.lead { (locale.word("page-first-passphrase-how")) }
+                }
                 (Field::new_passphrase(locale, "page-passphrase", context.said.is_some()))
             }
-            section.part { h2 { (locale.word("page-restart-title")) } p { (locale.word("page-restart-what")) } (crate::screens::restart::choice(locale, false)) }
+            section.part {
+                h2 { (locale.word("page-restart-title")) }
+                p { (locale.word("page-restart-what")) }
+                (crate::screens::restart::choice(locale, false))
+            }
             div.actions { button { (locale.word("page-go-on")) } }
         }
     };
@@ -203,7 +219,9 @@ async fn words(context: PageContext) -> Response {
     };
     let locale = &context.locale;
     let content = html! {
-        div.top { (step(locale, 3)) h1 { (locale.word("page-first-words")) } p.lead { (locale.word("page-first-words-why")) } }
+        div.top {
+            (step(locale, 3)) h1 { (locale.word("page-first-words")) } p.lead { (locale.word("page-first-words-why")) }
+        }
         ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
         section.note { h2 { (locale.word("page-first-words-once")) } p { (locale.word("page-first-words-care")) } }
         form.actions action="/first/check" { button { (locale.word("page-first-words-done")) } }
@@ -224,10 +242,19 @@ async fn check(context: PageContext) -> Response {
         (context.said_first())
         form.stack method="post" action=(context.to("/first/check")) {
             div.part {
-                div.top { (step(locale, 4)) h1 { (locale.say("page-first-check", [("one", one), ("two", two), ("three", three)])) } p.lead { (locale.word("page-first-check-why")) } }
+                div.top {
+                    (step(locale, 4))
+                    h1 { (locale.say("page-first-check", [("one", one), ("two", two), ("three", three)])) }
+                    p.lead { (locale.word("page-first-check-why")) }
+                }
                 @for place in asked {
                     @let name = format!("w{}", place + 1);
-                    div.field { label for=(name) { (locale.say("page-first-word", [("number", (place as u64 + 1).into())])) } input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]] aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off" autocapitalize="none" spellcheck="false"; }
+                    div.field {
+                        label for=(name) { (locale.say("page-first-word", [("number", (place as u64 + 1).into())])) }
+                        input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]]
+                            aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
+                            autocapitalize="none" spellcheck="false";
+                    }
                 }
             }
             div.actions { button { (locale.word("page-check")) } }
@@ -252,7 +279,10 @@ async fn checked(context: PageContext, sent: Sent) -> Response {
     }
     start(&context, made, Some(passphrase.clone())).await;
     let failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
-    context.say_next(html! { (context.locale.word("page-first-check-right")) @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } } });
+    context.say_next(html! {
+        (context.locale.word("page-first-check-right"))
+        @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } }
+    });
     go("/first/details")
 }
 
@@ -279,13 +309,19 @@ async fn details(context: PageContext) -> Shown {
         (context.said_first())
         form.stack method="post" action=(context.to("/me")) {
             div.part {
-                div.top { (step(locale, 5)) h1 { (locale.word("page-first-details")) } p.lead { (locale.word("page-first-details-why")) } }
+                div.top {
+                    (step(locale, 5))
+                    h1 { (locale.word("page-first-details")) }
+                    p.lead { (locale.word("page-first-details-why")) }
+                }
                 (field("name", "page-field-name", "text", "name", &name))
                 (crate::screens::today::address_fields(locale, ["", "", ""]))
                 (field("phone", "page-field-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
             }
-            div.actions { button { (locale.word("page-first-details-keep")) } a href="/" { (locale.word("page-later")) } }
+            div.actions {
+                button { (locale.word("page-first-details-keep")) } a href="/" { (locale.word("page-later")) }
+            }
         }
     };
     Ok(context.step(&locale.text("page-first-details", []), &content))
@@ -302,8 +338,16 @@ async fn restore_first(context: PageContext) -> Response {
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
             div.part {
                 div.top { h1 { (locale.word("page-restore-title")) } p.lead { (locale.word("page-restore-lead")) } }
-                div.field { label for="file" { (locale.word("page-restore-file")) } input #file type="file" name="file" required; }
-                div.field { label for="words" { (locale.word("page-restore-words")) } textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" required {} }
+                div.field {
+                    label for="file" { (locale.word("page-restore-file")) }
+                    input #file type="file" name="file" required;
+                }
+                div.field {
+                    label for="words" { (locale.word("page-restore-words")) }
+                    textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
+                        required
+                    {}
+                }
                 (Field::new_passphrase(locale, "page-restore-passphrase", false))
             }
             div.actions { button { (locale.word("page-restore-do")) } }

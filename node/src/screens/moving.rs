@@ -51,7 +51,16 @@ fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
 fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
     let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
     let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
-    html! { @if !left.is_empty() { p { (context.locale.say("page-move-old", [("peers", context.locale.some_of(&left).into()), ("count", left.len().into())])) } } }
+    html! {
+        @if !left.is_empty() {
+            p {
+                (context.locale.say(
+                    "page-move-old",
+                    [("peers", context.locale.some_of(&left).into()), ("count", left.len().into())],
+                ))
+            }
+        }
+    }
 }
 
 async fn first(context: PageContext) -> Shown {
@@ -67,16 +76,32 @@ async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
     let by_letter = letters::choices(context, &following).await?;
     let content = html! {
         (back("/", locale.word("page-place-today")))
-        div.top { h1 { (locale.word("page-move-title")) } p.lead hidden[now.is_empty()] { (locale.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
+        div.top {
+            h1 { (locale.word("page-move-title")) }
+            p.lead hidden[now.is_empty()] {
+                (locale.word("page-move-now")) " "
+                @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
+            }
+        }
         form.stack method="post" action=(context.to("/move")) {
             div.part { (address_fields(locale, typed)) }
             section.part hidden[holders.is_empty() && !by_letter.0.is_empty()] {
                 h2 { (locale.say("page-move-who", [("count", holders.len().into())])) }
-                ul.ledger { @for holding in context.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } } } } }
+                ul.ledger {
+                    @for holding in context.paged(&holders) {
+                        li {
+                            div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } }
+                        }
+                    }
+                }
                 (context.pager(holders.len()))
                 (keep_the_old(context, &lent, &paths, &holders))
                 @if let Some(holding) = holders.first() {
-                    @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths) } else { "/companies".to_owned() };
+                    @let path = if holders.len() == 1 {
+                        take_back_path(&holding.peer, &paths)
+                    } else {
+                        "/companies".to_owned()
+                    };
                     p { (locale.word("page-move-not-know")) " " a href=(path) { (locale.word("page-move-take-back")) } }
                 }
             }
@@ -120,17 +145,44 @@ async fn sent(context: PageContext) -> Shown {
     let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {
         div.top {
-            @if holders.is_empty() && !by_letter.is_empty() { h1 { (locale.say("letter-move-title", [("count", by_letter.len().into())])) } }
-            @else if holders.is_empty() && !unaddressed.is_empty() { h1 { (locale.word("letter-move-saved")) } }
-            @else { h1 { (locale.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
-            p.lead { @if holders.is_empty() { span.yours { (address(&context, &mine)) } } @else { mark.yours { (address(&context, &mine)) } } }
+            @if holders.is_empty() && !by_letter.is_empty() {
+                h1 { (locale.say("letter-move-title", [("count", by_letter.len().into())])) }
+            } @else if holders.is_empty() && !unaddressed.is_empty() {
+                h1 { (locale.word("letter-move-saved")) }
+            } @else {
+                h1 {
+                    (locale.say(
+                        if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" },
+                        [("have", have.into()), ("count", holders.len().into())],
+                    ))
+                }
+            }
+            p.lead {
+                @if holders.is_empty() {
+                    span.yours { (address(&context, &mine)) }
+                } @else {
+                    mark.yours { (address(&context, &mine)) }
+                }
+            }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
             @for holding in context.paged(&holders) {
                 li {
-                    div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (locale.word("page-moved-has")) } } @else { (locale.word("page-moved-waits")) } } }
+                    div.row {
+                        h2.name { (company(&holding.peer)) }
+                        p.end {
+                            @if has_it(&holding.peer) {
+                                span.best { (locale.word("page-moved-has")) }
+                            } @else {
+                                (locale.word("page-moved-waits"))
+                            }
+                        }
+                    }
                     @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.online) {
-                        @let since = view(&holding.peer).and_then(|peer| time(&peer.last_seen)).map(|at| locale.since(at)).unwrap_or_default();
+                        @let since = view(&holding.peer)
+                            .and_then(|peer| time(&peer.last_seen))
+                            .map(|at| locale.since(at))
+                            .unwrap_or_default();
                         p { (locale.say("page-moved-away", [("since", since.into())])) }
                     }
                 }
@@ -138,10 +190,14 @@ async fn sent(context: PageContext) -> Shown {
             @for row in unaddressed.iter().chain(&by_letter) { (row) }
         }
         (context.pager(holders.len())) (old)
-        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {
+        @let is_left = |one: &&Holding| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err();
+        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(is_left) {
             p { a href=(correct_path(peer, ME)) { (locale.about("letter-send-details", peer)) } }
         }
-        div.actions { a.button href="/" { (locale.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } } }
+        div.actions {
+            a.button href="/" { (locale.word("page-back-today")) }
+            @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } }
+        }
     };
     Ok(context.question(Tab::Today, &locale.text("page-move-title", []), &content))
 }

@@ -25,12 +25,21 @@ pub fn setting(context: &PageContext) -> Markup {
     let (locale, chosen) = (&context.locale, context.page.uses_keyring());
     html! {
         li {
-            h3 { (locale.word("page-restart-title")) } p { (locale.word(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
+            h3 { (locale.word("page-restart-title")) }
+            p { (locale.word(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
             details {
                 summary { (locale.word("page-change-it")) }
                 form.opened method="post" action=(context.to("/settings/restart")) {
                     (choice(locale, chosen))
-                    @if !chosen { (Field { name: "pass", label: locale.word("page-passphrase"), kind: "password", complete: "current-password", value: "" }) }
+                    @if !chosen {
+                        (Field {
+                            name: "pass",
+                            label: locale.word("page-passphrase"),
+                            kind: "password",
+                            complete: "current-password",
+                            value: "",
+                        })
+                    }
                     div.actions { button { (locale.word("page-save")) } }
                 }
             }
@@ -55,5 +64,10 @@ async fn change(context: PageContext, sent: Sent) -> Shown {
     } else {
         (!page.set_keyring(None).await).then_some("page-keyring-stays")
     };
-    Ok(context.tell("/settings", html! { span.late[wrong.is_some()].best[wrong.is_none()] { (context.locale.word(wrong.unwrap_or("page-saved"))) } }))
+    Ok(context.tell(
+        "/settings",
+        html! {
+            span.late[wrong.is_some()].best[wrong.is_none()] { (context.locale.word(wrong.unwrap_or("page-saved"))) }
+        },
+    ))
 }

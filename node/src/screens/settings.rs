@@ -57,18 +57,49 @@ async fn settings(context: PageContext) -> Shown {
         .and_then(|problem| locale.terminal(&problem.id, &Facts::none()));
     let content = html! {
         div.top {
-            h1 { @if problem.is_some() { (locale.say("page-checked-title", [("count", 1_u64.into())])) } @else { (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" })) } }
+            h1 {
+                @if problem.is_some() {
+                    (locale.say("page-checked-title", [("count", 1_u64.into())]))
+                } @else {
+                    (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
+                }
+            }
             @if is_old {
-                p.lead { @match days { Some(days) => (locale.say("page-copy-days", [("count", days.into())])), None => (locale.word("page-copy-never")) } }
-                form.actions method="post" action=(context.to("/settings/copy")) { button { (locale.word("page-copy-do")) } }
+                p.lead {
+                    @match days {
+                        Some(days) => (locale.say("page-copy-days", [("count", days.into())])),
+                        None => (locale.word("page-copy-never")),
+                    }
+                }
+                form.actions method="post" action=(context.to("/settings/copy")) {
+                    button { (locale.word("page-copy-do")) }
+                }
             }
         }
         section.part {
             h2 { (locale.word("page-settings-doing")) }
             ul.ledger {
-                li { div.row { span { (locale.word("page-settings-runs")) } span.end { span.best { (locale.since(began)) } } } }
-                li { div.row { span { (locale.word("page-settings-companies")) } span.end { (locale.say("page-settings-online", [("online", online.into()), ("count", paired.into())])) } } }
-                li { div.row { span { (locale.word("page-settings-copied")) } span.end.late[is_old] { @match copied { Some(at) => (locale.moment(at)), None => (locale.word("page-never")) } } } }
+                li {
+                    div.row {
+                        span { (locale.word("page-settings-runs")) } span.end { span.best { (locale.since(began)) } }
+                    }
+                }
+                li {
+                    div.row {
+                        span { (locale.word("page-settings-companies")) }
+                        span.end {
+                            (locale.say("page-settings-online", [("online", online.into()), ("count", paired.into())]))
+                        }
+                    }
+                }
+                li {
+                    div.row {
+                        span { (locale.word("page-settings-copied")) }
+                        span.end.late[is_old] {
+                            @match copied { Some(at) => (locale.moment(at)), None => (locale.word("page-never")) }
+                        }
+                    }
+                }
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
             p { a href="/settings/check" { (locale.word("page-settings-check")) } }
@@ -84,11 +115,17 @@ async fn settings(context: PageContext) -> Shown {
                     h3 { (locale.word("page-words-word")) } p { (locale.word("page-words-what")) }
                     details {
                         summary { (locale.word("page-words-check")) }
-                        form.opened method="post" action=(context.to("/settings/words")) { (words_field(&context, "", false)) div.actions { button { (locale.word("page-check")) } } }
+                        form.opened method="post" action=(context.to("/settings/words")) {
+                            (words_field(&context, "", false)) div.actions { button { (locale.word("page-check")) } }
+                        }
                     }
                 }
                 @if context.is_protected() { (super::restart::setting(&context)) }
-                li { h3 { (locale.word("page-lock")) } p { (locale.word("page-lock-what")) } form method="post" action=(context.to("/lock")) { button.second { (locale.word("page-lock-now")) } } }
+                li {
+                    h3 { (locale.word("page-lock")) }
+                    p { (locale.word("page-lock-what")) }
+                    form method="post" action=(context.to("/lock")) { button.second { (locale.word("page-lock-now")) } }
+                }
             }
         }
         form.part method="post" action=(context.to("/settings/language")) {
@@ -96,18 +133,31 @@ async fn settings(context: PageContext) -> Shown {
                 legend { (locale.word("page-first-language-word")) }
                 div.choices {
                     @for (lang, name) in [(Lang::English, "English"), (Lang::French, "Français")] {
-                        div.choice { input type="radio" name="lang" id=(lang.as_str()) value=(lang.as_str()) checked[lang == locale.lang()]; label for=(lang.as_str()) lang=(lang.as_str()) { (name) } }
+                        div.choice {
+                            input type="radio" name="lang" id=(lang.as_str()) value=(lang.as_str())
+                                checked[lang == locale.lang()];
+                            label for=(lang.as_str()) lang=(lang.as_str()) { (name) }
+                        }
                     }
                 }
             }
             div.actions { button.second { (locale.word("page-language-use")) } }
         }
         section.part {
-            h2 { (locale.word("page-copy-title")) } p { (locale.word("page-copy-what")) } form method="post" action=(context.to("/settings/copy")) { button.plain { (locale.word("page-copy-do")) } }
+            h2 { (locale.word("page-copy-title")) }
+            p { (locale.word("page-copy-what")) }
+            form method="post" action=(context.to("/settings/copy")) { button.plain { (locale.word("page-copy-do")) } }
         }
         section.part {
-            h2 { (locale.word("page-leaving")) } p { (locale.word("page-leaving-what")) } p { a href="/settings/everything" { (locale.word("page-leaving-do")) } }
-            @for (wanted, id) in [("vcard", "page-export-contacts"), ("ics", "page-export-events"), ("csv&kind=transaction", "page-export-payments"), ("csv&kind=consumption", "page-export-energy")] {
+            h2 { (locale.word("page-leaving")) }
+            p { (locale.word("page-leaving-what")) }
+            p { a href="/settings/everything" { (locale.word("page-leaving-do")) } }
+            @for (wanted, id) in [
+                ("vcard", "page-export-contacts"),
+                ("ics", "page-export-events"),
+                ("csv&kind=transaction", "page-export-payments"),
+                ("csv&kind=consumption", "page-export-energy"),
+            ] {
                 p { a href={ "/settings/everything?format=" (wanted) } { (locale.word(id)) } }
             }
         }
@@ -118,7 +168,13 @@ async fn settings(context: PageContext) -> Shown {
 fn passphrase_form(context: &PageContext) -> Markup {
     html! {
         form.opened method="post" action=(context.to("/settings/passphrase")) {
-            (Field { name: "old", label: context.locale.word("page-passphrase-now"), kind: "password", complete: "current-password", value: "" })
+            (Field {
+                name: "old",
+                label: context.locale.word("page-passphrase-now"),
+                kind: "password",
+                complete: "current-password",
+                value: "",
+            })
             (Field::new_passphrase(&context.locale, "page-passphrase-new", false))
             div.actions { button { (context.locale.word("page-change-it")) } }
         }
@@ -139,7 +195,11 @@ fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
     html! {
         div.field {
             label for="words" { (context.locale.word("page-restore-words")) }
-            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")] { (typed) }
+            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
+                autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
+            {
+                (typed)
+            }
         }
     }
 }
@@ -176,7 +236,12 @@ async fn check(context: PageContext) -> Shown {
                     p { b { (said) } }
                 }
             }
-            li { div.row { span { (locale.say("page-checked-others", [("count", (checks.len() - bad).into())])) } span.end { span.best { (locale.word("page-checked-well")) } } } }
+            li {
+                div.row {
+                    span { (locale.say("page-checked-others", [("count", (checks.len() - bad).into())])) }
+                    span.end { span.best { (locale.word("page-checked-well")) } }
+                }
+            }
         }
     };
     Ok(context.screen(Tab::Settings, &locale.text("page-place-settings", []), &content))
@@ -262,7 +327,8 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
                 div.field {
                     label for="pass" { (locale.word("page-passphrase")) }
                     @if let Some(wrong) = wrong_pass { p.late #said { (locale.word(wrong)) } }
-                    input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words] aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
+                    input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
+                        aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
                 }
             }
             div.actions { button { (locale.word("page-open")) } }

@@ -66,10 +66,15 @@ async fn today(context: PageContext) -> Shown {
         (doubts)
         @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
         @if !rest.is_empty() {
-            details { summary { (locale.say("page-today-more", [("count", rest.len().into())])) } ul.needs { @for item in rest { (item) } } }
+            details {
+                summary { (locale.say("page-today-more", [("count", rest.len().into())])) }
+                ul.needs { @for item in rest { (item) } }
+            }
         }
         (all_asks(locale, &asks))
-        @if !is_complete { p.soft { (locale.word("page-today-incomplete")) " " a href="/" { (locale.word("page-look-again")) } } }
+        @if !is_complete {
+            p.soft { (locale.word("page-today-incomplete")) " " a href="/" { (locale.word("page-look-again")) } }
+        }
     };
     let content = html! {
         div.top { p.soft { (locale.today()) } h1 { (locale.say("page-today-title", greeting)) } }
@@ -77,28 +82,36 @@ async fn today(context: PageContext) -> Shown {
             (first)
             @if is_complete { p.soft { (locale.word("page-today-nothing-else")) } }
             (ways(locale))
-        } @else { div.sides {
-            div.stack {
-                (first)
-                section.part {
-                    h2 { (locale.word("page-happened-short")) }
-                    @if events.is_empty() { p { (locale.word("page-happened-nothing")) } }
-                    (happened::list(&events))
-                    p { a href="/happened" { (locale.word("page-happened-title")) } }
-                }
-            }
-            aside.part aria-labelledby="now" {
-                h2 #now { (locale.word("page-who-has-what")) }
-                @if holdings.is_empty() { p { (locale.word("page-companies-none")) } }
-                ul.ledger {
-                    @for holding in holdings.iter().take(HOLDERS_SHOWN) {
-                        li { (company(&holding.peer)) span.small.soft { (things_until(locale, holding)) } }
+        } @else {
+            div.sides {
+                div.stack {
+                    (first)
+                    section.part {
+                        h2 { (locale.word("page-happened-short")) }
+                        @if events.is_empty() { p { (locale.word("page-happened-nothing")) } }
+                        (happened::list(&events))
+                        p { a href="/happened" { (locale.word("page-happened-title")) } }
                     }
                 }
-                @if holdings.len() > HOLDERS_SHOWN { p { a href="/companies" { (locale.say("page-all-companies", [("count", holdings.len().into())])) } } }
-                @if has_address && !holdings.is_empty() { p.small.soft { (locale.word("page-moving")) } }
+                aside.part aria-labelledby="now" {
+                    h2 #now { (locale.word("page-who-has-what")) }
+                    @if holdings.is_empty() { p { (locale.word("page-companies-none")) } }
+                    ul.ledger {
+                        @for holding in holdings.iter().take(HOLDERS_SHOWN) {
+                            li { (company(&holding.peer)) span.small.soft { (things_until(locale, holding)) } }
+                        }
+                    }
+                    @if holdings.len() > HOLDERS_SHOWN {
+                        p {
+                            a href="/companies" {
+                                (locale.say("page-all-companies", [("count", holdings.len().into())]))
+                            }
+                        }
+                    }
+                    @if has_address && !holdings.is_empty() { p.small.soft { (locale.word("page-moving")) } }
+                }
             }
-        } }
+        }
     };
     Ok(context.screen(Tab::Today, &locale.text("page-place-today", []), &content))
 }
@@ -121,7 +134,9 @@ fn begin(context: &PageContext, name: &str) -> Response {
     let content = html! {
         div.top {
             p.soft { (locale.today()) }
-            h1 { (locale.say("page-begin-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) }
+            h1 {
+                (locale.say("page-begin-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())]))
+            }
             p.lead { (locale.word("page-begin-lead")) }
         }
         form.part method="post" action=(context.to("/me")) {
@@ -153,7 +168,11 @@ pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> M
 fn what_now(context: &PageContext, name: &str) -> Response {
     let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (locale.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())])) } }
+        div.top {
+            h1 {
+                (locale.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())]))
+            }
+        }
         (ways(locale))
         p.soft { (locale.word("page-now-no-hurry")) }
     };
@@ -163,8 +182,14 @@ fn what_now(context: &PageContext, name: &str) -> Response {
 fn ways(locale: &Locale) -> Markup {
     html! {
         ul.ledger {
-            li { h2.name { a href="/import" { (locale.word("page-now-import")) } } p { (locale.word("page-now-import-how")) } }
-            li { h2.name { a href="/connect" { (locale.word("page-now-connect")) } } p { (locale.word("page-now-connect-how")) } }
+            li {
+                h2.name { a href="/import" { (locale.word("page-now-import")) } }
+                p { (locale.word("page-now-import-how")) }
+            }
+            li {
+                h2.name { a href="/connect" { (locale.word("page-now-connect")) } }
+                p { (locale.word("page-now-connect-how")) }
+            }
         }
     }
 }

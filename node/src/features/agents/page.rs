@@ -113,7 +113,14 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
                     @for (agent, week) in agents.iter().zip(&weeks) {
                         li {
                             h3.name { a href=(path(&agent.agent, "")) { (bdi(&agent.agent)) } }
-                            p { (locale.say("agent-read", [("peer", (&agent.agent).into()), ("count", week.things_read().into())])) ". " (week.holding(locale)) }
+                            p {
+                                (locale.say(
+                                    "agent-read",
+                                    [("peer", (&agent.agent).into()), ("count", week.things_read().into())],
+                                ))
+                                ". "
+                                (week.holding(locale))
+                            }
                         }
                     }
                 }
@@ -151,13 +158,26 @@ fn form(context: &PageContext, sent: &Sent, mistake: Option<Markup>) -> Response
             fieldset.part {
                 legend { (locale.word("agent-where")) }
                 div.choices {
-                    @for (place, title, hint) in [("here", "agent-here", "agent-here-means"), ("there", "agent-there", "agent-there-means")] {
-                        (Choice::new("radio", "where", place, place).required(true).checked(sent.one("where") == place).titled(locale.word(title), locale.word(hint)))
+                    @for (place, title, hint) in [
+                        ("here", "agent-here", "agent-here-means"),
+                        ("there", "agent-there", "agent-there-means"),
+                    ] {
+                        (Choice::new("radio", "where", place, place)
+                            .required(true)
+                            .checked(sent.one("where") == place)
+                            .titled(locale.word(title), locale.word(hint)))
                     }
                 }
-                (field("whose", html! { (locale.word("agent-whose")) " " span.hint { (locale.word("agent-whose-why")) } }))
+                (field(
+                    "whose",
+                    html! { (locale.word("agent-whose")) " " span.hint { (locale.word("agent-whose-why")) } },
+                ))
             }
-            section.part { h2 { (locale.word("agent-more-often")) } p { (locale.word("agent-more-often-when")) } (passphrase(locale, None, mistake)) }
+            section.part {
+                h2 { (locale.word("agent-more-often")) }
+                p { (locale.word("agent-more-often-when")) }
+                (passphrase(locale, None, mistake))
+            }
             div.actions { button { (locale.word("page-go-on")) } a href="/companies" { (locale.word("page-not-now")) } }
         }
     };
@@ -165,7 +185,8 @@ fn form(context: &PageContext, sent: &Sent, mistake: Option<Markup>) -> Response
 }
 
 async fn add(context: PageContext, sent: Sent) -> Shown {
-    let request = json!({ "name": sent.one("name"), "runs_at": if sent.one("where") == "here" { HERE } else { sent.one("whose") } });
+    let runs_at = if sent.one("where") == "here" { HERE } else { sent.one("whose") };
+    let request = json!({ "name": sent.one("name"), "runs_at": runs_at });
     match context.post_proved::<AgentJson>(&Url::new("/v1/agents"), request, sent.exact("pass")).await {
         Ok(added) => {
             context.wake();
@@ -185,17 +206,38 @@ async fn lines(context: PageContext, name: String) -> Shown {
         section.part {
             h2 { (locale.word("agent-lines-file")) }
             (block(&file))
-            details { summary { (locale.word("agent-lines-where")) } div.opened { p { (locale.word("agent-lines-where-is")) } p { (locale.word("agent-lines-code")) } (block(&code)) } }
-            details { summary { (locale.word("agent-lines-typed")) } div.opened { p { (locale.word("agent-lines-terminal")) } (block(&claude)) (block(&codex)) } }
+            details {
+                summary { (locale.word("agent-lines-where")) }
+                div.opened {
+                    p { (locale.word("agent-lines-where-is")) } p { (locale.word("agent-lines-code")) } (block(&code))
+                }
+            }
+            details {
+                summary { (locale.word("agent-lines-typed")) }
+                div.opened { p { (locale.word("agent-lines-terminal")) } (block(&claude)) (block(&codex)) }
+            }
         }
         ol.way aria-live="polite" {
-            li { b { (locale.word("agent-ready")) } span.soft { (time_text::parse_rfc3339(&agent.since).map(|at| locale.moment(at)).unwrap_or_default()) } }
-            @if !agent.seen { li.now data-wait { b { (locale.about("agent-waiting", &name)) } span.soft { (locale.word("agent-lines-restart")) } } }
-            li.ahead[!agent.seen] { b { (locale.word("agent-connected")) } span.soft { (locale.word("agent-connected-then")) } }
+            li {
+                b { (locale.word("agent-ready")) }
+                span.soft { (time_text::parse_rfc3339(&agent.since).map(|at| locale.moment(at)).unwrap_or_default()) }
+            }
+            @if !agent.seen {
+                li.now data-wait {
+                    b { (locale.about("agent-waiting", &name)) } span.soft { (locale.word("agent-lines-restart")) }
+                }
+            }
+            li.ahead[!agent.seen] {
+                b { (locale.word("agent-connected")) } span.soft { (locale.word("agent-connected-then")) }
+            }
         }
         div.actions {
-            @if agent.seen { a.button href=(path(&name, "")) { (locale.word("page-go-on")) } }
-            @else { a.button href=(path(&name, "/lines")) { (locale.word("page-look-again")) } a href=(path(&name, "")) { (locale.word("page-not-now")) } }
+            @if agent.seen {
+                a.button href=(path(&name, "")) { (locale.word("page-go-on")) }
+            } @else {
+                a.button href=(path(&name, "/lines")) { (locale.word("page-look-again")) }
+                a href=(path(&name, "")) { (locale.word("page-not-now")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("agent-lines", []), &content))
@@ -215,7 +257,16 @@ async fn one(context: PageContext, name: String) -> Shown {
             h1 { (locale.say("agent-read", [("peer", (&name).into()), ("count", week.things_read().into())])) }
             p.lead { (week.holding(locale)) " " (goes_to(locale, &agent.runs_at)) }
             @for ask in asks.iter().filter(|ask| ask.state == "open") {
-                p { b { (locale.say("page-company-asks", [("peer", (&name).into()), ("count", ask.selectors.len().into())])) ". " } a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) } }
+                p {
+                    b {
+                        (locale.say(
+                            "page-company-asks",
+                            [("peer", (&name).into()), ("count", ask.selectors.len().into())],
+                        ))
+                        ". "
+                    }
+                    a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) }
+                }
             }
         }
         @if let Some(why) = &agent.cut_off { p.note.bad { (locale.word(why)) } }
@@ -223,29 +274,41 @@ async fn one(context: PageContext, name: String) -> Shown {
             section.part {
                 dl.record {
                     @for value in &values {
-                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read.path == value.path).filter_map(|read| time(&read.at)));
+                        @let reads = Vec::from_iter(
+                            week.reads.iter().filter(|read| read.path == value.path).filter_map(|read| time(&read.at)),
+                        );
                         @let last = reads.last().map(|at| locale.moment(*at)).unwrap_or_default();
                         div {
                             dt { (bdi(&selector_label(locale, &value.path))) }
                             dd.value { (marked(handed(&value.value))) }
-                            dd.small.soft { (locale.say("agent-read-at", [("count", reads.len().into()), ("when", last.into())])) }
+                            dd.small.soft {
+                                (locale.say("agent-read-at", [("count", reads.len().into()), ("when", last.into())]))
+                            }
                         }
                     }
                 }
-                form.actions method="post" action=(context.to(&path(&name, "/take-back"))) { button.second { (locale.say("agent-take-back", [("count", week.has.len().into())])) } }
+                form.actions method="post" action=(context.to(&path(&name, "/take-back"))) {
+                    button.second { (locale.say("agent-take-back", [("count", week.has.len().into())])) }
+                }
             }
         }
         @if !days.is_empty() {
             section.part {
                 h2 { (locale.word("agent-days")) }
-                ul.happened { @for (at, line) in &days { li { time datetime=(time_text::rfc3339(*at)) { (locale.moment(*at)) } div { p { (line) } } } } }
+                ul.happened {
+                    @for (at, line) in &days {
+                        li { time datetime=(time_text::rfc3339(*at)) { (locale.moment(*at)) } div { p { (line) } } }
+                    }
+                }
             }
         }
         p { a href=(path(&name, "/lines")) { (locale.word("agent-lines-again")) } }
         section.note {
             h2 { (locale.about("agent-end", &name)) }
             p { (locale.word("agent-end-means")) " " (may_keep(locale, &agent.runs_at)) }
-            form method="post" action=(context.to(&path(&name, "/end"))) { button.second { (locale.word("agent-end-do")) } }
+            form method="post" action=(context.to(&path(&name, "/end"))) {
+                button.second { (locale.word("agent-end-do")) }
+            }
         }
     };
     Ok(context.screen(Tab::Companies, &name, &content))

@@ -63,13 +63,22 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
                     @for (place, path) in paths.iter().enumerate() {
                         @let value = value(detail, path);
                         @let is_delicate = ask.selectors[place].delicate;
-                        @let is_ticked = value.is_some() && sent.map_or(!is_delicate, |sent| sent.all("lend").contains(path));
+                        @let is_ticked =
+                            value.is_some() && sent.map_or(!is_delicate, |sent| sent.all("lend").contains(path));
                         div.item {
-                            input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked] disabled[value.is_none()];
+                            input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked]
+                                disabled[value.is_none()];
                             label for={ "thing" (place) } {
                                 span.what { (bdi(&selector_label(locale, path))) } " "
-                                @if let Some(value) = value { span.value { (marked(value)) } " " span.stays { (locale.word(if is_delicate { "page-ask-delicate" } else { "agent-stays" })) } }
-                                @else { span.soft { (locale.word("agent-missing")) } }
+                                @if let Some(value) = value {
+                                    span.value { (marked(value)) }
+                                    " "
+                                    span.stays {
+                                        (locale.word(if is_delicate { "page-ask-delicate" } else { "agent-stays" }))
+                                    }
+                                } @else {
+                                    span.soft { (locale.word("agent-missing")) }
+                                }
                             }
                         }
                     }
@@ -86,15 +95,22 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
             fieldset.part {
                 legend { (locale.word("agent-how-long")) }
                 div.choices {
-                    @let hour = locale.say("agent-hour", [minutes(), ("until", locale.clock(time_text::now().after(span)).into())]);
+                    @let hour = locale
+                        .say("agent-hour", [minutes(), ("until", locale.clock(time_text::now().after(span)).into())]);
                     (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, locale.word("agent-hour-then")))
                     @if let Some(end) = longer(locale, detail) {
-                        @let until = locale.say(if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" }, [("until", when(locale, end).into())]);
+                        @let until = locale.say(
+                            if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" },
+                            [("until", when(locale, end).into())],
+                        );
                         (Choice::new("radio", "span", "u2", "longer").titled(until, locale.word("agent-longer-then")))
                     }
                 }
             }
-            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("agent-any-time")) " " (may_keep(locale, runs_at)) } }
+            section.note {
+                h2 { (locale.word("page-ask-cannot-undo")) }
+                p { (locale.word("agent-any-time")) " " (may_keep(locale, runs_at)) }
+            }
             div.part {
                 (passphrase(locale, Some("agent-passphrase-why"), mistake))
                 div.actions {
@@ -121,12 +137,18 @@ fn once_more(
     let content = html! {
         (back(&format!("/asks/{id}"), locale.word("agent-back")))
         div.top { h1 { (locale.say("agent-longer-ask", title())) } p.lead { (goes_to(locale, runs_at(detail))) } }
-        dl.record { @for path in sent.all("lend") { (lent_row(&selector_label(locale, path), value(detail, path).unwrap_or_default())) } }
+        dl.record {
+            @for path in sent.all("lend") {
+                (lent_row(&selector_label(locale, path), value(detail, path).unwrap_or_default()))
+            }
+        }
         form.part method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
             @for path in sent.all("lend") { input type="hidden" name="lend" value=(path); }
             input type="hidden" name="until" value=(time_text::rfc3339(end));
             (passphrase(locale, None, mistake))
-            div.actions { button { (locale.word("agent-longer-do")) } a href={ "/asks/" (id) } { (locale.word("page-not-now")) } }
+            div.actions {
+                button { (locale.word("agent-longer-do")) } a href={ "/asks/" (id) } { (locale.word("page-not-now")) }
+            }
         }
     };
     context.question(Tab::Companies, &locale.text("agent-longer-ask", title()), &content)

@@ -39,7 +39,9 @@ pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) 
     let label =
         html! { (locale.word("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.word(hint)) } } };
     let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
-    html! { @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some())) }
+    html! {
+        @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some()))
+    }
 }
 
 /// What a form says when the node refuses it.

@@ -193,16 +193,20 @@ impl Caller {
         }
         let command = Command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
         let Answer::Asked { ask, .. } = self.run(command).await? else { return Err(FAILED) };
-        Ok(
-            json!({ "ask": ask, "next": "Tell the person that a question waits in Allod. They answer there, not in this chat. Then call lent." }),
-        )
+        Ok(json!({
+            "ask": ask,
+            "next": "Tell the person that a question waits in Allod. They answer there, not in this chat. \
+                Then call lent.",
+        }))
     }
 
     async fn lent(&self) -> Result<Value, Denied> {
         let (asks, loans) = self.borrowed().await?;
         let asks = asks.iter().enumerate().filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
         let asks = asks.map(|(_, ask)| json!({ "ask": ask.ask, "state": ask.state.as_str() }));
-        let fields = loans.iter().map(|loan| json!({ "field": loan.field, "purpose": loan.purpose.as_str(), "until": loan.until.map(known_time) }));
+        let fields = loans.iter().map(|loan| {
+        json!({ "field": loan.field, "purpose": loan.purpose.as_str(), "until": loan.until.map(known_time) })
+        });
         Ok(json!({ "asks": Vec::from_iter(asks), "fields": Vec::from_iter(fields) }))
     }
 
@@ -224,7 +228,8 @@ impl Caller {
             let Answer::Fields(fields) = self.run(get).await? else { return Err(FAILED) };
             // The source itself names a file or a company, which was not lent.
             let own = self.api.ask(Command::get(paths, None)).await?;
-            let is_typed = matches!(own, Answer::Fields(own) if own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED));
+            let is_typed = matches!(own, Answer::Fields(own)
+                if own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED));
             values.extend(fields.iter().map(|field| {
                 let (value, source) =
                     (handed(&allod_formats::json::to_json(&field.value)), if is_typed { "typed" } else { "imported" });

@@ -72,7 +72,8 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
         return Err(CliError::usage("cli-nothing-asked", Facts::none()));
     }
     let request = forms::without_nulls(json!({
-        "peer": args.peer, "selectors": args.paths, "optional": args.optional, "purpose": forms::purpose(&args.purpose)?,
+        "peer": args.peer, "selectors": args.paths, "optional": args.optional,
+        "purpose": forms::purpose(&args.purpose)?,
         "reason": args.reason, "benefit": args.benefit, "until": forms::end(session, args.until.as_deref())?,
         "terms": args.terms, "mode": args.mode,
     }));

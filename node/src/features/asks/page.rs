@@ -66,10 +66,15 @@ async fn all(context: PageContext) -> Shown {
         div.top { h1 { (locale.say("page-asks-title", [("count", asks.len().into())])) } }
         ul.ledger {
             @for ask in context.paged(&asks) {
-                li { div.row {
-                    h2.name { a href={ "/asks/" (ask.ask) } { (asks_title(locale, ask)) } }
-                    p.end.until { (tally(things(locale, ask, &[]).len())) (time(&ask.at).map(|at| locale.moment(at)).unwrap_or_default()) }
-                } }
+                li {
+                    div.row {
+                        h2.name { a href={ "/asks/" (ask.ask) } { (asks_title(locale, ask)) } }
+                        p.end.until {
+                            (tally(things(locale, ask, &[]).len()))
+                            (time(&ask.at).map(|at| locale.moment(at)).unwrap_or_default())
+                        }
+                    }
+                }
             }
         }
         (context.pager(asks.len()))
@@ -111,7 +116,10 @@ async fn one(context: PageContext, id: String) -> Shown {
                     br; (locale.say("page-ask-reason", [("reason", reason.into())]))
                 }
             }
-            p.soft { (crate::features::domain::page::identity(locale, &view)) " " (locale.say("page-ask-words", [("day", connected.into())])) }
+            p.soft {
+                (crate::features::domain::page::identity(locale, &view)) " "
+                (locale.say("page-ask-words", [("day", connected.into())]))
+            }
         }
         (crate::features::rules::page::flags(locale, &detail.flags))
         (write_down(&context, &id, missing, &detail, &mine))
@@ -120,15 +128,21 @@ async fn one(context: PageContext, id: String) -> Shown {
                 legend { (locale.about("page-ask-exactly", peer)) }
                 p { (locale.word("page-ask-untick")) }
                 div.asked {
-                    @for (place, (thing, needed)) in things.iter().enumerate() { (item(locale, ask, peer, place, thing, *needed)) }
+                    @for (place, (thing, needed)) in things.iter().enumerate() {
+                        (item(locale, ask, peer, place, thing, *needed))
+                    }
                 }
             }
             (until(locale, ask, peer))
             (terms::page::in_ask(locale, &detail))
-            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-ask-may-remember", peer)) } }
+            section.note {
+                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-ask-may-remember", peer)) }
+            }
             div.actions {
                 button.counts { (locale.word("page-ask-lend")) }
-                button.second formnovalidate formaction=(context.to(&format!("/asks/{id}/no"))) { (locale.word("page-ask-no")) }
+                button.second formnovalidate formaction=(context.to(&format!("/asks/{id}/no"))) {
+                    (locale.word("page-ask-no"))
+                }
                 a href="/" { (locale.word("page-ask-later")) }
             }
         }
@@ -141,12 +155,32 @@ fn item(locale: &Locale, ask: &AskJson, peer: &str, place: usize, thing: &Thing,
     let id = format!("thing{place}");
     html! {
         div.item {
-            input type="checkbox" id=(id) name="lend" value=(thing.selectors.join(" ")) checked[needed && !thing.is_delicate() && !thing.value.is_empty()];
+            input type="checkbox" id=(id) name="lend" value=(thing.selectors.join(" "))
+                checked[needed && !thing.is_delicate() && !thing.value.is_empty()];
             label for=(id) {
-                span.what { (bdi(&thing.label)) " " @if needed { b { (locale.word("page-ask-needed")) } } @else { span { (locale.word("page-ask-choice")) } } }
-                " " span.value { @if thing.value.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&thing.value)) } }
-                " " span.stays {
-                    @if needed { (locale.about("page-ask-stays-needed", peer)) } @else { (locale.word("page-ask-stays")) }
+                span.what {
+                    (bdi(&thing.label)) " "
+                    @if needed {
+                        b { (locale.word("page-ask-needed")) }
+                    } @else {
+                        span { (locale.word("page-ask-choice")) }
+                    }
+                }
+                " "
+                span.value {
+                    @if thing.value.is_empty() {
+                        span.soft { (locale.word("page-value-none")) }
+                    } @else {
+                        (marked(&thing.value))
+                    }
+                }
+                " "
+                span.stays {
+                    @if needed {
+                        (locale.about("page-ask-stays-needed", peer))
+                    } @else {
+                        (locale.word("page-ask-stays"))
+                    }
                     @if thing.is_delicate() { " " (locale.word("page-ask-delicate")) }
                     @if let Some(benefit) = ask.benefit.as_deref().filter(|benefit| !needed && !benefit.is_empty()) {
                         " " (locale.say("page-ask-benefit", [("peer", peer.into()), ("benefit", benefit.into())]))
@@ -201,20 +235,33 @@ fn until(locale: &Locale, ask: &AskJson, peer: &str) -> Markup {
             legend { (locale.word("page-ask-until")) }
             div.choices {
                 @let usual = Choice::new("radio", "until", "u1", "").checked(true);
-                @if let Some(asked) = asked { (usual.titled(locale.date(asked).render(), locale.about("page-ask-until-asked", peer))) }
-                @else { (usual.label(html! { b { (locale.word("page-ask-until-taken")) } })) }
+                @if let Some(asked) = asked {
+                    (usual.titled(locale.date(asked).render(), locale.about("page-ask-until-asked", peer)))
+                } @else {
+                    (usual.label(html! { b { (locale.word("page-ask-until-taken")) } }))
+                }
                 @if let Some(at) = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked)) {
-                    (Choice::new("radio", "until", "u2", &shorter).titled(locale.date(at).render(), locale.word("page-ask-until-shorter")))
+                    (Choice::new("radio", "until", "u2", &shorter)
+                        .titled(locale.date(at).render(), locale.word("page-ask-until-shorter")))
                 }
                 div.choice {
                     input type="radio" name="until" id="u3" value="day";
-                    div.field { label for="u3" { b { (locale.word("page-ask-until-other")) } } input type="date" name="day" min=(locale.day_ahead(0).to_string()) aria-label=(locale.text("page-ask-until-which", [])); }
+                    div.field {
+                        label for="u3" { b { (locale.word("page-ask-until-other")) } }
+                        input type="date" name="day" min=(locale.day_ahead(0).to_string())
+                            aria-label=(locale.text("page-ask-until-which", []));
+                    }
                 }
             }
             @if ask.mode == "follow" {
-                (Choice::new("checkbox", "follow", "follow", "yes").checked(true).titled(locale.word("page-ask-follow"), locale.about("page-ask-follow-how", peer)))
-            } @else if ask.mode == "once" { p.soft { (locale.word("page-ask-once")) } }
-            @else { p.soft { (locale.word("page-ask-reference")) } }
+                (Choice::new("checkbox", "follow", "follow", "yes")
+                    .checked(true)
+                    .titled(locale.word("page-ask-follow"), locale.about("page-ask-follow-how", peer)))
+            } @else if ask.mode == "once" {
+                p.soft { (locale.word("page-ask-once")) }
+            } @else {
+                p.soft { (locale.word("page-ask-reference")) }
+            }
         }
     }
 }
@@ -263,12 +310,30 @@ async fn lent(context: PageContext, id: String) -> Shown {
     let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), grant.last_delivery.is_some());
     let content = html! {
         div.top {
-            h1 { (locale.say("page-lent-title", [("peer", peer.into()), ("until", locale.until(time(&grant.until)).into())])) }
-            p.lead aria-live="polite" { (locale.say(if has_it { "page-lent-has" } else { "page-lent-waits" }, [("peer", peer.into()), ("count", count.into())])) }
+            h1 {
+                (locale.say(
+                    "page-lent-title",
+                    [("peer", peer.into()), ("until", locale.until(time(&grant.until)).into())],
+                ))
+            }
+            p.lead aria-live="polite" {
+                (locale.say(
+                    if has_it { "page-lent-has" } else { "page-lent-waits" },
+                    [("peer", peer.into()), ("count", count.into())],
+                ))
+            }
         }
         dl.record { @for thing in &lent { (lent_row(&thing.label, &thing.value)) } }
-        p { @if !stayed.is_empty() { (locale.say("page-lent-stayed", [("things", mention_own(locale, &stayed).into())])) " " } (locale.word("page-lent-see")) }
-        div.actions { a.button href="/" { (locale.word("page-back-today")) } a href=(take_back_path(peer, &[])) { (locale.word("page-lent-take-back")) } }
+        p {
+            @if !stayed.is_empty() {
+                (locale.say("page-lent-stayed", [("things", mention_own(locale, &stayed).into())])) " "
+            }
+            (locale.word("page-lent-see"))
+        }
+        div.actions {
+            a.button href="/" { (locale.word("page-back-today")) }
+            a href=(take_back_path(peer, &[])) { (locale.word("page-lent-take-back")) }
+        }
     };
     Ok(context.question(Tab::Companies, peer, &content))
 }
@@ -288,8 +353,15 @@ async fn ask_why(context: PageContext, id: String) -> Shown {
             p.lead { (locale.about("page-no-learns", peer)) }
         }
         form.part method="post" action=(context.to(&format!("/asks/{id}/why"))) {
-            div.field { label for="why" { (locale.word("page-no-why")) " " span.hint { (locale.about("page-no-why-how", peer)) } } textarea #why name="why" maxlength="1000" {} }
-            div.actions { button { (locale.word("page-ask-no")) } a href={ "/asks/" (id) } { (locale.word("page-ask-later")) } }
+            div.field {
+                label for="why" {
+                    (locale.word("page-no-why")) " " span.hint { (locale.about("page-no-why-how", peer)) }
+                }
+                textarea #why name="why" maxlength="1000" {}
+            }
+            div.actions {
+                button { (locale.word("page-ask-no")) } a href={ "/asks/" (id) } { (locale.word("page-ask-later")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("page-ask-no", []), &content))
@@ -307,7 +379,11 @@ pub fn needs(locale: &Locale, asks: &[AskJson]) -> Markup {
 }
 
 pub fn all_asks(locale: &Locale, asks: &[AskJson]) -> Markup {
-    html! { @if asks.len() > NEEDS_SHOWN { p { a href="/asks" { (locale.say("page-asks-all", [("count", asks.len().into())])) } } } }
+    html! {
+        @if asks.len() > NEEDS_SHOWN {
+            p { a href="/asks" { (locale.say("page-asks-all", [("count", asks.len().into())])) } }
+        }
+    }
 }
 
 pub fn ask_items(locale: &Locale, asks: &[AskJson]) -> Vec<Item> {

@@ -131,7 +131,8 @@ async fn asks(api: Api, parameters: Parameters) -> Reply<Items<AskJson>> {
 }
 
 /// One ask, with the exact values that would leave.
-#[utoipa::path(get, path = "/v1/asks/{id}", operation_id = "ask_detail", responses((status = 200, body = AskDetailJson)))]
+#[utoipa::path(get, path = "/v1/asks/{id}", operation_id = "ask_detail",
+    responses((status = 200, body = AskDetailJson)))]
 async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
     answered!(Answer::Ask { ask, values } = api.ask(Command::AskDetail { ask: id }).await?);
     let flags = AskFlagJson::of(api.run(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?.0);
@@ -147,7 +148,8 @@ async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
 }
 
 /// Lends what was asked, or a part of it.
-#[utoipa::path(post, path = "/v1/asks/{id}/answer", request_body = AnswerRequest, responses((status = 200, body = GrantedJson)))]
+#[utoipa::path(post, path = "/v1/asks/{id}/answer", request_body = AnswerRequest,
+    responses((status = 200, body = GrantedJson)))]
 async fn answer(
     api: Api,
     PathPart(id): PathPart,
@@ -174,7 +176,8 @@ async fn answer(
 }
 
 /// Does not lend.
-#[utoipa::path(post, path = "/v1/asks/{id}/decline", request_body = DeclineRequest, responses((status = 200, body = DoneJson)))]
+#[utoipa::path(post, path = "/v1/asks/{id}/decline", request_body = DeclineRequest,
+    responses((status = 200, body = DoneJson)))]
 async fn decline(api: Api, PathPart(id): PathPart, Body(request): Body<DeclineRequest>) -> Reply<DoneJson> {
     api.ask(Command::DeclineAsk { ask: id, reason: request.reason }).await?;
     Ok(Json(DoneJson::done()))

@@ -55,30 +55,54 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
         section.part #folders {
             h2 { (locale.word("page-collect-title")) }
             p { (locale.word("page-collect-lead")) }
-            @if !folders.is_empty() { ul.ledger { @for folder in &folders { li {
-                @let path = &folder.folder;
-                div.row {
-                    span.yours { (bdi(path)) }
-                    form.end method="post" action=(context.to("/collect/remove")) { button.plain name="folder" value=(path) { (locale.word("page-collect-stop")) span.unseen { " " (path) } } }
-                }
-                @if !folder.readable { p.late { (locale.say("collect-unreadable", [("folder", path.into())])) } }
-                p.soft { (locale.say("page-collect-brought", [("count", folder.records.into()), ("day", locale.day(&folder.last).into())])) }
-                @for waiting in &folder.waiting {
-                    @if waiting.why.is_given_up() {
-                        @let file = &waiting.file;
-                        p { b { (why(locale, waiting)) } " " (locale.word("page-collect-given-up")) }
-                        form.actions method="post" action=(context.to("/collect/retry")) {
-                            button.second name="file" value=(file) {
-                                (locale.word("page-collect-retry")) span.unseen { " " (last_part(file)) }
+            @if !folders.is_empty() {
+                ul.ledger {
+                    @for folder in &folders {
+                        li {
+                            @let path = &folder.folder;
+                            div.row {
+                                span.yours { (bdi(path)) }
+                                form.end method="post" action=(context.to("/collect/remove")) {
+                                    button.plain name="folder" value=(path) {
+                                        (locale.word("page-collect-stop")) span.unseen { " " (path) }
+                                    }
+                                }
+                            }
+                            @if !folder.readable {
+                                p.late { (locale.say("collect-unreadable", [("folder", path.into())])) }
+                            }
+                            p.soft {
+                                (locale.say(
+                                    "page-collect-brought",
+                                    [("count", folder.records.into()), ("day", locale.day(&folder.last).into())],
+                                ))
+                            }
+                            @for waiting in &folder.waiting {
+                                @if waiting.why.is_given_up() {
+                                    @let file = &waiting.file;
+                                    p { b { (why(locale, waiting)) } " " (locale.word("page-collect-given-up")) }
+                                    form.actions method="post" action=(context.to("/collect/retry")) {
+                                        button.second name="file" value=(file) {
+                                            (locale.word("page-collect-retry")) span.unseen { " " (last_part(file)) }
+                                        }
+                                    }
+                                } @else {
+                                    p { b { (why(locale, waiting)) } " " (locale.word("page-collect-by-hand")) }
+                                }
                             }
                         }
-                    } @else { p { b { (why(locale, waiting)) } " " (locale.word("page-collect-by-hand")) } }
+                    }
                 }
-            } } } }
+            }
             details {
                 summary.button.second { (locale.word("page-collect-add")) }
                 div.opened {
-                    @for (path, id) in offered { form.actions method="post" action=(context.to("/collect")) { button.second name="folder" value=(path) { (locale.word(id)) } span.soft.small { "~/" (path) } } }
+                    @for (path, id) in offered {
+                        form.actions method="post" action=(context.to("/collect")) {
+                            button.second name="folder" value=(path) { (locale.word(id)) }
+                            span.soft.small { "~/" (path) }
+                        }
+                    }
                     form.part method="post" action=(context.to("/collect")) {
                         (Field::text("folder", locale.word("page-collect-which"), ""))
                         div.actions { button { (locale.word("page-collect-do")) } }

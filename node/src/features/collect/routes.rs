@@ -107,7 +107,8 @@ fn canonical(folder: &str) -> Option<String> {
 }
 
 /// Reads the files of a folder from now on, beginning with those that are there.
-#[utoipa::path(post, path = "/v1/collect", request_body = CollectRequest, responses((status = 200, body = Items<CollectedJson>)))]
+#[utoipa::path(post, path = "/v1/collect", request_body = CollectRequest,
+    responses((status = 200, body = Items<CollectedJson>)))]
 async fn collect_add(api: Api, Body(request): Body<CollectRequest>) -> Reply<Items<CollectedJson>> {
     let folder = canonical(&request.folder).ok_or(NodeRefusal::NoFolder { folder: request.folder })?;
     let added = folder.clone();

@@ -44,7 +44,8 @@ pub struct SendersRequest {
 }
 
 /// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
-#[utoipa::path(post, path = "/v1/senders", request_body = SendersRequest, responses((status = 200, body = ImportedJson)))]
+#[utoipa::path(post, path = "/v1/senders", request_body = SendersRequest,
+    responses((status = 200, body = ImportedJson)))]
 pub async fn companies_senders(api: Api, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
     Ok(Json(keep(&api, request).await?))
 }

@@ -122,16 +122,23 @@ pub fn summary(locale: &Locale, one: &CompanyJson) -> Markup {
 /// A line for each company.
 pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[OpenRequest]) -> Markup {
     html! {
-        ul.ledger { @for one in list { li {
-            div.row {
-                h3.name { (link(one)) }
-                p.end.until {
-                    @if let Some(request) = requests.iter().find(|request| went_to(request, one)) { (due(locale, request)) }
-                    @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) { (locale.say("page-register-since", [("month", locale.month(first).into())])) }
+        ul.ledger {
+            @for one in list {
+                li {
+                    div.row {
+                        h3.name { (link(one)) }
+                        p.end.until {
+                            @if let Some(request) = requests.iter().find(|request| went_to(request, one)) {
+                                (due(locale, request))
+                            } @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) {
+                                (locale.say("page-register-since", [("month", locale.month(first).into())]))
+                            }
+                        }
+                    }
+                    p { (summary(locale, one)) }
                 }
             }
-            p { (summary(locale, one)) }
-        } } }
+        }
     }
 }
 
@@ -145,7 +152,10 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
         section.part {
             @if !list.is_empty() {
                 h2 { (locale.word("page-register-title")) }
-                p { (locale.word("page-register-lead")) " " a href="/companies?has=address" { (locale.word("page-register-who-address")) } }
+                p {
+                    (locale.word("page-register-lead")) " "
+                    a href="/companies?has=address" { (locale.word("page-register-who-address")) }
+                }
                 @for (title, part) in [("page-register-contracts", contracts), ("page-register-others", others)] {
                     @if !part.is_empty() {
                         @if list.iter().any(is_contract) { p { b { (locale.word(title)) } } }
@@ -163,8 +173,15 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
                 p { (locale.word("page-register-empty-how")) }
             }
             p.actions {
-                @if !searched.is_empty() { a href=(Url::new("/companies/search").with("q", searched).as_str()) { (locale.word("page-directory-search")) } }
-                @else { a href="/companies/find" { (locale.word(if list.is_empty() { "page-register-find" } else { "page-register-find-others" })) } }
+                @if !searched.is_empty() {
+                    a href=(Url::new("/companies/search").with("q", searched).as_str()) {
+                        (locale.word("page-directory-search"))
+                    }
+                } @else {
+                    a href="/companies/find" {
+                        (locale.word(if list.is_empty() { "page-register-find" } else { "page-register-find-others" }))
+                    }
+                }
                 a href="/companies/add" { (locale.word("page-register-add")) }
             }
         }
@@ -189,12 +206,22 @@ pub async fn having(context: &PageContext, what: &str) -> Shown {
         div.top {
             h1 { (title) }
             nav.local aria-label=(locale.text("page-having-other", [])) {
-                @for other in ["address", "email", "phone", "bank_account"] { a href={ "/companies?has=" (other) } aria-current=[(other == what).then_some("page")] { (label(locale, other)) } }
+                @for other in ["address", "email", "phone", "bank_account"] {
+                    a href={ "/companies?has=" (other) } aria-current=[(other == what).then_some("page")] {
+                        (label(locale, other))
+                    }
+                }
             }
         }
         @if !sure.is_empty() { section.part { h2 { (locale.word("page-having-sure")) } (ledger(locale, sure, &[])) } }
         @if !others.is_empty() { p { (locale.say("page-having-others", [("names", locale.list(&others).into())])) } }
-        @if !maybe.is_empty() { section.part { h2 { (locale.word("page-having-maybe")) } p { (locale.word("page-having-maybe-how")) } (ledger(locale, maybe, &[])) } }
+        @if !maybe.is_empty() {
+            section.part {
+                h2 { (locale.word("page-having-maybe")) }
+                p { (locale.word("page-having-maybe-how")) }
+                (ledger(locale, maybe, &[]))
+            }
+        }
         (context.pager(all.len()))
         @if what == "address" { p { a href="/move" { (locale.word("page-move-link")) } } }
         p { a href="/companies/find" { (locale.word("page-register-find")) } }
@@ -228,7 +255,12 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top {
-            h1 { (locale.say(title, [("name", name.into()), ("count", sure.into()), ("more", (one.holds.len() - sure).into())])) }
+            h1 {
+                (locale.say(
+                    title,
+                    [("name", name.into()), ("count", sure.into()), ("more", (one.holds.len() - sure).into())],
+                ))
+            }
             p.lead { (locale.word(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
             (same::namesakes(context, &one))
         }
@@ -237,10 +269,21 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
             h2 { (locale.say("page-register-write", [("name", name.into())])) }
             ul.ledger {
                 @for request in &requests {
-                    li { div.row { a href={ "/requests/" (request.id) } { (locale.word(&format!("right-{}", request.right))) } span.end.until { (due(locale, request)) } } }
+                    li {
+                        div.row {
+                            a href={ "/requests/" (request.id) } { (locale.word(&format!("right-{}", request.right))) }
+                            span.end.until { (due(locale, request)) }
+                        }
+                    }
                 }
-                @for right in ["access", "rectify", "erase"].into_iter().filter(|right| requests.iter().all(|open| open.right != *right)) {
-                    li { a href=(new.clone().with("right", right).as_str()) { (locale.word(&format!("page-register-{right}"))) } span.soft { (locale.word(&format!("page-register-{right}-how"))) } }
+                @let is_new = |right: &&str| requests.iter().all(|open| open.right != *right);
+                @for right in ["access", "rectify", "erase"].into_iter().filter(is_new) {
+                    li {
+                        a href=(new.clone().with("right", right).as_str()) {
+                            (locale.word(&format!("page-register-{right}")))
+                        }
+                        span.soft { (locale.word(&format!("page-register-{right}-how"))) }
+                    }
                 }
                 li { a href=(new.as_str()) { (locale.word("page-register-other")) } }
             }

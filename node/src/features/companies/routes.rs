@@ -105,8 +105,10 @@ pub struct DirectoryJson {
 /// Who has something of the person: contracts first and shops last, each by name.
 #[utoipa::path(get, path = "/v1/companies", responses((status = 200, body = Items<CompanyJson>)),
     params(
-        ("has" = Option<String>, Query, description = "Only those that have or may have this: a word like `address`, or a path"),
-        ("brief" = Option<bool>, Query, description = "Only those that are not connected, without requests and the public list")))]
+        ("has" = Option<String>, Query,
+            description = "Only those that have or may have this: a word like `address`, or a path"),
+        ("brief" = Option<bool>, Query,
+            description = "Only those that are not connected, without requests and the public list")))]
 async fn companies_list(api: Api, parameters: Parameters) -> Reply<Items<CompanyJson>> {
     let (has, is_brief) = (parameters.one("has")?, parameters.flag("brief")?);
     Ok(Json(Items::all(match has {
@@ -138,7 +140,8 @@ fn words(text: &str, what: &str) -> Result<String, Failure> {
 
 /// Adds a company, or says where the letters to a known one go, which confirms that recipient. A peer is meant only
 /// by its `c-` id, or after a merge.
-#[utoipa::path(post, path = "/v1/companies", request_body = CompanyRequest, responses((status = 200, body = CompanyJson)))]
+#[utoipa::path(post, path = "/v1/companies", request_body = CompanyRequest,
+    responses((status = 200, body = CompanyJson)))]
 async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<CompanyJson> {
     let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
     for (what, text) in [("email", request.email), ("address", request.address), ("web", request.web)] {
@@ -225,7 +228,8 @@ async fn companies_discover(api: Api) -> Reply<Items<CompanyJson>> {
 }
 
 /// Searches the public list on this computer.
-#[utoipa::path(get, path = "/v1/directory", responses((status = 200, body = DirectoryJson)), params(("q" = Option<String>, Query)))]
+#[utoipa::path(get, path = "/v1/directory", responses((status = 200, body = DirectoryJson)),
+    params(("q" = Option<String>, Query)))]
 async fn companies_find(api: Api, parameters: Parameters) -> Reply<DirectoryJson> {
     let text = parameters.one("q")?.unwrap_or_default();
     let (entries, directory) = (Register::read(&api).await?.listed(), Directory::load(&api).await?);
@@ -239,7 +243,8 @@ async fn companies_find(api: Api, parameters: Parameters) -> Reply<DirectoryJson
 }
 
 /// Fetches the public list, or reads it or the CNIL's from a file.
-#[utoipa::path(post, path = "/v1/directory", request_body = DirectoryRequest, responses((status = 200, body = DirectoryJson)))]
+#[utoipa::path(post, path = "/v1/directory", request_body = DirectoryRequest,
+    responses((status = 200, body = DirectoryJson)))]
 async fn companies_update(api: Api, Body(request): Body<DirectoryRequest>) -> Reply<DirectoryJson> {
     Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
     let Directory { date, companies } = Directory::load(&api).await?;

@@ -53,7 +53,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |LostDomainJson { peer, domain }| {
         let path = company_path(&peer);
         let again = html! {
-            form method="post" action=(reader.to(&format!("{path}/check"))) { button.second { (locale.word("page-domain-again")) } }
+            form method="post" action=(reader.to(&format!("{path}/check"))) {
+                button.second { (locale.word("page-domain-again")) }
+            }
         };
         let title = locale.about("page-domain-lost", &peer);
         Item::new(Rank::Waits, title, path, sentence(locale, &domain).unwrap_or_default())

@@ -70,7 +70,8 @@ async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
 }
 
 /// Names our domain to all peers from now on, and looks whether its file is in place.
-#[utoipa::path(post, path = "/v1/domain", request_body = DomainRequest, responses((status = 200, body = OwnDomainJson)))]
+#[utoipa::path(post, path = "/v1/domain", request_body = DomainRequest,
+    responses((status = 200, body = OwnDomainJson)))]
 async fn prove_domain(api: Api, Body(request): Body<DomainRequest>) -> Reply<OwnDomainJson> {
     own(&api, Ours::Prove(request.domain)).await
 }

@@ -24,8 +24,9 @@ pub fn routes() -> Routes {
 /// Events as they happen, from now on, or after the one whose id stands in `Last-Event-ID`.
 #[utoipa::path(get, path = "/v1/watch",
     responses((status = 200, content_type = "text/event-stream", body = String,
-            description = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, `grant`, `ask`, `id`, `selectors` and `path` \
-                where they say something. The event `missed` has a `count` of those that are no longer kept")),
+            description = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, \
+                `grant`, `ask`, `id`, `selectors` and `path` where they say something. The event `missed` has a \
+                `count` of those that are no longer kept")),
     params(("Last-Event-ID" = Option<String>, Header, description = "The id of the last event that was seen")))]
 async fn watch_all(
     api: Api,

@@ -81,7 +81,13 @@ async fn question(context: PageContext, named: String) -> Shown {
         }
         @if !examples.is_empty() {
             section.part {
-                h2 { (locale.word(if gift.records > examples.len() as u64 { "page-gifts-some" } else { "page-gifts-all" })) }
+                h2 {
+                    (locale.word(if gift.records > examples.len() as u64 {
+                        "page-gifts-some"
+                    } else {
+                        "page-gifts-all"
+                    }))
+                }
                 ul.ledger { @for example in &examples { (example) } }
             }
         }

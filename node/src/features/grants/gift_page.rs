@@ -31,16 +31,24 @@ pub fn held(locale: &Locale, grants: &[GrantJson]) -> Markup {
                         @let selectors = texts(&grant.selectors);
                         @let kinds: BTreeSet<&str> = selectors.iter().map(|selector| parts(selector).0).collect();
                         @let (state, action) = words(grant);
-                        li { div.row {
-                            span {
-                                (mention_theirs(locale, &selectors)) br; span.soft { (locale.word(state)) }
-                                @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
-                                    " " a href=(Url::new("/data").part(kind).as_str()) { (locale.word("page-gift-see")) }
-                                    " · " a href=(Url::new("/gifts").part(&grant.peer).part(kind).as_str()) { (locale.word("page-gift-counts")) }
+                        li {
+                            div.row {
+                                span {
+                                    (mention_theirs(locale, &selectors)) br; span.soft { (locale.word(state)) }
+                                    @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
+                                        " "
+                                        a href=(Url::new("/data").part(kind).as_str()) {
+                                            (locale.word("page-gift-see"))
+                                        }
+                                        " · "
+                                        a href=(Url::new("/gifts").part(&grant.peer).part(kind).as_str()) {
+                                            (locale.word("page-gift-counts"))
+                                        }
+                                    }
                                 }
+                                a.end href=(path(grant).as_str()) { (locale.word(action)) }
                             }
-                            a.end href=(path(grant).as_str()) { (locale.word(action)) }
-                        } }
+                        }
                     }
                 }
             }

@@ -46,7 +46,9 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
         (back(&company_path(peer), bdi(peer)))
         div.top {
             h1 { (title) }
-            @for thing in taken.iter().filter(|thing| !thing.value.is_empty()).take(12) { p.lead { mark.yours { (thing.value) } } }
+            @for thing in taken.iter().filter(|thing| !thing.value.is_empty()).take(12) {
+                p.lead { mark.yours { (thing.value) } }
+            }
         }
         ul.terms {
             li { span { (locale.word("page-take-back-nothing-new")) } }
@@ -55,9 +57,20 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
             li { span { (locale.word("page-may-remember")) } }
         }
         @if !kept.is_empty() {
-            p { (locale.say("page-take-back-keeps", [("peer", peer.into()), ("things", mention(locale, &selectors_of(&kept)).into())])) }
+            p {
+                (locale.say(
+                    "page-take-back-keeps",
+                    [("peer", peer.into()), ("things", mention(locale, &selectors_of(&kept)).into())],
+                ))
+            }
         }
-        (context.confirm("/take-back", &hidden, locale.word("page-take-back-do"), &company_path(peer), "page-take-back-leave"))
+        (context.confirm(
+            "/take-back",
+            &hidden,
+            locale.word("page-take-back-do"),
+            &company_path(peer),
+            "page-take-back-leave",
+        ))
     };
     Ok(context.question(Tab::Companies, &locale.text("page-take-back", []), &content))
 }
@@ -109,10 +122,15 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
         div.top { h1 { (title) } }
         ol.way aria-live="polite" {
             @for (place, (_, said, more)) in steps.iter().enumerate() {
-                li.now[place + 1 == done && done < steps.len()].ahead[place >= done] { b { (said) } span.soft { (more) } }
+                li.now[place + 1 == done && done < steps.len()].ahead[place >= done] {
+                    b { (said) } span.soft { (more) }
+                }
             }
         }
-        div.actions { a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } } @if !dropped { a href=(context.here.to_string()) { (locale.word("page-look-again")) } } }
+        div.actions {
+            a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } }
+            @if !dropped { a href=(context.here.to_string()) { (locale.word("page-look-again")) } }
+        }
     };
     Ok(context.question(Tab::Companies, &locale.text("page-take-back", []), &content))
 }

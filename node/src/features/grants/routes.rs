@@ -232,7 +232,8 @@ async fn grant(api: Api, Body(request): Body<GrantRequest>) -> Reply<GrantedJson
 }
 
 /// The exact values that would leave for a peer under these selectors.
-#[utoipa::path(post, path = "/v1/preview", request_body = PreviewRequest, responses((status = 200, body = Items<FieldJson>)))]
+#[utoipa::path(post, path = "/v1/preview", request_body = PreviewRequest,
+    responses((status = 200, body = Items<FieldJson>)))]
 async fn preview(api: Api, Body(request): Body<PreviewRequest>) -> Reply<Items<FieldJson>> {
     let PreviewRequest { peer, selectors: texts, skip_missing } = request;
     let missing = if skip_missing { Missing::Skipped } else { Missing::Refused };
@@ -244,7 +245,8 @@ async fn preview(api: Api, Body(request): Body<PreviewRequest>) -> Reply<Items<F
 
 /// Every grant and its state.
 #[utoipa::path(get, path = "/v1/grants", responses((status = 200, body = Items<GrantJson>)),
-    params(("direction" = Option<String>, Query, description = "`given` or `held`"), ("peer" = Option<String>, Query), Paged))]
+    params(("direction" = Option<String>, Query, description = "`given` or `held`"), ("peer" = Option<String>, Query),
+        Paged))]
 async fn grants(api: Api, parameters: Parameters) -> Reply<Items<GrantJson>> {
     let direction = parameters.word("direction", &[("given", Direction::Given), ("held", Direction::Held)])?;
     let peer = parameters.one("peer")?;
@@ -254,7 +256,8 @@ async fn grants(api: Api, parameters: Parameters) -> Reply<Items<GrantJson>> {
 }
 
 /// One grant with its entries and uses.
-#[utoipa::path(get, path = "/v1/grants/{id}", operation_id = "grant_detail", responses((status = 200, body = GrantDetailJson)))]
+#[utoipa::path(get, path = "/v1/grants/{id}", operation_id = "grant_detail",
+    responses((status = 200, body = GrantDetailJson)))]
 async fn detail(api: Api, PathPart(id): PathPart) -> Reply<GrantDetailJson> {
     answered!(Answer::Grant { grant, entries, used } = api.ask(Command::GrantDetail { grant: id }).await?);
     Ok(Json(GrantDetailJson {

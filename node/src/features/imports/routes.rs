@@ -257,14 +257,21 @@ impl From<Skipped> for SkippedJson {
 #[utoipa::path(post, path = "/v1/import", request_body(content = Vec<u8>, content_type = "application/octet-stream"),
     responses((status = 200, body = ImportedJson)),
     params(
-        ("name" = Option<String>, Query, description = "The file's name: helps to tell what it is, and is kept as the source"),
-        ("from" = Option<String>, Query, description = "The company that sent the file: it is kept as the source, and may not write reserved kinds"),
-        ("format" = Option<String>, Query, description = "A word of `allod import --format`, such as `csv`; found out unless given"),
+        ("name" = Option<String>, Query,
+            description = "The file's name: helps to tell what it is, and is kept as the source"),
+        ("from" = Option<String>, Query,
+            description = "The company that sent the file: it is kept as the source, and may not write reserved kinds"),
+        ("format" = Option<String>, Query,
+            description = "A word of `allod import --format`, such as `csv`; found out unless given"),
         ("kind" = Option<String>, Query, description = "What the records are, where the format does not say"),
-        ("map" = Option<String>, Query, description = "TOML that says what the columns of a table are; kept for others of its shape"),
-        ("ask" = Option<bool>, Query, description = "Refuses a table of payments as if it were unsure, to show how it is understood"),
-        ("about" = Option<String>, Query, description = "The column that says whom each record is about, as `about` of `/v1/set` does"),
-        ("me" = Option<bool>, Query, description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
+        ("map" = Option<String>, Query,
+            description = "TOML that says what the columns of a table are; kept for others of its shape"),
+        ("ask" = Option<bool>, Query,
+            description = "Refuses a table of payments as if it were unsure, to show how it is understood"),
+        ("about" = Option<String>, Query,
+            description = "The column that says whom each record is about, as `about` of `/v1/set` does"),
+        ("me" = Option<bool>, Query,
+            description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
         ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
         ("import" = Option<String>, Query, description = "The whole id of an import that this file belongs to"),
         ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")))]
@@ -470,7 +477,8 @@ async fn imports(api: Api, parameters: Parameters) -> Reply<Items<ImportJson>> {
 }
 
 /// Takes an import back, except what was changed since. What others have is held back until the request says `yes`.
-#[utoipa::path(post, path = "/v1/imports/{id}/undo", request_body = UndoRequest, responses((status = 200, body = UndoneJson)))]
+#[utoipa::path(post, path = "/v1/imports/{id}/undo", request_body = UndoRequest,
+    responses((status = 200, body = UndoneJson)))]
 async fn undo(api: Api, PathPart(id): PathPart, Body(request): Body<UndoRequest>) -> Reply<UndoneJson> {
     let consent = if request.yes { Consent::Given } else { Consent::Missing };
     Ok(undo_all(&api, id, consent).await.map(Json)?)

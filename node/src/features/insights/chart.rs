@@ -77,7 +77,9 @@ impl Chart<'_> {
                     }
                 }
                 text class=(anchor) x=(percent(peak as f64 + offset)) y="18" { ((self.written)(most)) }
-                @if let Some(y) = self.average.map(|average| AXIS - height(average)) { line.usual x1="0" x2="100%" y1=(y) y2=(y) {} }
+                @if let Some(y) = self.average.map(|average| AXIS - height(average)) {
+                    line.usual x1="0" x2="100%" y1=(y) y2=(y) {}
+                }
                 line.axis x1="0" x2="100%" y1=(AXIS) y2=(AXIS) {}
             }
         }
@@ -89,8 +91,14 @@ pub fn table(caption: &str, titles: &[String], rows: Vec<(Markup, Vec<String>)>)
     html! {
         table {
             caption { (caption) }
-            thead { tr { @for (place, title) in titles.iter().enumerate() { th.number[place > 0] scope="col" { (title) } } } }
-            tbody { @for (name, cells) in rows { tr { th scope="row" { (name) } @for cell in cells { td.number { (cell) } } } } }
+            thead {
+                tr { @for (place, title) in titles.iter().enumerate() { th.number[place > 0] scope="col" { (title) } } }
+            }
+            tbody {
+                @for (name, cells) in rows {
+                    tr { th scope="row" { (name) } @for cell in cells { td.number { (cell) } } }
+                }
+            }
         }
     }
 }

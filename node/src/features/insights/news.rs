@@ -82,7 +82,11 @@ fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<I
     let line = html! {
         (locale.say("insights-week-count", [("count", week.iter().map(|sum| sum.count).sum::<u64>().into())]))
         @if !refunded.is_empty() { " " (locale.say("insights-week-refunds", [listed(refunded, Decimal::ONE)])) }
-        @if let [sum] = week { @if !sum.group.is_empty() && sum.count > 1 { " " (locale.say("insights-week-most", [("name", (&sum.group).into())])) } }
+        @if let [sum] = week {
+            @if !sum.group.is_empty() && sum.count > 1 {
+                " " (locale.say("insights-week-most", [("name", (&sum.group).into())]))
+            }
+        }
         @if last < locale.day_ahead(-STALE_DAYS) { " " a href="/import" { (locale.word("insights-stale")) } }
     };
     Some(Item::new(Rank::Figure, title, "/insights".to_owned(), line))

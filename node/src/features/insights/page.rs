@@ -60,23 +60,39 @@ async fn year(context: PageContext) -> Shown {
     let locale = &context.locale;
     let dearer = contracts.iter().filter(|contract| contract.rose_within(locale, BACK)).count();
     let content = html! {
-        div.top { h1 { (locale.word("insights-title")) } (data_places(locale, "/insights")) p.lead { (locale.word("insights-lead")) } }
+        div.top {
+            h1 { (locale.word("insights-title")) }
+            (data_places(locale, "/insights"))
+            p.lead { (locale.word("insights-lead")) }
+        }
         @if !contracts.is_empty() {
             ul.ledger { li { div.row {
                 a href="/insights/renews" { (renews_title(locale, &contracts)) }
                 @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
-        @for series in Series::by_unit(&spent) { (spending(locale, &series, left_out.iter().find(|one| one.unit == series.unit))) }
+        @for series in Series::by_unit(&spent) {
+            (spending(locale, &series, left_out.iter().find(|one| one.unit == series.unit)))
+        }
         @for series in left_out.iter().filter(|series| spent.iter().all(|sum| sum.unit != series.unit)) {
-            section.part { h2 { (locale.word("insights-nothing-spent")) } (not_spent(locale, series, series.last(), months(locale, series).len())) }
+            section.part {
+                h2 { (locale.word("insights-nothing-spent")) }
+                (not_spent(locale, series, series.last(), months(locale, series).len()))
+            }
         }
         @for series in Series::by_unit(&future) {
-            p { (locale.say("insights-future", [("count", series.count().into()), ("amount", money(locale, series.total(), series.unit).into())])) }
+            p {
+                (locale.say(
+                    "insights-future",
+                    [("count", series.count().into()), ("amount", money(locale, series.total(), series.unit).into())],
+                ))
+            }
         }
         @for series in Series::by_group(&measured) { (usage(locale, &series)) }
         (too_many(locale, skipped))
-        @if spent.is_empty() && left_out.is_empty() && measured.is_empty() { (nothing_yet(locale, "insights-empty")) } @else {
+        @if spent.is_empty() && left_out.is_empty() && measured.is_empty() {
+            (nothing_yet(locale, "insights-empty"))
+        } @else {
             p.soft { (locale.word("insights-missing")) " " a href="/import" { (locale.word("page-data-import")) } }
         }
     };
@@ -195,10 +211,18 @@ async fn renews(context: PageContext) -> Shown {
         (back("/insights", locale.word("insights-place")))
         div.top { h1 { (title) } p.lead { (locale.word("insights-renews-lead")) } }
         @if !soon.is_empty() {
-            ul.needs { @for contract in soon { (news::renewal(locale, contract).actions(news::end_it(locale, contract))) } }
+            ul.needs {
+                @for contract in soon { (news::renewal(locale, contract).actions(news::end_it(locale, contract))) }
+            }
         }
-        @if !rises.is_empty() { section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } } }
-        @if contracts.is_empty() { (nothing_yet(locale, "insights-none-renews")) } @else { (all_contracts(locale, &contracts)) }
+        @if !rises.is_empty() {
+            section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
+        }
+        @if contracts.is_empty() {
+            (nothing_yet(locale, "insights-none-renews"))
+        } @else {
+            (all_contracts(locale, &contracts))
+        }
     };
     Ok(context.screen(Tab::Data, &title, &content))
 }
@@ -219,7 +243,11 @@ fn all_contracts(locale: &Locale, contracts: &[ContractJson]) -> Markup {
         section.part {
             h2 { (locale.word("insights-all-title")) }
             p { (locale.say("insights-all-cost", cost)) }
-            (table(&locale.text("insights-all-caption", []), &titles(locale, &["company", "next", "yearly"]), rows.collect()))
+            (table(
+                &locale.text("insights-all-caption", []),
+                &titles(locale, &["company", "next", "yearly"]),
+                rows.collect(),
+            ))
         }
     }
 }
@@ -248,7 +276,11 @@ async fn charges(context: PageContext, name: String) -> Shown {
         div.top {
             h1 { (locale.say("insights-charged", title)) }
             @for contract in &contracts {
-                p.lead { (news::rise(locale, contract).unwrap_or_else(|| locale.text("insights-you-pay", [("price", contract.price(locale).into())]))) }
+                p.lead {
+                    (news::rise(locale, contract).unwrap_or_else(|| {
+                        locale.text("insights-you-pay", [("price", contract.price(locale).into())])
+                    }))
+                }
             }
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
@@ -256,7 +288,13 @@ async fn charges(context: PageContext, name: String) -> Shown {
             h2 { (locale.word("insights-can-do")) }
             ul.ledger {
                 li { a href=(Url::new("/data").with("q", &name).as_str()) { (locale.word("insights-see-payments")) } }
-                @if is_registered { li { a href=(company_path(&name)) { (locale.say("insights-see-company", [("name", (&name).into())])) } } }
+                @if is_registered {
+                    li {
+                        a href=(company_path(&name)) {
+                            (locale.say("insights-see-company", [("name", (&name).into())]))
+                        }
+                    }
+                }
             }
             @if let Some(contract) = contracts.first() { div.actions { (news::end_it(locale, contract)) } }
         }
@@ -289,7 +327,9 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
         series.sums.iter().map(|sum| (html! { (year(sum)) }, vec![sum.count.to_string(), written(number(&sum.value))]));
     html! {
         (chart.draw(locale))
-        @if is_contract { (table(&caption("insights-total-by-year"), &titles(locale, &["year", "payments", "spent"]), rows.collect())) }
+        @if is_contract {
+            (table(&caption("insights-total-by-year"), &titles(locale, &["year", "payments", "spent"]), rows.collect()))
+        }
     }
 }
 
@@ -299,10 +339,14 @@ async fn energy(context: PageContext) -> Shown {
     let locale = &context.locale;
     let content = html! {
         (back("/insights", locale.word("insights-place")))
-        @if measured.is_empty() { div.top { h1 { (locale.word("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings")) }
+        @if measured.is_empty() {
+            div.top { h1 { (locale.word("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings"))
+        }
         @for (place, series) in Series::by_group(&measured).iter().enumerate() {
             @if let Some(meter) = meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit) {
-                @let (title, line) = meter.comparison(locale).unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year", [])));
+                @let (title, line) = meter
+                    .comparison(locale)
+                    .unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year", [])));
                 div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
                 (two_years(locale, series, meter))
             }
@@ -333,10 +377,20 @@ fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup 
         section.part { (chart.draw(locale)) }
         section.part {
             h2 { (locale.word("insights-sources")) }
-            ul.ledger { @for one in &meter.sources { li { div.row {
-                span.yours { (one.source.split_once(':').map_or_else(|| locale.word("page-source-typed"), |(_, name)| bdi(name))) }
-                span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
-            } } } }
+            ul.ledger {
+                @for one in &meter.sources {
+                    li {
+                        div.row {
+                            span.yours {
+                                (one.source
+                                    .split_once(':')
+                                    .map_or_else(|| locale.word("page-source-typed"), |(_, name)| bdi(name)))
+                            }
+                            span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
+                        }
+                    }
+                }
+            }
         }
     }
 }

@@ -47,7 +47,8 @@ pub struct QueryRequest {
 pub struct QueryRowJson(serde_json::Value);
 
 /// One `SELECT` over all own records: a table a kind, a column a field.
-#[utoipa::path(post, path = "/v1/query", request_body = QueryRequest, responses((status = 200, body = Items<QueryRowJson>)))]
+#[utoipa::path(post, path = "/v1/query", request_body = QueryRequest,
+    responses((status = 200, body = Items<QueryRowJson>)))]
 async fn run_query(api: Api, Body(request): Body<QueryRequest>) -> Reply<Items<QueryRowJson>> {
     let QueryRequest { sql, limit, after } = request;
     let skip = after.map_or(Ok(0), |after| after.parse()).map_err(|_| bad_parameter("after", "is not a cursor"))?;
@@ -129,8 +130,8 @@ fn written(amount: Decimal) -> String {
 /// What was spent or used, oldest first.
 #[utoipa::path(get, path = "/v1/insights", responses((status = 200, body = Items<SumJson>)),
     params(
-        ("of" = Option<String>, Query, description = "`spend` (the default), `energy`, `steps`, a company's name, \
-            or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and `future`"),
+        ("of" = Option<String>, Query, description = "`spend` (the default), `energy`, `steps`, a company's name, or \
+            `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and `future`"),
         ("by" = Option<String>, Query, description = "`day`, `month` (the default) or `year`"),
         ("since" = Option<String>, Query, description = "The first day"),
         ("until" = Option<String>, Query, description = "The last day")))]

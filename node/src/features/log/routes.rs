@@ -107,7 +107,8 @@ async fn latest(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
 }
 
 /// Checks chains and signatures of all logs, or of one peer's.
-#[utoipa::path(get, path = "/v1/verify", responses((status = 200, body = VerifiedJson)), params(("peer" = Option<String>, Query)))]
+#[utoipa::path(get, path = "/v1/verify", responses((status = 200, body = VerifiedJson)),
+    params(("peer" = Option<String>, Query)))]
 async fn verify(api: Api, parameters: Parameters) -> Reply<VerifiedJson> {
     let peer = parameters.one("peer")?;
     answered!(Answer::Verified(verified) = api.ask(Command::Verify { peer }).await?);

@@ -262,7 +262,8 @@ pub struct ProtectionJson {
 }
 
 /// Changes the passphrase, or takes it away.
-#[utoipa::path(post, path = "/v1/passphrase", request_body = PassphraseRequest, responses((status = 200, body = ProtectionJson)))]
+#[utoipa::path(post, path = "/v1/passphrase", request_body = PassphraseRequest,
+    responses((status = 200, body = ProtectionJson)))]
 async fn passphrase(api: Api, Body(request): Body<PassphraseRequest>) -> Reply<ProtectionJson> {
     let old = key(request.old, request.phrase)?;
     let new = request.new.map(Secret::wiped);

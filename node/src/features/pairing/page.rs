@@ -51,8 +51,16 @@ async fn choose(context: PageContext, given: Sent) -> Shown {
 /// The fields for a code of theirs.
 fn code_fields(locale: &Locale, typed: &str) -> Markup {
     html! {
-        div.field data-camera=(locale.text("page-connect-camera", [])) data-failed=(locale.text("page-connect-no-camera", [])) { label for="photo" { (locale.word("page-connect-picture")) } input type="file" id="photo" name="photo" accept="image/*" capture="environment"; }
-        div.field { label for="text" { (locale.word("page-connect-text")) } input.code id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed); }
+        div.field data-camera=(locale.text("page-connect-camera", []))
+            data-failed=(locale.text("page-connect-no-camera", []))
+        {
+            label for="photo" { (locale.word("page-connect-picture")) }
+            input type="file" id="photo" name="photo" accept="image/*" capture="environment";
+        }
+        div.field {
+            label for="text" { (locale.word("page-connect-text")) }
+            input.code id="text" name="text" placeholder="ALLOD:" autocomplete="off" spellcheck="false" value=(typed);
+        }
     }
 }
 
@@ -64,12 +72,20 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, Trouble> {
         Url::new("/connect").with("moved", peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()))
     };
     Ok(html! {
-        @if !missed.is_empty() { div.note {
-            p { b { (context.locale.word("page-relocated-which")) } " " (context.locale.word("page-relocated-which-how")) }
-            @for one in missed.iter().take(LINES) {
-                p { a href=(link(&one.peer).as_str()) { (context.locale.about("page-relocated-choose", &one.peer)) } }
+        @if !missed.is_empty() {
+            div.note {
+                p {
+                    b { (context.locale.word("page-relocated-which")) }
+                    " "
+                    (context.locale.word("page-relocated-which-how"))
+                }
+                @for one in missed.iter().take(LINES) {
+                    p {
+                        a href=(link(&one.peer).as_str()) { (context.locale.about("page-relocated-choose", &one.peer)) }
+                    }
+                }
             }
-        } }
+        }
     })
 }
 
@@ -79,8 +95,12 @@ async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Optio
     let (locale, peer) = (&context.locale, &known.peer);
     let content = html! {
         (back(&company_path(peer), bdi(peer)))
-        div.top { h1 { (locale.about("page-relocated-title", peer)) } p.lead { (locale.about("page-relocated-lead", peer)) } }
-        @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (locale.word("page-connect-new-code")) } } }
+        div.top {
+            h1 { (locale.about("page-relocated-title", peer)) } p.lead { (locale.about("page-relocated-lead", peer)) }
+        }
+        @if let Some(wrong) = &wrong {
+            div.note.bad role="alert" { p { b { (wrong) } } p { (locale.word("page-connect-new-code")) } }
+        }
         ul.terms {
             li { span { (locale.about("page-relocated-proof", peer)) } }
             li { span { (locale.about("page-relocated-shows", peer)) } }
@@ -88,7 +108,10 @@ async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Optio
         form.part method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
             input type="hidden" name="moved" value=(peer);
             (code_fields(locale, typed))
-            div.actions { button { span { (locale.about("page-relocated-do", peer)) } } a href=(company_path(peer)) { (locale.word("page-later")) } }
+            div.actions {
+                button { span { (locale.about("page-relocated-do", peer)) } }
+                a href=(company_path(peer)) { (locale.word("page-later")) }
+            }
         }
     };
     let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
@@ -121,8 +144,14 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     let is_reachable = context.get::<StatusJson>(&Url::new("/v1/status")).await?.reachable;
     let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (locale.word("page-connect-title")) } (company_places(locale, "/connect")) p.lead { (locale.word("page-connect-lead")) } }
-        @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } p { (locale.word("page-connect-wrong")) } } }
+        div.top {
+            h1 { (locale.word("page-connect-title")) }
+            (company_places(locale, "/connect"))
+            p.lead { (locale.word("page-connect-lead")) }
+        }
+        @if let Some(wrong) = &wrong {
+            div.note.bad role="alert" { p { b { (wrong) } } p { (locale.word("page-connect-wrong")) } }
+        }
         (missed)
         div.sides.even data-still {
             section.part {
@@ -138,7 +167,11 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
                 h2 { (locale.word("page-connect-ours")) }
                 p { (locale.word("page-connect-ours-how")) }
                 form.part method="post" action=(context.to("/connect/show")) {
-                    @if !is_reachable { (Choice::new("checkbox", "reach", "reach", "yes").required(true).titled(locale.word("page-connect-reach"), locale.word("page-connect-reach-how"))) }
+                    @if !is_reachable {
+                        (Choice::new("checkbox", "reach", "reach", "yes")
+                            .required(true)
+                            .titled(locale.word("page-connect-reach"), locale.word("page-connect-reach-how")))
+                    }
                     div.actions { button.second { (locale.word("page-connect-show")) } }
                 }
             }
@@ -231,10 +264,16 @@ async fn shown(context: PageContext, id: String) -> Shown {
     let until = time(&invited.expires).map(|at| locale.clock(at)).unwrap_or_default();
     let content = html! {
         (back("/connect", locale.word("page-connect-title")))
-        div.top { h1 { (locale.word("page-connect-scan")) } p.lead { (locale.say("page-connect-until", [("time", until.into())])) } }
+        div.top {
+            h1 { (locale.word("page-connect-scan")) }
+            p.lead { (locale.say("page-connect-until", [("time", until.into())])) }
+        }
         div.qr role="img" aria-label=(locale.text("page-connect-code", [])) data-wait { (PreEscaped(code)) }
         details { summary { (locale.word("page-connect-as-text")) } p.opened.code { (invitation) } }
-        div.actions { a.button href={ "/connect/" (id) "/code" } { (locale.word("page-look-again")) } form method="post" action=(context.to("/connect/stop")) { button.plain { (locale.word("page-stop")) } } }
+        div.actions {
+            a.button href={ "/connect/" (id) "/code" } { (locale.word("page-look-again")) }
+            form method="post" action=(context.to("/connect/stop")) { button.plain { (locale.word("page-stop")) } }
+        }
     };
     Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content))
 }
@@ -271,8 +310,13 @@ async fn stage(context: PageContext, id: String, renamed: Sent) -> Shown {
             stopped(locale, "page-connect-failed", &html! { b { (context.reason(&error)) } })
         }
         _ => html! {
-            div.top { h1 { (locale.word("page-connect-calling")) } p.lead { (locale.word("page-connect-calling-how")) } }
-            div.actions data-wait { a.button href={ "/connect/" (id) } { (locale.word("page-look-again")) } a href="/connect" { (locale.word("page-stop")) } }
+            div.top {
+                h1 { (locale.word("page-connect-calling")) } p.lead { (locale.word("page-connect-calling-how")) }
+            }
+            div.actions data-wait {
+                a.button href={ "/connect/" (id) } { (locale.word("page-look-again")) }
+                a href="/connect" { (locale.word("page-stop")) }
+            }
         },
     };
     Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content))
@@ -284,13 +328,27 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
     html! {
         (back("/connect", locale.word("page-connect-title")))
         div.top { h1 { (locale.about("page-words-title", peer)) } p.lead { (locale.word("page-words-how")) } }
-        @if let Some(account) = &view.account { div.note { p { (locale.say("page-words-account", [("account", account.into())])) } } }
+        @if let Some(account) = &view.account {
+            div.note { p { (locale.say("page-words-account", [("account", account.into())])) } }
+        }
         ol.words lang="en" { @for word in &view.words { li { (word) } } }
-        @if others > 0 { div.note.bad role="alert" { p { (locale.say("page-words-others", [("count", others.into())])) } } }
+        @if others > 0 {
+            div.note.bad role="alert" { p { (locale.say("page-words-others", [("count", others.into())])) } }
+        }
         form.part method="post" action=(context.to(&format!("/connect/{id}/words"))) {
             input type="hidden" name="peer" value=(peer);
-            (Field::text("name", html! { (locale.word("page-company-call")) " " span.hint { (crate::features::domain::page::identity(locale, company)) } }, peer))
-            div.actions { button name="same" value="yes" { (locale.word("page-words-same")) } button.second name="same" value="no" { (locale.word("page-words-differ")) } }
+            (Field::text(
+                "name",
+                html! {
+                    (locale.word("page-company-call")) " "
+                    span.hint { (crate::features::domain::page::identity(locale, company)) }
+                },
+                peer,
+            ))
+            div.actions {
+                button name="same" value="yes" { (locale.word("page-words-same")) }
+                button.second name="same" value="no" { (locale.word("page-words-differ")) }
+            }
         }
     }
 }
@@ -320,7 +378,10 @@ fn waiting(locale: &Locale, here: &str, peer: &str) -> Markup {
             li.now { b { (locale.about("page-waiting-them", peer)) } span.soft { (locale.word("page-waiting-open")) } }
             li.ahead { b { (locale.word("page-waiting-then")) } span.soft { (locale.word("page-waiting-nothing")) } }
         }
-        div.actions { a.button href=(here) { (locale.word("page-look-again")) } a href="/companies" { (locale.word("page-later")) } }
+        div.actions {
+            a.button href=(here) { (locale.word("page-look-again")) }
+            a href="/companies" { (locale.word("page-later")) }
+        }
     }
 }
 
@@ -329,7 +390,10 @@ fn stopped(locale: &Locale, title: &str, why: &Markup) -> Markup {
         div.top { h1 { (locale.word(title)) } }
         div.note.bad role="alert" { p { (why) " " (locale.word("page-connect-nothing-lent")) } }
         p { (locale.word("page-connect-new-code")) }
-        div.actions { a.button href="/connect" { (locale.word("page-connect-again")) } a href="/companies" { (locale.word("page-place-companies")) } }
+        div.actions {
+            a.button href="/connect" { (locale.word("page-connect-again")) }
+            a href="/companies" { (locale.word("page-place-companies")) }
+        }
     }
 }
 
@@ -340,7 +404,9 @@ async fn link(State(page): State<Page>, uri: Uri) -> Response {
     let to = query.exact("to").trim_start_matches("web+allod:");
     let content = html! {
         div.top { h1 { (locale.word("page-link-title")) } p.lead { (locale.word("page-connect-lead")) } }
-        form.actions method="get" action="/connect" { input type="hidden" name="text" value=(to); button { (locale.word("page-go-on")) } }
+        form.actions method="get" action="/connect" {
+            input type="hidden" name="text" value=(to); button { (locale.word("page-go-on")) }
+        }
     };
     bare(&locale, StatusCode::OK, &locale.text("page-link-title", []), &content)
 }

@@ -216,7 +216,8 @@ fn read_id(text: &str) -> Option<InvitationId> {
 }
 
 /// Opens an invitation.
-#[utoipa::path(post, path = "/v1/invitations", request_body = InviteRequest, responses((status = 200, body = InvitedJson)))]
+#[utoipa::path(post, path = "/v1/invitations", request_body = InviteRequest,
+    responses((status = 200, body = InvitedJson)))]
 async fn invite(api: Api, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
     answered!(

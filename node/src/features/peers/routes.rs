@@ -109,7 +109,8 @@ async fn untold(api: Api) -> Reply<Items<UntoldPeerJson>> {
 }
 
 /// The peers whose name, state, grants, asks or logs changed after a revision.
-#[utoipa::path(get, path = "/v1/changes", responses((status = 200, body = ChangesJson)), params(("after" = Option<u64>, Query)))]
+#[utoipa::path(get, path = "/v1/changes", responses((status = 200, body = ChangesJson)),
+    params(("after" = Option<u64>, Query)))]
 async fn changes(api: Api, parameters: Parameters) -> Reply<ChangesJson> {
     let (revision, changed) = api.event_buffer().changes.after(parameters.read("after", "a number")?);
     Ok(Json(ChangesJson {
@@ -127,7 +128,8 @@ async fn peer(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
 }
 
 /// Gives a peer another name, which only we see.
-#[utoipa::path(post, path = "/v1/peers/{name}/rename", request_body = RenameRequest, responses((status = 200, body = DoneJson)))]
+#[utoipa::path(post, path = "/v1/peers/{name}/rename", request_body = RenameRequest,
+    responses((status = 200, body = DoneJson)))]
 async fn rename(api: Api, PathPart(name): PathPart, Body(request): Body<RenameRequest>) -> Reply<DoneJson> {
     api.ask(Command::Rename { old: name, new: request.to }).await?;
     Ok(Json(DoneJson::done()))

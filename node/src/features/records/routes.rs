@@ -172,7 +172,8 @@ pub struct RemovedJson {
 
 /// Writes fields, all or none.
 #[utoipa::path(post, path = "/v1/set", request_body = SetRequest, responses((status = 200, body = WrittenJson)),
-    params(("Content-Language" = Option<String>, Header, description = "`fr` where dates, numbers and yes are written as French people do")))]
+    params(("Content-Language" = Option<String>, Header,
+        description = "`fr` where dates, numbers and yes are written as French people do")))]
 async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> Reply<WrittenJson> {
     let lang = headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale);
     let (mut items, mut about) = (Vec::new(), Vec::new());
@@ -276,7 +277,8 @@ fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: La
         ("path" = Vec<String>, Query, description = "A field or record; may stand there several times"),
         ("from" = Option<String>, Query, description = "The peer that lends"),
         ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count"),
-        ("reason" = Option<String>, Query, description = "With `from`: a few words for the lender, 128 bytes at most")))]
+        ("reason" = Option<String>, Query,
+            description = "With `from`: a few words for the lender, 128 bytes at most")))]
 async fn fields(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     let paths = parameters.all("path").iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
     let from = parameters.one("from")?;

@@ -45,13 +45,22 @@ pub fn tallies(locale: &Locale, heading: &str, tallies: &[RightTallyJson]) -> Ma
     html! {
         section.part {
             h2 { (locale.word(heading)) }
-            @if tallies.is_empty() { p { (locale.word("rights-list-nothing")) } } @else {
+            @if tallies.is_empty() {
+                p { (locale.word("rights-list-nothing")) }
+            } @else {
                 ul.ledger {
                     @for tally in tallies {
                         @let fields = tally.fields.iter().filter(|field| !field.ends_with(CONCLUDED));
-                        @let labels: Vec<String> = fields.map(|field| field_label(locale, &tally.kind, field)).collect();
+                        @let labels: Vec<String> =
+                            fields.map(|field| field_label(locale, &tally.kind, field)).collect();
                         li {
-                            div.row { b { (bdi(&kind_label(locale, &tally.kind))) @if tally.lent { " " (locale.word("page-answer-lent")) } } span.end { (locale.say("page-answer-records", [("count", tally.records.into())])) } }
+                            div.row {
+                                b {
+                                    (bdi(&kind_label(locale, &tally.kind)))
+                                    @if tally.lent { " " (locale.word("page-answer-lent")) }
+                                }
+                                span.end { (locale.say("page-answer-records", [("count", tally.records.into())])) }
+                            }
                             @if !is_annex(&tally.kind) { p.soft { (bdi(&labels.join(", "))) } }
                         }
                     }
@@ -80,14 +89,23 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
             section.part {
                 h2 { (locale.word("page-answer-now")) }
                 div.actions {
-                    @if !lendable(values).is_empty() { a.button href={ "/requests/" (request.request) "/lend" } { (locale.word("page-answer-lend")) } }
-                    a.button.second href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str()) { (locale.word("page-answer-erase")) }
+                    @if !lendable(values).is_empty() {
+                        a.button href={ "/requests/" (request.request) "/lend" } { (locale.word("page-answer-lend")) }
+                    }
+                    a.button.second
+                        href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str())
+                    {
+                        (locale.word("page-answer-erase"))
+                    }
                     a href="/requests" { (locale.word("page-answer-enough")) }
                 }
             }
         }
         @if let Some(at) = &outcome.proof_until {
-            p.soft { @if is_ours && outcome.kept.is_some() { (say("page-answer-its-word")) " " } (until("rights-proof-until", at)) }
+            p.soft {
+                @if is_ours && outcome.kept.is_some() { (say("page-answer-its-word")) " " }
+                (until("rights-proof-until", at))
+            }
         }
     })
 }
@@ -140,14 +158,26 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
             ul.ledger {
                 @for fields in context.paged(&records) {
                     @let (kind, record) = (parts(&fields[0].path).0, record_of(&fields[0]));
-                    @let original = by_path.get(format!("{record}/copy_of").as_str()).map_or(kind, |of| parts(of.value.as_text()).0);
-                    @let shown = fields.iter().filter(|one| !one.path.ends_with(CONCLUDED) && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2));
+                    @let original = by_path
+                        .get(format!("{record}/copy_of").as_str())
+                        .map_or(kind, |of| parts(of.value.as_text()).0);
+                    @let shown = fields.iter().filter(|one| {
+                        !one.path.ends_with(CONCLUDED)
+                            && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2)
+                    });
                     li {
                         div.row {
                             h3.name { a href=(record_path(record)) { (bdi(&kind_label(locale, kind))) } }
-                            @if kind != LENT_COPY { a.end href=(correct_path(&request.who, record)) { (locale.word("page-answer-wrong")) } }
+                            @if kind != LENT_COPY {
+                                a.end href=(correct_path(&request.who, record)) { (locale.word("page-answer-wrong")) }
+                            }
                         }
-                        @for one in shown { p { (bdi(&field_label(locale, original, parts(&one.path).2))) " " mark.yours { (bdi(&written(locale, one))) } } }
+                        @for one in shown {
+                            p {
+                                (bdi(&field_label(locale, original, parts(&one.path).2))) " "
+                                mark.yours { (bdi(&written(locale, one))) }
+                            }
+                        }
                     }
                 }
                 @for kind in annexes { li { a href={ "/data/" (kind) } { (kind_label(locale, kind)) } } }
@@ -169,7 +199,11 @@ fn tick(locale: &Locale, value: &str, label: &str, shown: &str, is_ticked: bool)
         div.item {
             input type="checkbox" id=(id) name="what" value=(value) checked[is_ticked];
             label for=(id) {
-                span.what { (bdi(label)) } " " span.value { (marked(bdi(shown))) } " " span.stays { (locale.word("page-ask-stays")) }
+                span.what { (bdi(label)) }
+                " "
+                span.value { (marked(bdi(shown))) }
+                " "
+                span.stays { (locale.word("page-ask-stays")) }
             }
         }
     }
@@ -187,13 +221,17 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
     let content = html! {
         (back(here.as_str(), locale.word("page-answer-back")))
         div.top { h1 { (locale.about("page-answer-lend-title", &request.who)) } }
-        @if others.is_empty() { p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } } } @else {
+        @if others.is_empty() {
+            p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } }
+        } @else {
             form.stack method="post" action=(context.to(&format!("{}/lend", here.as_str()))) {
                 fieldset.part {
                     legend { (locale.word("page-answer-lend-to")) }
                     div.choices {
                         @for peer in &others {
-                            (Choice::new("radio", "peer", &peer.id, &peer.peer).required(true).titled(bdi(&peer.peer), identity(locale, peer)))
+                            (Choice::new("radio", "peer", &peer.id, &peer.peer)
+                                .required(true)
+                                .titled(bdi(&peer.peer), identity(locale, peer)))
                         }
                     }
                 }
@@ -203,9 +241,12 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
                     div.asked {
                         @for (column, fields) in &columns {
                             @let (kind, _, name) = parts(column);
-                            @let more = (fields.len() > SAMPLES).then(|| locale.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
-                            @let shown: Vec<String> = fields.iter().take(SAMPLES).map(|one| written(locale, one)).chain(more).collect();
-                            @let is_delicate = fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
+                            @let more = (fields.len() > SAMPLES)
+                                .then(|| locale.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
+                            @let shown: Vec<String> =
+                                fields.iter().take(SAMPLES).map(|one| written(locale, one)).chain(more).collect();
+                            @let is_delicate =
+                                fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
                             @let label = format!("{} ({})", field_label(locale, kind, name), kind_label(locale, kind));
                             (tick(locale, column, &label, &shown.join(" · "), !is_delicate))
                         }
@@ -215,16 +256,24 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
                     legend { (locale.word("page-answer-lend-for")) }
                     div.choices {
                         @for purpose in PURPOSES {
-                            (Choice::new("radio", "purpose", purpose, purpose).checked(purpose == PURPOSES[0]).label(html! { b { (locale.word(&format!("purpose-{purpose}"))) } }))
+                            (Choice::new("radio", "purpose", purpose, purpose)
+                                .checked(purpose == PURPOSES[0])
+                                .label(html! { b { (locale.word(&format!("purpose-{purpose}"))) } }))
                         }
                     }
                 }
                 div.field {
                     label for="day" { (locale.word("page-ask-until")) }
-                    input #day type="date" name="day" required min=(locale.day_ahead(0).to_string()) value=(locale.day_ahead(LENT_DAYS).to_string());
+                    input #day type="date" name="day" required min=(locale.day_ahead(0).to_string())
+                        value=(locale.day_ahead(LENT_DAYS).to_string());
                 }
-                section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-ask-once")) " " (locale.word("page-may-remember")) } }
-                div.actions { button { (locale.word("page-ask-lend")) } a href=(here.as_str()) { (locale.word("page-not-now")) } }
+                section.note {
+                    h2 { (locale.word("page-ask-cannot-undo")) }
+                    p { (locale.word("page-ask-once")) " " (locale.word("page-may-remember")) }
+                }
+                div.actions {
+                    button { (locale.word("page-ask-lend")) } a href=(here.as_str()) { (locale.word("page-not-now")) }
+                }
             }
         }
     };
@@ -241,7 +290,9 @@ async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
         return choose_loan(context, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {
-        let grant = json!({ "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once" });
+        let grant = json!({
+            "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once",
+        });
         context.post(&Url::new("/v1/grants"), grant).await?;
     }
     let said = context.locale.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]);
@@ -262,12 +313,24 @@ async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
             fieldset.part {
                 legend { h1 { (locale.about("page-correct-title", who)) } }
                 p.soft { (identity(locale, &peer)) }
-                p { (locale.about("page-correct-how", who)) " " a href=(record_path(record)) { (locale.word("page-correct-first")) } }
-                div.asked { @for thing in &all { (tick(locale, &thing.selectors.join(" "), &thing.label, &thing.value, false)) } }
+                p {
+                    (locale.about("page-correct-how", who)) " "
+                    a href=(record_path(record)) { (locale.word("page-correct-first")) }
+                }
+                div.asked {
+                    @for thing in &all { (tick(locale, &thing.selectors.join(" "), &thing.label, &thing.value, false)) }
+                }
             }
-            div.field { label for="text" { (locale.word("page-request-text")) } input #text type="text" name="text" maxlength="500"; }
-            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-correct-keeps", who)) } }
-            div.actions { button { (locale.word("page-request-send")) } a href="/requests" { (locale.word("page-not-now")) } }
+            div.field {
+                label for="text" { (locale.word("page-request-text")) }
+                input #text type="text" name="text" maxlength="500";
+            }
+            section.note {
+                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-correct-keeps", who)) }
+            }
+            div.actions {
+                button { (locale.word("page-request-send")) } a href="/requests" { (locale.word("page-not-now")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("right-rectify", []), &content))

@@ -61,7 +61,9 @@ async fn all(context: PageContext) -> Shown {
     let (locale, open) =
         (&context.locale, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
     let content = html! {
-        div.top { h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests")) }
+        div.top {
+            h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests"))
+        }
         (super::queue_page::link(&context).await?)
         @if requests.is_empty() { p { (locale.word("page-requests-none")) } }
         @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
@@ -69,7 +71,9 @@ async fn all(context: PageContext) -> Shown {
                 @if group[0].next.is_none() { h2 { (locale.word("letter-list-closed")) } }
                 ul.ledger {
                     @for request in group {
-                        @let link = html! { a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) } };
+                        @let link = html! {
+                            a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) }
+                        };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
                             p.late[request.state == "overdue"] { (standing(locale, request)) }
@@ -99,7 +103,9 @@ async fn one(context: PageContext, id: String) -> Shown {
     let explained = |one: &ExplanationJson| {
         html! {
             (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
-            @if !one.passed_to.is_empty() { p { (locale.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) } }
+            @if !one.passed_to.is_empty() {
+                p { (locale.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
+            }
         }
     };
     let content = html! {
@@ -107,12 +113,16 @@ async fn one(context: PageContext, id: String) -> Shown {
         div.top {
             h1 { (standing(locale, &request)) }
             p.lead { (locale.word(&request.right.message("right"))) }
-            @if !request.paths.is_empty() { p { (locale.say("rights-only", [("paths", in_words(locale, &request.paths).into())])) } }
+            @if !request.paths.is_empty() {
+                p { (locale.say("rights-only", [("paths", in_words(locale, &request.paths).into())])) }
+            }
         }
         ol.way {
             li { b { (say("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
             @if let Some(at) = &request.received { li { b { (say("page-request-received")) } (day(at)) } }
-            @if let Some(extension) = &request.extension { li { b { (say("page-request-longer")) } (explained(extension)) } }
+            @if let Some(extension) = &request.extension {
+                li { b { (say("page-request-longer")) } (explained(extension)) }
+            }
             @if let Some(answer) = &request.answer {
                 li { b { (standing(locale, &request)) } (explained(answer)) }
             } @else {
@@ -120,14 +130,23 @@ async fn one(context: PageContext, id: String) -> Shown {
                     b { (say("page-request-today")) }
                     @if request.received.is_none() { span.soft { (say("rights-no-receipt")) } }
                 }
-                li.ahead { b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) } }
+                li.ahead {
+                    b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) }
+                }
             }
         }
         (super::outcome_page::outcome(&context, &request).await?)
-        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) { (letters::follow_ups(&context, &request.request, false)) }
+        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) {
+            (letters::follow_ups(&context, &request.request, false))
+        }
         @if is_open {
             @let what = html! { p { (say("page-request-withdraw-what")) } };
-            (context.drawer(say("page-request-withdraw"), &format!("{}/withdraw", path(&request.request)), "page-request-withdraw-do", what))
+            (context.drawer(
+                say("page-request-withdraw"),
+                &format!("{}/withdraw", path(&request.request)),
+                "page-request-withdraw-do",
+                what,
+            ))
         }
     };
     Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))

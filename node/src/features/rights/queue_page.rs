@@ -80,7 +80,9 @@ async fn queue(context: PageContext) -> Shown {
         ul.ledger {
             @for request in context.paged(&requests) {
                 li {
-                    h2.name { a href={ "/requests/" (request.request) } { (locale.word(&request.right.message("right"))) } }
+                    h2.name {
+                        a href={ "/requests/" (request.request) } { (locale.word(&request.right.message("right"))) }
+                    }
                     p.late[request.state == "overdue"] { (standing(locale, request)) }
                 }
             }
@@ -101,12 +103,18 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
         div.top {
             h1 { (standing(locale, request)) }
             p.lead { q { (locale.word(&request.right.message("right"))) } }
-            @if !request.paths.is_empty() && preview.corrections.is_empty() { p { (locale.say("rights-only", [("paths", request.paths.join(", ").into())])) } }
+            @if !request.paths.is_empty() && preview.corrections.is_empty() {
+                p { (locale.say("rights-only", [("paths", request.paths.join(", ").into())])) }
+            }
             @if !request.text.is_empty() { p { q { (bdi(&request.text)) } } }
         }
         @if is_open && request.in_doubt { section.note { p { (locale.about("rights-in-doubt", &request.who)) } } }
         @for said in request.extension.iter().chain(&request.answer) {
-            @for (label, words) in [("rights-column-ground", &said.ground), ("rights-column-text", &said.text), ("rights-column-passed", &said.passed_to.join(", "))] {
+            @for (label, words) in [
+                ("rights-column-ground", &said.ground),
+                ("rights-column-text", &said.text),
+                ("rights-column-passed", &said.passed_to.join(", ")),
+            ] {
                 @if !words.is_empty() { p { b { (locale.word(label)) } br; (bdi(words)) } }
             }
         }
@@ -114,7 +122,13 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
         @if !preview.corrections.is_empty() {
             table {
                 caption { (locale.word("rights-would-rectify")) }
-                thead { tr { @for id in ["column-what", "rights-column-old", "rights-column-new"] { th scope="col" { (locale.word(id)) } } } }
+                thead {
+                    tr {
+                        @for id in ["column-what", "rights-column-old", "rights-column-new"] {
+                            th scope="col" { (locale.word(id)) }
+                        }
+                    }
+                }
                 tbody {
                     @for one in &preview.corrections {
                         tr {
@@ -125,7 +139,9 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
                     }
                 }
             }
-        } @else if let Some(touches) = &preview.touches { (tallies(locale, &request.right.message("rights-would"), touches)) }
+        } @else if let Some(touches) = &preview.touches {
+            (tallies(locale, &request.right.message("rights-would"), touches))
+        }
         @if is_open { (form(context, request, &preview, typed)) }
     };
     Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))
@@ -150,19 +166,33 @@ fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson
         form.stack method="post" action=(context.to(&format!("/requests/{}/reply", request.request))) {
             fieldset.part {
                 legend { (locale.word("page-queue-answer")) }
-                p { (locale.word(if preview.touches.is_some() { "page-queue-elsewhere" } else { "page-queue-only-words" })) }
-                div.choices { @for word in outcomes { (choice("radio", "outcome", word, html! { b { (locale.word(&format!("page-queue-{word}"))) } })) } }
+                p {
+                    (locale.word(if preview.touches.is_some() {
+                        "page-queue-elsewhere"
+                    } else {
+                        "page-queue-only-words"
+                    }))
+                }
+                div.choices {
+                    @for word in outcomes {
+                        (choice("radio", "outcome", word, html! { b { (locale.word(&format!("page-queue-{word}"))) } }))
+                    }
+                }
             }
             @if !kinds.is_empty() {
                 fieldset.part {
                     legend { (locale.word("page-queue-keep")) }
-                    div.choices { @for kind in kinds { (choice("checkbox", "keep", kind, bdi(&kind_label(locale, kind)))) } }
+                    div.choices {
+                        @for kind in kinds { (choice("checkbox", "keep", kind, bdi(&kind_label(locale, kind)))) }
+                    }
                     @if request.right == RightWord::Erase { (field("until", "date")) }
                 }
             }
             div.part {
                 (field("ground", "text")) (field("told", "text")) (field("text", "text"))
-                @if preview.touches.is_some() { (choice("checkbox", "by_hand", "yes", locale.word("page-queue-by-hand"))) }
+                @if preview.touches.is_some() {
+                    (choice("checkbox", "by_hand", "yes", locale.word("page-queue-by-hand")))
+                }
             }
             section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-queue-final")) } }
             div.actions { button { (locale.word("page-queue-send")) } a href=(QUEUE) { (locale.word("page-not-now")) } }
@@ -174,7 +204,8 @@ async fn reply(mut context: PageContext, id: String, sent: Sent) -> Shown {
     let told: Vec<&str> = sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
     let answer = json!({
         "outcome": sent.one("outcome"), "ground": sent.one("ground"), "text": sent.one("text"), "told": told,
-        "keep": sent.all("keep"), "until": context.locale.end_of_day(sent.one("until")), "by_hand": sent.one("by_hand") == "yes",
+        "keep": sent.all("keep"), "until": context.locale.end_of_day(sent.one("until")),
+        "by_hand": sent.one("by_hand") == "yes",
     });
     let url = || Url::new("/v1/rights").part(&id);
     let Err(error) = context.try_post(&url().word("answer"), answer).await else {

@@ -30,7 +30,8 @@ fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> Json<SentRequestJson> {
 }
 
 /// Asks a company for access or erasure. This also works after the relationship has ended.
-#[utoipa::path(post, path = "/v1/rights", request_body = NewRightRequest, responses((status = 200, body = SentRequestJson)))]
+#[utoipa::path(post, path = "/v1/rights", request_body = NewRightRequest,
+    responses((status = 200, body = SentRequestJson)))]
 async fn request_right(api: Api, Body(new): Body<NewRightRequest>) -> Reply<SentRequestJson> {
     let peer = who::peer(&api, new.who).await?;
     Ok(api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)?)

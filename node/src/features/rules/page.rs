@@ -45,11 +45,19 @@ async fn all(context: PageContext) -> Shown {
     };
     let content = html! {
         div.top { h1 { (title) } (company_places(locale, "/rules")) p.lead { (locale.word("page-rules-lead")) } }
-        section.part { h2 { (locale.word("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, &peers)) }
+        section.part {
+            h2 { (locale.word("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, &peers))
+        }
         section.part {
             h2 { (locale.word("rules-lends")) }
             (ledger(&context, &lending))
-            p.soft { (locale.word(if lending.is_empty() && offered.is_empty() { "page-rules-lend-first" } else { "page-rules-today" })) }
+            p.soft {
+                (locale.word(if lending.is_empty() && offered.is_empty() {
+                    "page-rules-lend-first"
+                } else {
+                    "page-rules-today"
+                }))
+            }
             @if !offered.is_empty() { (lend_form(&context, &offered)) }
         }
     };
@@ -74,7 +82,11 @@ fn purposes(locale: &Locale, terms: &[&str]) -> Markup {
 }
 
 fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
-    html! { @for (place, part) in parts.iter().enumerate() { @if place > 0 { " " (locale.word("page-rules-or")) " " } (part) } }
+    html! {
+        @for (place, part) in parts.iter().enumerate() {
+            @if place > 0 { " " (locale.word("page-rules-or")) " " } (part)
+        }
+    }
 }
 
 /// "Toits d’Avril", or "Whoever asks for your phone".
@@ -107,9 +119,15 @@ fn ledger(context: &PageContext, rules: &[&RuleJson]) -> Markup {
                 }
             }
             p {
-                @if !lends.is_empty() { (locale.say("page-rules-gets", [("things", mention(locale, &lends).into())])) " " }
-                @else if rule.action == RuleAction::Lend { (locale.word("page-rules-idle")) " " }
-                (locale.say("page-rules-answered", [("count", rule.answered.into()), ("peer", rule.last_peer.as_text().into()), ("day", day.into())]))
+                @if !lends.is_empty() {
+                    (locale.say("page-rules-gets", [("things", mention(locale, &lends).into())])) " "
+                } @else if rule.action == RuleAction::Lend {
+                    (locale.word("page-rules-idle")) " "
+                }
+                (locale.say(
+                    "page-rules-answered",
+                    [("count", rule.answered.into()), ("peer", rule.last_peer.as_text().into()), ("day", day.into())],
+                ))
             }
         }
     };
@@ -131,7 +149,9 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
                 }
                 optgroup label=(locale.text("page-rules-by-purpose", [])) {
                     option value={ "for " (ADS.join(" ")) } { (purposes(locale, &ADS)) }
-                    @for term in Purpose::all().filter(|term| !ADS.contains(term)) { option value={ "for " (term) } { (purposes(locale, &[term])) } }
+                    @for term in Purpose::all().filter(|term| !ADS.contains(term)) {
+                        option value={ "for " (term) } { (purposes(locale, &[term])) }
+                    }
                 }
             }
         }
@@ -148,7 +168,10 @@ fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Marku
             div.choices {
                 @for (peer, selectors) in offered {
                     @let id = &peer.id;
-                    @let hint = html! { (locale.say("page-rules-gets", [("things", mention(locale, &texts(selectors)).into())])) " " (identity(locale, peer)) };
+                    @let hint = html! {
+                        (locale.say("page-rules-gets", [("things", mention(locale, &texts(selectors)).into())])) " "
+                        (identity(locale, peer))
+                    };
                     (Choice::new("radio", "again", id, id).required(true).titled(bdi(&peer.peer), hint))
                 }
             }
@@ -193,7 +216,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             @if loan.active {
                 a.button href=(take_back_path(peer, &loan.selectors)) { (locale.word("page-rules-take-back")) }
             }
-            form method="post" action=(reader.to(&format!("/rules/keep/{grant}"))) { button.second { (locale.word("page-rules-keep")) } }
+            form method="post" action=(reader.to(&format!("/rules/keep/{grant}"))) {
+                button.second { (locale.word("page-rules-keep")) }
+            }
             a href="/rules" { (locale.word("page-rules")) }
         };
         let end = if loan.active { locale.until(time(&loan.until)) } else { locale.word("rules-loan-over") };

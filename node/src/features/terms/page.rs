@@ -95,7 +95,13 @@ async fn mine(context: PageContext) -> Shown {
                     li {
                         div.row {
                             h2.name { (sentence(locale, clause)) }
-                            p.end { @match clause.kept_by.as_str() { "software" => span.best { (kept) }, "check" => b { (kept) }, _ => span.soft { (kept) } } }
+                            p.end {
+                                @match clause.kept_by.as_str() {
+                                    "software" => span.best { (kept) },
+                                    "check" => b { (kept) },
+                                    _ => span.soft { (kept) },
+                                }
+                            }
                         }
                         p { (locale.word(&format!("terms-behind-{}", clause.clause))) }
                     }
@@ -103,7 +109,9 @@ async fn mine(context: PageContext) -> Shown {
             }
             @for other in sets.iter().filter(|other| other.terms != set.terms && !other.default_for.is_empty()) {
                 details {
-                    summary { span { (locale.say("terms-page-other", [("name", title(&other.terms, locale.lang()).into())])) } }
+                    summary {
+                        span { (locale.say("terms-page-other", [("name", title(&other.terms, locale.lang()).into())])) }
+                    }
                     div.opened { (numbered(locale, &other.clauses)) }
                 }
             }
@@ -111,10 +119,17 @@ async fn mine(context: PageContext) -> Shown {
         }
         section.part {
             h2 { (locale.word("terms-page-who")) }
-            @if proposals.is_empty() { p { (locale.word("terms-no-agreements")) } } @else {
+            @if proposals.is_empty() {
+                p { (locale.word("terms-no-agreements")) }
+            } @else {
                 ul.ledger {
                     @for one in context.paged(&proposals) {
-                        li { div.row { a href=(path(&one.proposal)) { (standing(locale, one)) } span.end.until { b { (locale.day(&one.at)) } } } }
+                        li {
+                            div.row {
+                                a href=(path(&one.proposal)) { (standing(locale, one)) }
+                                span.end.until { b { (locale.day(&one.at)) } }
+                            }
+                        }
                     }
                 }
                 (context.pager(proposals.len()))
@@ -125,9 +140,14 @@ async fn mine(context: PageContext) -> Shown {
                     form.opened method="post" action=(context.to("/terms/propose")) {
                         input type="hidden" name="terms" value=(set.terms);
                         div.field {
-                            label for="who" { (locale.word("terms-page-which")) " " span.hint { (locale.word("terms-page-which-hint")) } }
+                            label for="who" {
+                                (locale.word("terms-page-which")) " "
+                                span.hint { (locale.word("terms-page-which-hint")) }
+                            }
                             select #who name="who" {
-                                @for one in &companies { option value=(one.handle) { (register::told_apart(locale, one)) } }
+                                @for one in &companies {
+                                    option value=(one.handle) { (register::told_apart(locale, one)) }
+                                }
                             }
                         }
                         div.actions { button { (locale.word("terms-page-propose-do")) } }
@@ -136,7 +156,9 @@ async fn mine(context: PageContext) -> Shown {
             }
         }
         @if default.is_some() {
-            section.part { h2 { (locale.word("terms-page-rules")) } p { a href="/rules" { (locale.word("terms-page-rules-see")) } } }
+            section.part {
+                h2 { (locale.word("terms-page-rules")) } p { a href="/rules" { (locale.word("terms-page-rules-see")) } }
+            }
         }
     };
     Ok(context.screen(Tab::Companies, &locale.text("terms-page", []), &content))
@@ -164,7 +186,14 @@ async fn choose(context: PageContext) -> Shown {
                 div.choices {
                     @for set in ready {
                         @let hint = locale.word(&format!("terms-hint-{}", set.terms.to_lowercase()));
-                        (choice("radio", "set", &set.terms, base.is_some_and(|base| base.terms == set.terms), bdi(&title(&set.terms, locale.lang())), hint))
+                        (choice(
+                            "radio",
+                            "set",
+                            &set.terms,
+                            base.is_some_and(|base| base.terms == set.terms),
+                            bdi(&title(&set.terms, locale.lang())),
+                            hint,
+                        ))
                     }
                 }
             }
@@ -173,7 +202,10 @@ async fn choose(context: PageContext) -> Shown {
                 div.choices {
                     @for ready in EXTRAS.into_iter().chain(added).filter_map(Ready::named) {
                         @let clause = ClauseJson::from(&ready.clause());
-                        @let hint = html! { (locale.word(&format!("terms-hint-{}", clause.kept_by))) " " (locale.word(&format!("terms-behind-{}", ready.word))) };
+                        @let hint = html! {
+                            (locale.word(&format!("terms-hint-{}", clause.kept_by))) " "
+                            (locale.word(&format!("terms-behind-{}", ready.word)))
+                        };
                         (choice("checkbox", "clause", ready.word, has(ready.word), sentence(locale, &clause), hint))
                     }
                 }
@@ -182,15 +214,21 @@ async fn choose(context: PageContext) -> Shown {
                     div.opened {
                         @for (place, words) in own.iter().map(String::as_str).chain([""]).enumerate() {
                             div.field {
-                                label for={ "own" (place) } { (locale.word("terms-page-own-label")) " " span.hint { (locale.word("terms-behind-own")) } }
-                                input id={ "own" (place) } name="clause" value=(words) maxlength="500" pattern=r".*\S +\S.*";
+                                label for={ "own" (place) } {
+                                    (locale.word("terms-page-own-label")) " "
+                                    span.hint { (locale.word("terms-behind-own")) }
+                                }
+                                input id={ "own" (place) } name="clause" value=(words) maxlength="500"
+                                    pattern=r".*\S +\S.*";
                             }
                         }
                         p.soft { (locale.word("terms-own-words")) }
                     }
                 }
             }
-            div.actions { button { (locale.word("terms-page-use")) } a href="/terms" { (locale.word("terms-page-leave")) } }
+            div.actions {
+                button { (locale.word("terms-page-use")) } a href="/terms" { (locale.word("terms-page-leave")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("terms-page-what", []), &content))
@@ -233,7 +271,10 @@ async fn by_letter(context: PageContext, wanted: Sent) -> Shown {
     let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
     let content = html! {
         (back("/terms", locale.word("terms-page")))
-        div.top { h1 { (locale.about("terms-page-letter", &company.company)) } p.lead { (locale.word("terms-page-letter-lead")) } }
+        div.top {
+            h1 { (locale.about("terms-page-letter", &company.company)) }
+            p.lead { (locale.word("terms-page-letter-lead")) }
+        }
         (letter.markup())
         @if company.guessed { p.note { (locale.about("letter-guessed", &company.company)) } }
         div.actions {
@@ -282,10 +323,20 @@ async fn one(context: PageContext, id: String, wanted: Sent) -> Shown {
                 ul.ledger {
                     @for loan in context.paged(&loans) {
                         @let file = format!("/receipts/{}", loan.grant);
-                        li { div.row {
-                            a href=(file) { (locale.say("terms-page-receipt", [("day", locale.day(&loan.from).into()), ("things", mention_own(locale, &texts(&loan.selectors)).into())])) }
-                            a.end href={ (file) "?format=iso27560" } { (locale.word("terms-page-receipt-data")) }
-                        } }
+                        li {
+                            div.row {
+                                a href=(file) {
+                                    (locale.say(
+                                        "terms-page-receipt",
+                                        [
+                                            ("day", locale.day(&loan.from).into()),
+                                            ("things", mention_own(locale, &texts(&loan.selectors)).into()),
+                                        ],
+                                    ))
+                                }
+                                a.end href={ (file) "?format=iso27560" } { (locale.word("terms-page-receipt-data")) }
+                            }
+                        }
                     }
                 }
                 (context.pager(loans.len()))
@@ -356,11 +407,20 @@ async fn question(
                 legend { (locale.word("terms-page-answer")) }
                 div.choices {
                     @for answer in ["accept", "decline"].into_iter().chain(ask.map(|_| "no")) {
-                        (choice("radio", "answer", answer, false, say(&format!("terms-page-{answer}")), say(&format!("terms-page-{answer}-hint"))))
+                        (choice(
+                            "radio",
+                            "answer",
+                            answer,
+                            false,
+                            say(&format!("terms-page-{answer}")),
+                            say(&format!("terms-page-{answer}-hint")),
+                        ))
                     }
                 }
             }
-            div.actions { button { span { (say("terms-page-answer-do")) } } a href="/" { (locale.word("page-ask-later")) } }
+            div.actions {
+                button { span { (say("terms-page-answer-do")) } } a href="/" { (locale.word("page-ask-later")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("terms-is-countered-out", [("peer", peer.into())]), &content))
@@ -407,7 +467,16 @@ pub fn in_ask(locale: &Locale, detail: &AskDetailJson) -> Markup {
             h2 { (locale.word("terms-page-go-with")) }
             (numbered(locale, &under.clauses))
             p { b { (say(&under.standing())) } }
-            @if holds_back(detail) { (choice("checkbox", "terms", sets::BUILT_IN, false, say("terms-page-anyway"), say("terms-hint-built-in"))) }
+            @if holds_back(detail) {
+                (choice(
+                    "checkbox",
+                    "terms",
+                    sets::BUILT_IN,
+                    false,
+                    say("terms-page-anyway"),
+                    say("terms-hint-built-in"),
+                ))
+            }
             details { summary { (say("terms-page-broken")) } div.opened { p { (say("terms-page-broken-then")) } } }
         }
     }

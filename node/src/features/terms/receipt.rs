@@ -153,7 +153,9 @@ pub fn linked_data(receipt: &Receipt) -> Value {
     if let Some(until) = loan.not_after {
         process["until"] = moment(until);
     }
-    let mut controller = json!({ "@id": company, "@type": "dpv:DataController", "dpv:hasName": holder, "key": hex(&parties.company.key) });
+    let mut controller = json!({
+        "@id": company, "@type": "dpv:DataController", "dpv:hasName": holder, "key": hex(&parties.company.key),
+    });
     if let Some(by) = domain {
         controller["domain"] = by.domain.as_str().into();
     }

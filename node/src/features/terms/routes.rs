@@ -192,7 +192,8 @@ async fn sent(api: &Api, (view, peers): (View, Vec<DeliveryStatus>)) -> Reply<Pr
 }
 
 /// Signs a set of terms and sends it to a company.
-#[utoipa::path(post, path = "/v1/proposals", request_body = ProposeTermsRequest, responses((status = 200, body = ProposalJson)))]
+#[utoipa::path(post, path = "/v1/proposals", request_body = ProposeTermsRequest,
+    responses((status = 200, body = ProposalJson)))]
 async fn propose_terms(api: Api, Body(new): Body<ProposeTermsRequest>) -> Reply<ProposalJson> {
     let until = new.until.as_deref().map(read_time).transpose()?;
     let peer = who::peer(&api, new.who).await?;
@@ -209,7 +210,8 @@ async fn list(api: &Api, parameters: Parameters, state: Option<terms::State>) ->
 
 /// Proposals, oldest first.
 #[utoipa::path(get, path = "/v1/proposals", responses((status = 200, body = Items<ProposalJson>)),
-    params(("who" = Option<String>, Query), ("state" = Option<String>, Query, description = "`proposed` or `countered`"), Paged))]
+    params(("who" = Option<String>, Query),
+        ("state" = Option<String>, Query, description = "`proposed` or `countered`"), Paged))]
 async fn list_proposals(api: Api, parameters: Parameters) -> Reply<Items<ProposalJson>> {
     let state =
         parameters.word("state", &[("proposed", terms::State::Proposed), ("countered", terms::State::Countered)])?;

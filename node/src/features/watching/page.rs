@@ -51,32 +51,67 @@ async fn one(context: PageContext, id: String) -> Shown {
         (back("/", locale.word("page-place-today")))
         div.top {
             h1 { (say("page-leak-title")) }
-            p.lead { (things(locale, breach)) @if breach.since.is_some() { " " (locale.say("watching-since", [("day", locale.day(&breach.since).into())])) } }
-            p { (locale.say("page-leak-wrote", [("day", locale.day(&breach.at).into())])) " " q { (bdi(&breach.text)) } }
+            p.lead {
+                (things(locale, breach))
+                @if breach.since.is_some() {
+                    " " (locale.say("watching-since", [("day", locale.day(&breach.since).into())]))
+                }
+            }
+            p {
+                (locale.say("page-leak-wrote", [("day", locale.day(&breach.at).into())])) " " q { (bdi(&breach.text)) }
+            }
             p.soft { (identity(locale, &peer)) }
         }
         section.part {
             h2 { (locale.word("page-leak-loans")) }
             ul.ledger {
                 @for loan in &loans {
-                    li { div.row {
-                        span { (locale.say("page-leak-loan", [("day", locale.day(&loan.from).into()), ("purpose", purpose(locale, &loan.purpose).into())])) }
-                        span.end.until { @if loan.state == "active" { (locale.until(time(&loan.until))) } @else { (locale.word("rules-loan-over")) } }
-                    } }
+                    li {
+                        div.row {
+                            span {
+                                (locale.say(
+                                    "page-leak-loan",
+                                    [
+                                        ("day", locale.day(&loan.from).into()),
+                                        ("purpose", purpose(locale, &loan.purpose).into()),
+                                    ],
+                                ))
+                            }
+                            span.end.until {
+                                @if loan.state == "active" {
+                                    (locale.until(time(&loan.until)))
+                                } @else {
+                                    (locale.word("rules-loan-over"))
+                                }
+                            }
+                        }
+                    }
                 }
             }
         }
         section.part {
             h2 { (locale.word("page-leak-do")) }
             ul.terms {
-                @for advice in &breach.advice { li { span { (locale.about(&format!("watching-advice-{advice}"), name)) } } }
-                @if !breach.still_lent.is_empty() { li { span { a href=(take_back_path(name, &breach.still_lent)) { (say("page-leak-take-back")) } " " (say("page-leak-stays")) } } }
+                @for advice in &breach.advice {
+                    li { span { (locale.about(&format!("watching-advice-{advice}"), name)) } }
+                }
+                @if !breach.still_lent.is_empty() {
+                    li {
+                        span {
+                            a href=(take_back_path(name, &breach.still_lent)) { (say("page-leak-take-back")) }
+                            " "
+                            (say("page-leak-stays"))
+                        }
+                    }
+                }
                 li { a href=(request("access").as_str()) { (say("page-leak-access")) } }
                 li { a href=(request("erase").as_str()) { (say("page-leak-erase")) } }
             }
         }
         @if !breach.done {
-            form.actions method="post" action=(context.to(&format!("/leaks/{id}"))) { button.second { (say("page-leak-done")) } }
+            form.actions method="post" action=(context.to(&format!("/leaks/{id}"))) {
+                button.second { (say("page-leak-done")) }
+            }
         }
     };
     Ok(context.screen(Tab::Today, &locale.text("page-leak-title", [("peer", name.into())]), &content))

@@ -78,7 +78,8 @@ impl From<View> for BreachJson {
 }
 
 /// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption it can be repeated.
-#[utoipa::path(post, path = "/v1/breaches", request_body = BreachRequest, responses((status = 200, body = BreachToldJson)))]
+#[utoipa::path(post, path = "/v1/breaches", request_body = BreachRequest,
+    responses((status = 200, body = BreachToldJson)))]
 async fn report_breach(api: Api, Body(new): Body<BreachRequest>) -> Reply<BreachToldJson> {
     let since = new.since.as_deref().map(read_time).transpose()?;
     let mut page =

@@ -50,12 +50,26 @@ fn cells(locale: &Locale, table: &Understood) -> Markup {
         table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
     };
     html! {
-        div.scroll tabindex="0" role="region" aria-labelledby="cells" { table.cells {
-            thead { tr { @for (index, column) in columns() { th scope="col" { (bdi(&questions::column_name(index, column, locale.lang()))) } } } }
-            tbody { @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
-                tr { @for (_, column) in columns() { td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) } } }
-            } }
-        } }
+        div.scroll tabindex="0" role="region" aria-labelledby="cells" {
+            table.cells {
+                thead {
+                    tr {
+                        @for (index, column) in columns() {
+                            th scope="col" { (bdi(&questions::column_name(index, column, locale.lang()))) }
+                        }
+                    }
+                }
+                tbody {
+                    @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
+                        tr {
+                            @for (_, column) in columns() {
+                                td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
     }
 }
 
@@ -118,7 +132,9 @@ pub(super) async fn ask(context: PageContext, place: String) -> Shown {
                     div.opened { @for question in &others { (field(question, &table)) } }
                 }
             }
-            div.actions { button { (locale.word("page-table-show")) } a href="/import/done" { (locale.word("page-ask-later")) } }
+            div.actions {
+                button { (locale.word("page-table-show")) } a href="/import/done" { (locale.word("page-ask-later")) }
+            }
         }
     };
     Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))

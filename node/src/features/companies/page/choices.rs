@@ -25,11 +25,15 @@ pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup
             @let id = if peer.state == "closed" { "page-same-was-connected" } else { "page-same-connected" };
             p { (locale.say(id, [("day", locale.day(&peer.since).into())])) " " (identity(locale, peer)) }
         }
-        @if one.known_by != ["peer"] { p {
-            @if one.known_by.iter().any(|way| way == "typed") { (locale.word("page-same-typed")) " " }
-            (summary(locale, one))
-            @if !senders.is_empty() { (locale.say("page-same-senders", [("senders", locale.some_of(&senders).into())])) }
-        } }
+        @if one.known_by != ["peer"] {
+            p {
+                @if one.known_by.iter().any(|way| way == "typed") { (locale.word("page-same-typed")) " " }
+                (summary(locale, one))
+                @if !senders.is_empty() {
+                    (locale.say("page-same-senders", [("senders", locale.some_of(&senders).into())]))
+                }
+            }
+        }
     })
 }
 
@@ -72,11 +76,14 @@ pub fn guesses(locale: &Locale, who: &Who) -> Markup {
         @if !senders.is_empty() { p { (locale.say("page-guess-claims", claims)) } }
         @if !all.is_empty() {
             p { (locale.say("page-guess-check", [("name", (&who.company).into())])) }
-            div.choices { @for (place, (email, address, from)) in all.into_iter().enumerate() {
-                @let between = if email.is_empty() || address.is_empty() { "" } else { " · " };
-                @let shown = bdi(&format!("{email}{between}{}", address.replace('\n', ", ")));
-                (Choice::new("radio", "guess", &format!("guess{place}"), &format!("{email} {address}")).titled(shown, from))
-            } }
+            div.choices {
+                @for (place, (email, address, from)) in all.into_iter().enumerate() {
+                    @let between = if email.is_empty() || address.is_empty() { "" } else { " · " };
+                    @let shown = bdi(&format!("{email}{between}{}", address.replace('\n', ", ")));
+                    (Choice::new("radio", "guess", &format!("guess{place}"), &format!("{email} {address}"))
+                        .titled(shown, from))
+                }
+            }
         }
     }
 }

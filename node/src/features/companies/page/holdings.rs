@@ -80,23 +80,43 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
     }
     let action = format!("{}/note", company_path(&one.who.handle));
     Ok(html! {
-        @if !one.holds.is_empty() { dl.record { @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
-            @let value = Some(value).filter(|value| !value.is_empty()).unwrap_or_else(|| in_sentence(locale, &hold.what));
-            @let label = label(locale, &hold.what);
-            div {
-                dt { @if label == hold.what { (locale.word("page-register-other-thing")) } @else { (bdi(&label)) } }
-                dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
-                dd.small.soft { (evidence(locale, one, hold)) @if is_former { " " (locale.word("page-register-former")) } }
-                @if !hold.sure || hold.by == "typed" {
-                    dd.small { form.actions method="post" action=(context.to(&action)) {
-                        input type="hidden" name="what" value=(hold.what);
-                        @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
-                        @if !hold.sure { button.plain { (locale.word("page-register-yes")) span.unseen { " " (label) } } }
-                        button.plain name="not" value="true" { (locale.word("page-register-no")) span.unseen { " " (label) } }
-                    } }
+        @if !one.holds.is_empty() {
+            dl.record {
+                @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
+                    @let value = Some(value)
+                        .filter(|value| !value.is_empty())
+                        .unwrap_or_else(|| in_sentence(locale, &hold.what));
+                    @let label = label(locale, &hold.what);
+                    div {
+                        dt {
+                            @if label == hold.what {
+                                (locale.word("page-register-other-thing"))
+                            } @else {
+                                (bdi(&label))
+                            }
+                        }
+                        dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
+                        dd.small.soft {
+                            (evidence(locale, one, hold)) @if is_former { " " (locale.word("page-register-former")) }
+                        }
+                        @if !hold.sure || hold.by == "typed" {
+                            dd.small {
+                                form.actions method="post" action=(context.to(&action)) {
+                                    input type="hidden" name="what" value=(hold.what);
+                                    @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
+                                    @if !hold.sure {
+                                        button.plain { (locale.word("page-register-yes")) span.unseen { " " (label) } }
+                                    }
+                                    button.plain name="not" value="true" {
+                                        (locale.word("page-register-no")) span.unseen { " " (label) }
+                                    }
+                                }
+                            }
+                        }
+                    }
                 }
             }
-        } } }
+        }
         @let what = Field::text("what", locale.say("page-register-note-what", [("name", name.into())]), "");
         (context.drawer(locale.word("page-register-note"), &action, "page-register-note-do", what.render()))
     })
@@ -114,8 +134,18 @@ fn evidence(locale: &Locale, one: &CompanyJson, hold: &HoldJson) -> Markup {
         @match (hold.by.as_str(), &one.bank) {
             ("mail", _) if hold.what == "email" => {
                 @for mail in one.mail.iter().take(3) {
-                    (locale.say("page-register-mails", [("count", u64::from(mail.mails).into()), ("sender", (&mail.sender).into()), ("bills", u64::from(mail.purchases).into())])) " "
-                    @if !mail.last.is_empty() { (locale.say("page-register-last", [("day", locale.day(&mail.last).into())])) " " }
+                    (locale.say(
+                        "page-register-mails",
+                        [
+                            ("count", u64::from(mail.mails).into()),
+                            ("sender", (&mail.sender).into()),
+                            ("bills", u64::from(mail.purchases).into()),
+                        ],
+                    ))
+                    " "
+                    @if !mail.last.is_empty() {
+                        (locale.say("page-register-last", [("day", locale.day(&mail.last).into())])) " "
+                    }
                     @if !mail.proven { (locale.word("page-register-unproven")) " " }
                 }
             }

@@ -138,9 +138,11 @@ impl LetterJson {
         let (summary, uid, sequence) = (summary.join("\n "), &self.proceeding.request, self.proceeding.steps.len());
         let (stamp, start, end) = (compact(self.standing.today), compact(day), compact(day.plus(1)));
         let event = format!(
-            "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\nSEQUENCE:{sequence}\n\
+            "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
+             SEQUENCE:{sequence}\n\
              DTSTAMP:{stamp}T000000Z\nDTSTART;VALUE=DATE:{start}\nDTEND;VALUE=DATE:{end}\nSUMMARY:{summary}\n\
-             BEGIN:VALARM\nACTION:DISPLAY\nDESCRIPTION:{summary}\nTRIGGER:-P2DT15H\nEND:VALARM\nEND:VEVENT\nEND:VCALENDAR\n"
+             BEGIN:VALARM\nACTION:DISPLAY\nDESCRIPTION:{summary}\nTRIGGER:-P2DT15H\n\
+             END:VALARM\nEND:VEVENT\nEND:VCALENDAR\n"
         );
         Some(event.replace('\n', "\r\n").into_bytes())
     }

@@ -97,8 +97,12 @@ async fn kept_file(context: PageContext, id: String) -> Shown {
 pub fn follow_ups(context: &PageContext, id: &str, complaint_first: bool) -> Markup {
     html! {
         div.actions {
-            a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } { (context.locale.word("letter-do-remind")) }
-            a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } { (context.locale.word("letter-do-complain")) }
+            a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } {
+                (context.locale.word("letter-do-remind"))
+            }
+            a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } {
+                (context.locale.word("letter-do-complain"))
+            }
         }
     }
 }
@@ -126,7 +130,11 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         @if is_compared { (compared(context, view)) }
         ol.way {
             @for (day, what, place) in view.history(lang) {
-                li { b { (what) } span.soft { (day.long(lang)) } @if let Some(place) = place { (details(context, view, place)) } }
+                li {
+                    b { (what) }
+                    span.soft { (day.long(lang)) }
+                    @if let Some(place) = place { (details(context, view, place)) }
+                }
             }
             @if is_running {
                 li.now { b { (say("page-request-today")) } span.soft { (say("letter-days-left")) } }
@@ -145,14 +153,19 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         }
         @if !["", "send"].contains(&standing.next.as_str()) {
             div.actions {
-                @if state != "paused" && !view.is_time() { a href={ (home) "/calendar" } { (say("letter-do-calendar")) } }
+                @if state != "paused" && !view.is_time() {
+                    a href={ (home) "/calendar" } { (say("letter-do-calendar")) }
+                }
                 a href={ (home) "/sent" } { (say("letter-do-dates")) }
             }
         }
         @if !standing.next.is_empty() {
             section.part { h2 { (say("letter-did-it-answer")) } (answer_form(context, view)) }
-            @if state == "paused" { (drawer(context, view, What::Resumed)) }
-            @else if standing.next == "remind" && proceeding.law.clock(proceeding.right).pauses { (drawer(context, view, What::Paused)) }
+            @if state == "paused" {
+                (drawer(context, view, What::Resumed))
+            } @else if standing.next == "remind" && proceeding.law.clock(proceeding.right).pauses {
+                (drawer(context, view, What::Paused))
+            }
             (drawer(context, view, What::Withdrawn))
         } @else if state != "withdrawn" {
             details { summary { (say("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
@@ -165,7 +178,9 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
 fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
     let (Step { letter, ground, text, told, found, .. }, locale) = (&view.proceeding.steps[place], &context.locale);
     html! {
-        @if letter.is_some() { p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (locale.word("letter-read")) } } }
+        @if letter.is_some() {
+            p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (locale.word("letter-read")) } }
+        }
         @for words in [ground, text] { @if !words.is_empty() { p { q { (bdi(words)) } } } }
         @if !told.is_empty() { p { (locale.word("rights-column-passed")) " " (bdi(&told.join(", "))) } }
         @for file in &found.files {
@@ -174,7 +189,10 @@ fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
                 @if file.would_leave { " " (locale.word("node-import-would-leave")) }
                 @if let Some(why) = file.stopped { " " (locale.stopped(&file.name, why).0) }
                 @if let Some((_, id)) = file.kept.split_once('/') {
-                    " " a href=(Url::new("/requests/file").part(id).as_str()) { (locale.word("letter-open-file")) span.unseen { " " (file.name) } }
+                    " "
+                    a href=(Url::new("/requests/file").part(id).as_str()) {
+                        (locale.word("letter-open-file")) span.unseen { " " (file.name) }
+                    }
                 }
             }
         }
@@ -192,10 +210,20 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                 li {
                     div.row {
                         h2.name { (question(locale.lang(), one)) }
-                        p.end { @if missing.contains(one) { b { (locale.word("letter-question-open")) } } @else { span.best { (locale.word("letter-question-found")) } } }
+                        p.end {
+                            @if missing.contains(one) {
+                                b { (locale.word("letter-question-open")) }
+                            } @else {
+                                span.best { (locale.word("letter-question-found")) }
+                            }
+                        }
                     }
                     @if one == "copy" && !things.is_empty() {
-                        p { (locale.say("letter-things", [("things", html! { mark { (things.join(", ")) } }.into())])) " " a href="/data" { (locale.word("page-place-data")) } }
+                        p {
+                            (locale.say("letter-things", [("things", html! { mark { (things.join(", ")) } }.into())]))
+                            " "
+                            a href="/data" { (locale.word("page-place-data")) }
+                        }
                     }
                 }
             }
@@ -208,7 +236,9 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                     p { (locale.word("letter-correct-why")) }
                     div.choices {
                         @for (place, one) in asked.iter().enumerate() {
-                            (Choice::new("checkbox", "covers", &format!("q{place}"), one).checked(!missing.contains(one)).label(question(locale.lang(), one).render()))
+                            (Choice::new("checkbox", "covers", &format!("q{place}"), one)
+                                .checked(!missing.contains(one))
+                                .label(question(locale.lang(), one).render()))
                         }
                     }
                 }
@@ -217,8 +247,11 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
         }
         @if view.standing.next.is_empty() {
             div.actions {
-                @if !missing.is_empty() { a.button href={ (home) "/write?what=reminder" } { (locale.word("letter-do-missing")) } }
-                a.button.second href=(Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase").as_str()) { (locale.word("letter-do-erase")) }
+                @if !missing.is_empty() {
+                    a.button href={ (home) "/write?what=reminder" } { (locale.word("letter-do-missing")) }
+                }
+                @let erase = Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase");
+                a.button.second href=(erase.as_str()) { (locale.word("letter-do-erase")) }
                 a href="/requests" { (locale.word("letter-enough")) }
             }
         }
@@ -229,11 +262,20 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
     let (locale, today) = (&context.locale, String::from(view.standing.today));
     let outcomes = ["answered", "partly", "refused"].into_iter().chain(view.standing.extendable_to.map(|_| "extended"));
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(context.to(&format!("{}/answer", path(&view.proceeding.request)))) {
-            div.field { label for="file" { (hinted(context, "letter-answer-file")) } input type="file" id="file" name="file" multiple; }
+        form.part method="post" enctype="multipart/form-data"
+            action=(context.to(&format!("{}/answer", path(&view.proceeding.request))))
+        {
+            div.field {
+                label for="file" { (hinted(context, "letter-answer-file")) }
+                input type="file" id="file" name="file" multiple;
+            }
             (Field { name: "on", label: locale.word("letter-answer-on"), kind: "date", complete: "off", value: &today })
             (Field::text("ground", hinted(context, "letter-answer-ground"), ""))
-            div.actions { @for what in outcomes { button.second name="what" value=(what) { (locale.word(&format!("letter-it-{what}"))) } } }
+            div.actions {
+                @for what in outcomes {
+                    button.second name="what" value=(what) { (locale.word(&format!("letter-it-{what}"))) }
+                }
+            }
         }
     }
 }
@@ -248,9 +290,16 @@ fn drawer(context: &PageContext, view: &LetterJson, what: What) -> Markup {
             form.opened method="post" action=(context.to(&format!("{}/step", path(&view.proceeding.request)))) {
                 p { (say(&format!("letter-if-{word}-hint"))) }
                 @if what != What::Withdrawn {
-                    div.field { label for=(word) { (say("letter-which-day")) } input type="date" id=(word) name="on" value=(String::from(today)); }
+                    div.field {
+                        label for=(word) { (say("letter-which-day")) }
+                        input type="date" id=(word) name="on" value=(String::from(today));
+                    }
                 }
-                div.actions { button.second name="what" value=(word) { (say(if what == What::Withdrawn { "letter-close" } else { "letter-note-it" })) } }
+                div.actions {
+                    button.second name="what" value=(word) {
+                        (say(if what == What::Withdrawn { "letter-close" } else { "letter-note-it" }))
+                    }
+                }
             }
         }
     }

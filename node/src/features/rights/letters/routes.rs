@@ -185,7 +185,8 @@ fn confirmed(company: &Who) -> Result<(), LetterRefusal> {
 }
 
 /// Writes a request as a letter. It stays a draft until the person says that they sent it.
-#[utoipa::path(post, path = "/v1/letters", request_body = NewLetterRequest, responses((status = 200, body = SentRequestJson)))]
+#[utoipa::path(post, path = "/v1/letters", request_body = NewLetterRequest,
+    responses((status = 200, body = SentRequestJson)))]
 async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<SentRequestJson> {
     let NewLetterRequest { who, right, paths, text, law, lang, dry_run, request } = new;
     within_limits(paths.iter().chain([&text]))?;

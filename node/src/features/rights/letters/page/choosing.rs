@@ -51,7 +51,11 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
         }
         ul.ledger {
             @for company in context.paged(&companies) {
-                li { a href=(Url::new("/requests/new").with("who", &company.handle).as_str()) { (bdi(&register::told_apart(locale, company))) } }
+                li {
+                    a href=(Url::new("/requests/new").with("who", &company.handle).as_str()) {
+                        (bdi(&register::told_apart(locale, company)))
+                    }
+                }
             }
         }
         (context.pager(companies.len()))
@@ -83,8 +87,10 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
         html! {
             div.choices {
                 @for right in rights {
-                    @let choice = Choice::new("radio", "right", right, right).checked(*right == chosen.some("right").unwrap_or("access"));
-                    (choice.titled(locale.word(&format!("right-{right}")), locale.word(&format!("letter-hint-{right}"))))
+                    @let choice = Choice::new("radio", "right", right, right)
+                        .checked(*right == chosen.some("right").unwrap_or("access"));
+                    (choice
+                        .titled(locale.word(&format!("right-{right}")), locale.word(&format!("letter-hint-{right}"))))
                 }
             }
         }
@@ -100,7 +106,10 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
             fieldset.part { legend { (locale.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
-            div.field { label for="text" { (hinted(context, "letter-own-words")) } textarea #text name="text" maxlength="1000" { (chosen.one("text")) } }
+            div.field {
+                label for="text" { (hinted(context, "letter-own-words")) }
+                textarea #text name="text" maxlength="1000" { (chosen.one("text")) }
+            }
             @if is_too_old { p { (locale.about("letter-too-old", who)) } }
             @if let Some(peer) = &peer {
                 p { (identity(locale, peer)) }
@@ -132,20 +141,52 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
         fieldset.part {
             legend { (locale.word("letter-where")) }
             (choices::guesses(locale, &known))
-            @if known.needs_country { p { (locale.word("page-register-country-why")) " " a href=(company_path(&known.handle)) { (locale.word("page-register-country-link")) } } }
-            (Field { name: "email", label: hinted(context, "letter-their-email"), kind: "email", complete: "off", value: email })
-            div.field { label for="address" { (locale.word("letter-their-address")) } textarea #address name="address" { (address) } }
-            @if own("name").is_empty() { (Field { name: "name", label: locale.word("letter-your-name"), kind: "text", complete: "name", value: chosen.one("name") }) }
+            @if known.needs_country {
+                p {
+                    (locale.word("page-register-country-why")) " "
+                    a href=(company_path(&known.handle)) { (locale.word("page-register-country-link")) }
+                }
+            }
+            (Field {
+                name: "email",
+                label: hinted(context, "letter-their-email"),
+                kind: "email",
+                complete: "off",
+                value: email,
+            })
+            div.field {
+                label for="address" { (locale.word("letter-their-address")) }
+                textarea #address name="address" { (address) }
+            }
+            @if own("name").is_empty() {
+                (Field {
+                    name: "name",
+                    label: locale.word("letter-your-name"),
+                    kind: "text",
+                    complete: "name",
+                    value: chosen.one("name"),
+                })
+            }
             div.field {
                 label for="law" { (locale.word("letter-where-you-live")) }
                 select #law name="law" {
-                    @for each in Law::value_variants() { option value=(each.word()) selected[each.word() == law] { (locale.word(&format!("letter-law-{}", each.word()))) } }
+                    @for each in Law::value_variants() {
+                        option value=(each.word()) selected[each.word() == law] {
+                            (locale.word(&format!("letter-law-{}", each.word())))
+                        }
+                    }
                 }
             }
             div.field {
                 label for="lang" { (locale.word("letter-language")) }
                 select #lang name="lang" {
-                    @for (tag, name) in [("en", "English"), ("fr", "Français")] { option value=(tag) lang=(tag) selected[tag == chosen.some("lang").unwrap_or(locale.lang().as_str())] { (name) } }
+                    @for (tag, name) in [("en", "English"), ("fr", "Français")] {
+                        option value=(tag) lang=(tag)
+                            selected[tag == chosen.some("lang").unwrap_or(locale.lang().as_str())]
+                        {
+                            (name)
+                        }
+                    }
                 }
             }
         }

@@ -39,9 +39,14 @@ pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup
                 div.choices {
                     @for (place, CompanyJson { who, holds, .. }) in companies.iter().enumerate() {
                         @let is_sure = holds.iter().any(|hold| hold.sure);
-                        @let hint = html! { (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" })) @if !who.is_confirmed() { " " (locale.word("letter-move-ask-where")) } };
+                        @let hint = html! {
+                            (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
+                            @if !who.is_confirmed() { " " (locale.word("letter-move-ask-where")) }
+                        };
                         // A connected company that does not follow the address was left out by the person's own choice.
-                        (Choice::new("checkbox", "letter", &format!("letter{place}"), &who.handle).checked(is_sure && who.peer.is_none()).titled(bdi(&told_apart(locale, who)), hint))
+                        (Choice::new("checkbox", "letter", &format!("letter{place}"), &who.handle)
+                            .checked(is_sure && who.peer.is_none())
+                            .titled(bdi(&told_apart(locale, who)), hint))
                     }
                 }
             }
@@ -84,7 +89,11 @@ pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, 
             li {
                 div.row {
                     h2.name { a href=(company_path(&id)) { (bdi(name)) } }
-                    p.end { a href=(form.as_str()) { (context.locale.word("letter-move-say-where")) span.unseen { " " (name) } } }
+                    p.end {
+                        a href=(form.as_str()) {
+                            (context.locale.word("letter-move-say-where")) span.unseen { " " (name) }
+                        }
+                    }
                 }
                 p { (context.locale.word("letter-move-unaddressed")) }
             }
@@ -96,7 +105,12 @@ pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, 
             li {
                 div.row {
                     h2.name { a href=(company_path(&id(one))) { (bdi(who)) } }
-                    p.end { a href=(path(&one.request)) { (context.locale.word(if is_draft { "letter-read" } else { "letter-back" })) span.unseen { " " (who) } } }
+                    p.end {
+                        a href=(path(&one.request)) {
+                            (context.locale.word(if is_draft { "letter-read" } else { "letter-back" }))
+                            span.unseen { " " (who) }
+                        }
+                    }
                 }
                 p { (context.locale.word(if is_draft { "letter-move-ready" } else { "letter-move-sent" })) }
             }

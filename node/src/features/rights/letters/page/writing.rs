@@ -53,16 +53,24 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
                 div.actions {
                     button { (locale.word("letter-get-ready")) }
                     @match step.what {
-                        What::Request => { a href={ "/requests/new?draft=" (proceeding.request) } { (locale.word("letter-change")) } }
-                        What::Reminder => { a href={ (home) "/write?what=reminder" } { (locale.word("letter-change")) } }
+                        What::Request => {
+                            a href={ "/requests/new?draft=" (proceeding.request) } { (locale.word("letter-change")) }
+                        }
+                        What::Reminder => {
+                            a href={ (home) "/write?what=reminder" } { (locale.word("letter-change")) }
+                        }
                         _ => { a href={ (home) "/write?what=complaint" } { (locale.word("letter-change")) } }
                     }
                 }
             }
             @if place == 0 {
-                form.actions method="post" action=(context.to(&format!("{home}/step"))) { button.plain name="what" value="withdrawn" { (locale.word("letter-discard")) } }
+                form.actions method="post" action=(context.to(&format!("{home}/step"))) {
+                    button.plain name="what" value="withdrawn" { (locale.word("letter-discard")) }
+                }
             }
-        } @else { (downloads(context, proceeding, place, "")) }
+        } @else {
+            (downloads(context, proceeding, place, ""))
+        }
     };
     screen(context, view, place, &format!("letter-title-{}", step.what.word()), &below)
 }
@@ -85,20 +93,32 @@ async fn preview(context: PageContext, id: String, sent: Sent) -> Shown {
         details.unprinted open[step.what == What::Complaint] {
             summary { (locale.word("letter-change")) }
             form.opened method="post" action=(again) {
-                div.field { label for="text" { (locale.word("letter-own-words")) } textarea #text name="text" maxlength="4000" { (asked.text) } }
+                div.field {
+                    label for="text" { (locale.word("letter-own-words")) }
+                    textarea #text name="text" maxlength="4000" { (asked.text) }
+                }
                 @if step.what == What::Complaint && family(view.proceeding.right) == "data" {
-                    div.choice { input #named type="checkbox" name="named" checked[asked.named]; label for="named" { (hinted(&context, "letter-named")) } }
+                    div.choice {
+                        input #named type="checkbox" name="named" checked[asked.named];
+                        label for="named" { (hinted(&context, "letter-named")) }
+                    }
                 }
                 div.actions { button.second name="what" value=(asked.what.word()) { (locale.word("letter-update")) } }
             }
         }
-        form.stack.unprinted method="post" action=(if view.over_allod { again.clone() } else { context.to(&format!("{home}/step")) }) {
+        form.stack.unprinted method="post"
+            action=(if view.over_allod { again.clone() } else { context.to(&format!("{home}/step")) })
+        {
             @for name in ["what", "text", "named"] { input type="hidden" name=(name) value=(sent.one(name)); }
             (ways(&context, &view, step))
             div.actions {
                 @if view.over_allod {
-                    @for format in FORMATS { button.second name="format" value=(format) { (locale.word(&format!("letter-as-{format}"))) } }
-                } @else { button { (locale.word("letter-get-ready")) } }
+                    @for format in FORMATS {
+                        button.second name="format" value=(format) { (locale.word(&format!("letter-as-{format}"))) }
+                    }
+                } @else {
+                    button { (locale.word("letter-get-ready")) }
+                }
                 a href=(home) { (locale.word("page-not-now")) }
             }
         }
@@ -117,11 +137,19 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
         div.top.unprinted data-still {
             h1 { (title) }
             @if place > 0 && view.standing.state == "overdue" { p.late { (view.title(lang)) "." } }
-            p { (view.say(lang, if step.what == What::Complaint { "letter-complaint-lead" } else { "letter-lead" }, step.on)) }
+            p {
+                (view.say(
+                    lang,
+                    if step.what == What::Complaint { "letter-complaint-lead" } else { "letter-lead" },
+                    step.on,
+                ))
+            }
         }
         (letter.markup())
         p.soft.unprinted { (view.law_note(lang)) }
-        @if !missing.is_empty() { p.note.unprinted { (locale.say("letter-font-lacks", [("letters", missing.into())])) } }
+        @if !missing.is_empty() {
+            p.note.unprinted { (locale.say("letter-font-lacks", [("letters", missing.into())])) }
+        }
         @if !enclosed.is_empty() {
             section.part.unprinted {
                 h2 { (locale.say("letter-enclosed", [("count", enclosed.len().into())])) }
@@ -148,7 +176,9 @@ fn ways(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
             div.choices {
                 @for (place, (by, to)) in ways.iter().enumerate() {
                     @let title = locale.text(&format!("letter-by-{by}"), [("to", to.replace('\n', ", ").into())]);
-                    (Choice::new("radio", "by", by, by).checked(place == 0).titled(title.render(), locale.word(&format!("letter-by-{by}-hint"))))
+                    (Choice::new("radio", "by", by, by)
+                        .checked(place == 0)
+                        .titled(title.render(), locale.word(&format!("letter-by-{by}-hint"))))
                 }
             }
         }
@@ -182,14 +212,20 @@ async fn sending(context: PageContext, id: String, sent: Sent) -> Shown {
     let title = locale.text(if before.is_some() { "letter-when" } else { "letter-send-now" }, []);
     let content = html! {
         (back(&format!("{home}/letter/{place}"), locale.word("letter-read")))
-        div.top data-still { h1 { (title) } @if before.is_none() { p.lead { (locale.word(&format!("letter-by-{}-hint", by.word()))) } } }
+        div.top data-still {
+            h1 { (title) } @if before.is_none() { p.lead { (locale.word(&format!("letter-by-{}-hint", by.word()))) } }
+        }
         @if before.is_none() {
             @if by == Medium::Form {
                 div.field {
                     label for="copy" { (locale.word("letter-copy")) }
-                    textarea #copy readonly rows="12" lang=(proceeding.lang) { (step.letter.clone().unwrap_or_default().text()) }
+                    textarea #copy readonly rows="12" lang=(proceeding.lang) {
+                        (step.letter.clone().unwrap_or_default().text())
+                    }
                 }
-                @if step.web.starts_with("https://") { p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } } }
+                @if step.web.starts_with("https://") {
+                    p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
+                }
             }
             (downloads(&context, proceeding, place, ["eml", "pdf", ""][by as usize]))
         }
@@ -199,10 +235,16 @@ async fn sending(context: PageContext, id: String, sent: Sent) -> Shown {
             input type="hidden" name="by" value=(by.word());
             (Field { name: "on", label: locale.word("letter-sent-on"), kind: "date", complete: "off", value: &on })
             @if by == Medium::Post || before.is_some() {
-                @let label = html! { (locale.word("letter-came-on")) " " span.hint { (view.say(locale.lang(), "letter-came-on-hint", step.on)) } };
+                @let label = html! {
+                    (locale.word("letter-came-on")) " "
+                    span.hint { (view.say(locale.lang(), "letter-came-on-hint", step.on)) }
+                };
                 (Field { name: "received", label, kind: "date", complete: "off", value: &received })
             }
-            div.actions { button name="what" value="sent" { (locale.word("letter-i-sent")) } a href="/requests" { (locale.word("page-not-now")) } }
+            div.actions {
+                button name="what" value="sent" { (locale.word("letter-i-sent")) }
+                a href="/requests" { (locale.word("page-not-now")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &title, &content))
