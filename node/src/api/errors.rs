@@ -31,11 +31,14 @@ pub struct ErrorJson {
     pub error: ErrorBody,
 }
 
+// An assistant's socket sends fewer members, so each has a default.
 /// The refusal itself.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ErrorBody {
     /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`, `lease_over`, `declined`,
     /// `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`, `already_exists` or `failed`. Others may come.
+    #[serde(default)]
+    #[schema(required = true)]
     pub code: String,
     /// What happened, in English.
     #[serde(default)]

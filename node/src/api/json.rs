@@ -1,4 +1,4 @@
-//! The JSON types that the page and several features read: fields, grants, asks, log entries, peers and what a company holds.
+//! The JSON types that the page and several features read, such as fields, grants, asks and peers.
 //!
 //! The feature that owns the routes fills them. They are here so that imports run one way.
 

@@ -302,12 +302,12 @@ impl Locale {
     }
 }
 
-/// A name that came from elsewhere: escaped, isolated, without what could move text around.
 /// The time in an answer, if it has one.
 pub fn time(text: &(impl Text + ?Sized)) -> Option<Timestamp> {
     time_text::parse_rfc3339(text.as_text())
 }
 
+/// A name that came from elsewhere: escaped, isolated, without what could move text around.
 #[must_use]
 pub fn bdi(name: &str) -> Markup {
     html! { bdi { (plain(name)) } }

@@ -16,10 +16,11 @@ use serde_json::json;
 
 use crate::{
     cli::{
-        CliError, Done, Page, Pages, Session, forms,
+        CliError, Done, Page, Pages, Session, answers, forms,
         new_file::{Former, NewFile},
     },
     client::Url,
+    features::records::routes::ExportedJson,
     messages::Facts,
 };
 
@@ -94,7 +95,7 @@ async fn write_document(
     loop {
         for item in &items {
             if !document.add(item).map_err(&failed)? {
-                let facts = Facts::none().text("path", forms::text(&item["record"]));
+                let facts = Facts::none().text("path", forms::text(&answers::read::<ExportedJson>(item)?.record));
                 session.screen.note(&session.screen.text("export-no-day", &facts));
             }
         }

@@ -8,7 +8,11 @@ use crate::{
     api::json::{FieldJson, HoldJson, Text},
     client::Url,
     features::companies::{paid::PaidJson, things::answers, who::CompanyJson},
-    page::{Field, Locale, PageContext, Trouble, bdi, company_path, marked, own_details, things::of_fields, time},
+    page::{
+        Field, Locale, PageContext, Trouble, bdi, company_path, marked,
+        things::{ME, in_order, of_fields},
+        time,
+    },
 };
 
 /// How many companies have a value, may have it, or are known only from before it changed.
@@ -72,7 +76,7 @@ async fn value_then(
 /// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
 pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     // Without own details there are no values to show.
-    let mine = own_details(context).await.unwrap_or_default();
+    let mine = in_order(&context.items_if_any(&Url::new("/v1/fields").with("path", ME)).await?);
     let (locale, name) = (&context.locale, &one.who.company);
     let mut values = Vec::new();
     for hold in &one.holds {
