@@ -8,7 +8,8 @@
 //! shows something, or whose output must be seen, asks [`Screen::still_read`].
 
 use std::{
-    io::{self, IsTerminal, Write},
+    io,
+    io::{IsTerminal, Write},
     sync::atomic::{AtomicBool, Ordering},
 };
 
@@ -21,10 +22,13 @@ use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
 use super::{
-    answers::{Answer, Text, read},
+    answers::{Answer, read},
     error::{CliError, Done},
 };
-use crate::messages::{Facts, Lang, Messages, plain};
+use crate::{
+    api::json::Text,
+    messages::{Facts, Lang, Messages, plain},
+};
 
 /// Blanks between two columns.
 const GAP: u16 = 2;
@@ -406,7 +410,8 @@ mod tests {
         let drawn = screen.draw(table(&screen));
         assert_eq!(
             drawn,
-            "Who       Things\nb\u{fc}cherei  contact/me/city, contact/me/street\n\u{672c}\u{5c4b}      contact/me/email[2J"
+            "Who       Things\nb\u{fc}cherei  contact/me/city, contact/me/street\n\
+             \u{672c}\u{5c4b}      contact/me/email[2J"
         );
     }
 
@@ -446,7 +451,8 @@ mod tests {
         let drawn = accessible.draw(table(&accessible));
         assert_eq!(
             drawn,
-            "Who: b\u{fc}cherei\nThings: contact/me/city, contact/me/street\n\nWho: \u{672c}\u{5c4b}\nThings: contact/me/email[2J"
+            "Who: b\u{fc}cherei\nThings: contact/me/city, contact/me/street\n\n\
+             Who: \u{672c}\u{5c4b}\nThings: contact/me/email[2J"
         );
     }
 

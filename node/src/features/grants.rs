@@ -8,12 +8,17 @@ pub mod page;
 pub mod revoke;
 pub mod routes;
 
-use self::routes::{GrantJson, GrantedJson, RevokedJson, UsedJson};
-use crate::cli::notes::Notes;
+use self::routes::{GrantedJson, RevokedJson};
+use crate::{
+    api::json::{GrantJson, UsedJson},
+    cli::notes::Notes,
+};
 
 super::commands! {
     Grant(commands::GrantArgs) => commands::grant,
-        Notes::json::<GrantedJson>().example("allod grant 'Corner Shop' contact/me/phone --purpose delivery").reminding();
+        Notes::json::<GrantedJson>()
+            .example("allod grant 'Corner Shop' contact/me/phone --purpose delivery")
+            .reminding();
     Grants(commands::GrantsArgs) => commands::grants, Notes::items::<GrantJson>().example("allod grants").reminding();
     Used(commands::UsedArgs) => commands::used, Notes::items::<UsedJson>().reminding();
     Revoke(revoke::RevokeArgs) => revoke::revoke,

@@ -2,15 +2,15 @@
 
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::{editing::write, today::address_fields};
 use crate::{
+    api::json::FieldJson,
     client::Url,
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
-        Holding, Lent, Page, PageContext, Sent, Shown, Tab, back, bdi, company, covers, get, get_post, go, items,
-        own_details, take_back_path, text, things,
+        Holding, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, covers, get, get_post, go,
+        own_details, take_back_path, things,
         things::{ME, of_fields},
         time,
     },
@@ -28,18 +28,17 @@ fn paths() -> [String; 3] {
 }
 
 /// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
-async fn moved(context: &PageContext, mine: &[Value]) -> Vec<String> {
-    let home = context.try_get(&Url::new("/v1/fields").with("path", "address/home")).await.unwrap_or_default();
-    let name = |field: &Value| things::parts(text(&field["path"])).2.to_owned();
-    let lines = items(&home).iter().filter(|line| FIELDS.contains(&name(line).as_str()));
-    let is_same =
-        lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own["value"] == line["value"]));
-    paths().into_iter().chain(lines.filter(|_| is_same).map(|line| text(&line["path"]).to_owned())).collect()
+async fn moved(context: &PageContext, mine: &[FieldJson]) -> Result<Vec<String>, Trouble> {
+    let home = context.items_if_any(&Url::new("/v1/fields").with("path", "address/home")).await?;
+    let name = |field: &FieldJson| things::parts(&field.path).2.to_owned();
+    let lines = home.iter().filter(|line| FIELDS.contains(&name(line).as_str()));
+    let is_same = lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own.value == line.value));
+    Ok(paths().into_iter().chain(lines.filter(|_| is_same).map(|line| line.path.clone())).collect())
 }
 
 /// The address as one line.
-fn address(context: &PageContext, mine: &[Value]) -> String {
-    let fields = mine.iter().filter(|field| paths().iter().any(|path| path == text(&field["path"])));
+fn address(context: &PageContext, mine: &[FieldJson]) -> String {
+    let fields = mine.iter().filter(|field| paths().contains(&field.path));
     of_fields(&context.locale, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
@@ -52,7 +51,16 @@ fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
 fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
     let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
     let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
-    html! { @if !left.is_empty() { p { (context.locale.say("page-move-old", [("peers", context.locale.some_of(&left).into()), ("count", left.len().into())])) } } }
+    html! {
+        @if !left.is_empty() {
+            p {
+                (context.locale.say(
+                    "page-move-old",
+                    [("peers", context.locale.some_of(&left).into()), ("count", left.len().into())],
+                ))
+            }
+        }
+    }
 }
 
 async fn first(context: PageContext) -> Shown {
@@ -62,22 +70,38 @@ async fn first(context: PageContext) -> Shown {
 async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
     let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
     let locale = &context.locale;
-    let paths = moved(context, &mine).await;
+    let paths = moved(context, &mine).await?;
     let (now, holders) = (address(context, &mine), holders(&lent.following(), &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let by_letter = letters::choices(context, &following).await?;
     let content = html! {
         (back("/", locale.word("page-place-today")))
-        div.top { h1 { (locale.word("page-move-title")) } p.lead hidden[now.is_empty()] { (locale.word("page-move-now")) " " @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } } }
+        div.top {
+            h1 { (locale.word("page-move-title")) }
+            p.lead hidden[now.is_empty()] {
+                (locale.word("page-move-now")) " "
+                @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
+            }
+        }
         form.stack method="post" action=(context.to("/move")) {
             div.part { (address_fields(locale, typed)) }
             section.part hidden[holders.is_empty() && !by_letter.0.is_empty()] {
                 h2 { (locale.say("page-move-who", [("count", holders.len().into())])) }
-                ul.ledger { @for holding in context.paged(&holders) { li { div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } } } } }
+                ul.ledger {
+                    @for holding in context.paged(&holders) {
+                        li {
+                            div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } }
+                        }
+                    }
+                }
                 (context.pager(holders.len()))
                 (keep_the_old(context, &lent, &paths, &holders))
                 @if let Some(holding) = holders.first() {
-                    @let path = if holders.len() == 1 { take_back_path(&holding.peer, &paths) } else { "/companies".to_owned() };
+                    @let path = if holders.len() == 1 {
+                        take_back_path(&holding.peer, &paths)
+                    } else {
+                        "/companies".to_owned()
+                    };
                     p { (locale.word("page-move-not-know")) " " a href=(path) { (locale.word("page-move-take-back")) } }
                 }
             }
@@ -89,7 +113,7 @@ async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
 }
 
 async fn change(mut context: PageContext, sent: Sent) -> Shown {
-    let paths = moved(&context, &own_details(&context).await?).await;
+    let paths = moved(&context, &own_details(&context).await?).await?;
     let fields: Vec<(String, &str)> =
         paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
     // Half an address would send somebody's parcel to a street in another city.
@@ -106,33 +130,59 @@ async fn sent(context: PageContext) -> Shown {
     let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
 
     let locale = &context.locale;
-    let paths = moved(&context, &mine).await;
+    let paths = moved(&context, &mine).await?;
     let holders = holders(&lent.following(), &paths);
     let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
     let peers = crate::features::peers::page::views(&context, &names).await?;
-    let view = |name: &str| peers.iter().find(|peer| peer["peer"] == name);
-    let has_it = |name: &str| view(name).is_some_and(|peer| peer["due"] == 0 && peer["queued"] == 0);
+    let view = |name: &str| peers.iter().find(|peer| peer.peer == name);
+    let has_it = |name: &str| view(name).is_some_and(|peer| peer.due == 0 && peer.queued == 0);
     let old = keep_the_old(&context, &lent, &paths, &holders);
-    let changed =
-        mine.iter().filter(|field| paths.iter().any(|path| field["path"] == *path)).map(|field| text(&field["at"]));
+    let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at.as_str());
     let (by_letter, unaddressed) = letters::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event tells that a company has taken a value.
-    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer["online"] == true));
+    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.online));
     let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {
         div.top {
-            @if holders.is_empty() && !by_letter.is_empty() { h1 { (locale.say("letter-move-title", [("count", by_letter.len().into())])) } }
-            @else if holders.is_empty() && !unaddressed.is_empty() { h1 { (locale.word("letter-move-saved")) } }
-            @else { h1 { (locale.say(if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" }, [("have", have.into()), ("count", holders.len().into())])) } }
-            p.lead { @if holders.is_empty() { span.yours { (address(&context, &mine)) } } @else { mark.yours { (address(&context, &mine)) } } }
+            @if holders.is_empty() && !by_letter.is_empty() {
+                h1 { (locale.say("letter-move-title", [("count", by_letter.len().into())])) }
+            } @else if holders.is_empty() && !unaddressed.is_empty() {
+                h1 { (locale.word("letter-move-saved")) }
+            } @else {
+                h1 {
+                    (locale.say(
+                        if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" },
+                        [("have", have.into()), ("count", holders.len().into())],
+                    ))
+                }
+            }
+            p.lead {
+                @if holders.is_empty() {
+                    span.yours { (address(&context, &mine)) }
+                } @else {
+                    mark.yours { (address(&context, &mine)) }
+                }
+            }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
             @for holding in context.paged(&holders) {
                 li {
-                    div.row { h2.name { (company(&holding.peer)) } p.end { @if has_it(&holding.peer) { span.best { (locale.word("page-moved-has")) } } @else { (locale.word("page-moved-waits")) } } }
-                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| peer["online"] != true) {
-                        @let since = view(&holding.peer).and_then(|peer| time(&peer["last_seen"])).map(|at| locale.since(at)).unwrap_or_default();
+                    div.row {
+                        h2.name { (company(&holding.peer)) }
+                        p.end {
+                            @if has_it(&holding.peer) {
+                                span.best { (locale.word("page-moved-has")) }
+                            } @else {
+                                (locale.word("page-moved-waits"))
+                            }
+                        }
+                    }
+                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.online) {
+                        @let since = view(&holding.peer)
+                            .and_then(|peer| time(&peer.last_seen))
+                            .map(|at| locale.since(at))
+                            .unwrap_or_default();
                         p { (locale.say("page-moved-away", [("since", since.into())])) }
                     }
                 }
@@ -140,10 +190,14 @@ async fn sent(context: PageContext) -> Shown {
             @for row in unaddressed.iter().chain(&by_letter) { (row) }
         }
         (context.pager(holders.len())) (old)
-        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(|one| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err()) {
+        @let is_left = |one: &&Holding| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err();
+        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(is_left) {
             p { a href=(correct_path(peer, ME)) { (locale.about("letter-send-details", peer)) } }
         }
-        div.actions { a.button href="/" { (locale.word("page-back-today")) } @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } } }
+        div.actions {
+            a.button href="/" { (locale.word("page-back-today")) }
+            @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } }
+        }
     };
     Ok(context.question(Tab::Today, &locale.text("page-move-title", []), &content))
 }

@@ -18,11 +18,12 @@ use serde_json::json;
 
 use crate::{
     client::{ClientError, Url},
-    messages::{Facts, Lang},
-    page::{
-        Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, items, late, list,
-        number, post, text,
+    features::{
+        node::routes::{DoctorJson, StatusJson},
+        records::routes::ExportPageJson,
     },
+    messages::{Facts, Lang},
+    page::{Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, late, post},
 };
 
 /// After so many days a copy is old.
@@ -42,31 +43,63 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn settings(context: PageContext) -> Shown {
-    let status = context.get(&Url::new("/v1/status")).await?;
+    let status: StatusJson = context.get(&Url::new("/v1/status")).await?;
     let locale = &context.locale;
     let copied = context.page.place().copied.clone().and_then(|at| time_text::parse_rfc3339(&at));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old = days.is_none_or(|days| days >= COPY_OLD_DAYS);
-    let began = time_text::now().before(std::time::Duration::from_secs(number(&status["uptime_s"])));
-    let problem = status["last_problem"]["id"]
-        .as_str()
+    let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
+    let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
+    let problem = status
+        .last_problem
         // A company that is away is named under Companies.
-        .filter(|_| status["last_problem"]["peer"].is_null())
-        .and_then(|id| locale.terminal(id, &Facts::of_json(&status["last_problem"]["facts"])));
+        .filter(|problem| problem.peer.is_none())
+        .and_then(|problem| locale.terminal(&problem.id, &Facts::none()));
     let content = html! {
         div.top {
-            h1 { @if problem.is_some() { (locale.say("page-checked-title", [("count", 1_u64.into())])) } @else { (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" })) } }
+            h1 {
+                @if problem.is_some() {
+                    (locale.say("page-checked-title", [("count", 1_u64.into())]))
+                } @else {
+                    (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
+                }
+            }
             @if is_old {
-                p.lead { @match days { Some(days) => (locale.say("page-copy-days", [("count", days.into())])), None => (locale.word("page-copy-never")) } }
-                form.actions method="post" action=(context.to("/settings/copy")) { button { (locale.word("page-copy-do")) } }
+                p.lead {
+                    @match days {
+                        Some(days) => (locale.say("page-copy-days", [("count", days.into())])),
+                        None => (locale.word("page-copy-never")),
+                    }
+                }
+                form.actions method="post" action=(context.to("/settings/copy")) {
+                    button { (locale.word("page-copy-do")) }
+                }
             }
         }
         section.part {
             h2 { (locale.word("page-settings-doing")) }
             ul.ledger {
-                li { div.row { span { (locale.word("page-settings-runs")) } span.end { span.best { (locale.since(began)) } } } }
-                li { div.row { span { (locale.word("page-settings-companies")) } span.end { (locale.say("page-settings-online", [("online", number(&status["peers"]["online"]).into()), ("count", number(&status["peers"]["paired"]).into())])) } } }
-                li { div.row { span { (locale.word("page-settings-copied")) } span.end.late[is_old] { @match copied { Some(at) => (locale.moment(at)), None => (locale.word("page-never")) } } } }
+                li {
+                    div.row {
+                        span { (locale.word("page-settings-runs")) } span.end { span.best { (locale.since(began)) } }
+                    }
+                }
+                li {
+                    div.row {
+                        span { (locale.word("page-settings-companies")) }
+                        span.end {
+                            (locale.say("page-settings-online", [("online", online.into()), ("count", paired.into())]))
+                        }
+                    }
+                }
+                li {
+                    div.row {
+                        span { (locale.word("page-settings-copied")) }
+                        span.end.late[is_old] {
+                            @match copied { Some(at) => (locale.moment(at)), None => (locale.word("page-never")) }
+                        }
+                    }
+                }
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
             p { a href="/settings/check" { (locale.word("page-settings-check")) } }
@@ -82,11 +115,17 @@ async fn settings(context: PageContext) -> Shown {
                     h3 { (locale.word("page-words-word")) } p { (locale.word("page-words-what")) }
                     details {
                         summary { (locale.word("page-words-check")) }
-                        form.opened method="post" action=(context.to("/settings/words")) { (words_field(&context, "", false)) div.actions { button { (locale.word("page-check")) } } }
+                        form.opened method="post" action=(context.to("/settings/words")) {
+                            (words_field(&context, "", false)) div.actions { button { (locale.word("page-check")) } }
+                        }
                     }
                 }
                 @if context.is_protected() { (super::restart::setting(&context)) }
-                li { h3 { (locale.word("page-lock")) } p { (locale.word("page-lock-what")) } form method="post" action=(context.to("/lock")) { button.second { (locale.word("page-lock-now")) } } }
+                li {
+                    h3 { (locale.word("page-lock")) }
+                    p { (locale.word("page-lock-what")) }
+                    form method="post" action=(context.to("/lock")) { button.second { (locale.word("page-lock-now")) } }
+                }
             }
         }
         form.part method="post" action=(context.to("/settings/language")) {
@@ -94,18 +133,31 @@ async fn settings(context: PageContext) -> Shown {
                 legend { (locale.word("page-first-language-word")) }
                 div.choices {
                     @for (lang, name) in [(Lang::English, "English"), (Lang::French, "Français")] {
-                        div.choice { input type="radio" name="lang" id=(lang.as_str()) value=(lang.as_str()) checked[lang == locale.lang()]; label for=(lang.as_str()) lang=(lang.as_str()) { (name) } }
+                        div.choice {
+                            input type="radio" name="lang" id=(lang.as_str()) value=(lang.as_str())
+                                checked[lang == locale.lang()];
+                            label for=(lang.as_str()) lang=(lang.as_str()) { (name) }
+                        }
                     }
                 }
             }
             div.actions { button.second { (locale.word("page-language-use")) } }
         }
         section.part {
-            h2 { (locale.word("page-copy-title")) } p { (locale.word("page-copy-what")) } form method="post" action=(context.to("/settings/copy")) { button.plain { (locale.word("page-copy-do")) } }
+            h2 { (locale.word("page-copy-title")) }
+            p { (locale.word("page-copy-what")) }
+            form method="post" action=(context.to("/settings/copy")) { button.plain { (locale.word("page-copy-do")) } }
         }
         section.part {
-            h2 { (locale.word("page-leaving")) } p { (locale.word("page-leaving-what")) } p { a href="/settings/everything" { (locale.word("page-leaving-do")) } }
-            @for (wanted, id) in [("vcard", "page-export-contacts"), ("ics", "page-export-events"), ("csv&kind=transaction", "page-export-payments"), ("csv&kind=consumption", "page-export-energy")] {
+            h2 { (locale.word("page-leaving")) }
+            p { (locale.word("page-leaving-what")) }
+            p { a href="/settings/everything" { (locale.word("page-leaving-do")) } }
+            @for (wanted, id) in [
+                ("vcard", "page-export-contacts"),
+                ("ics", "page-export-events"),
+                ("csv&kind=transaction", "page-export-payments"),
+                ("csv&kind=consumption", "page-export-energy"),
+            ] {
                 p { a href={ "/settings/everything?format=" (wanted) } { (locale.word(id)) } }
             }
         }
@@ -116,7 +168,13 @@ async fn settings(context: PageContext) -> Shown {
 fn passphrase_form(context: &PageContext) -> Markup {
     html! {
         form.opened method="post" action=(context.to("/settings/passphrase")) {
-            (Field { name: "old", label: context.locale.word("page-passphrase-now"), kind: "password", complete: "current-password", value: "" })
+            (Field {
+                name: "old",
+                label: context.locale.word("page-passphrase-now"),
+                kind: "password",
+                complete: "current-password",
+                value: "",
+            })
             (Field::new_passphrase(&context.locale, "page-passphrase-new", false))
             div.actions { button { (context.locale.word("page-change-it")) } }
         }
@@ -127,7 +185,7 @@ async fn passphrase(context: PageContext, sent: Sent) -> Shown {
     let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(context.locale.word(wrong))))?;
     let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
     match context.try_post(&Url::new("/v1/passphrase"), json!({ "old": old, "new": new })).await {
-        Ok(_) => Ok(context.done("/settings", context.locale.word("page-passphrase-changed"))),
+        Ok(()) => Ok(context.done("/settings", context.locale.word("page-passphrase-changed"))),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
     }
@@ -137,7 +195,11 @@ fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
     html! {
         div.field {
             label for="words" { (context.locale.word("page-restore-words")) }
-            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en" autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")] { (typed) }
+            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
+                autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
+            {
+                (typed)
+            }
         }
     }
 }
@@ -159,22 +221,27 @@ async fn language(context: PageContext, sent: Sent) -> Response {
 
 /// Reads through everything, which takes a while where there is much.
 async fn check(context: PageContext) -> Shown {
-    let answer = context.get(&Url::new("/v1/doctor")).await?;
+    let answer: DoctorJson = context.get(&Url::new("/v1/doctor")).await?;
     let locale = &context.locale;
-    let checks = list(&answer["checks"]);
-    let bad = checks.iter().filter(|check| check["ok"] != true).count();
+    let checks = &answer.checks;
+    let bad = checks.iter().filter(|check| !check.ok).count();
     let content = html! {
         (back("/settings", locale.word("page-place-settings")))
         div.top data-still { h1 { (locale.say("page-checked-title", [("count", bad.into())])) } }
         ul.ledger {
-            @for check in checks.iter().filter(|check| check["ok"] != true) {
+            @for check in checks.iter().filter(|check| !check.ok) {
                 li {
-                    @let facts = Facts::of_json(&check["facts"]);
-                    @let said = check["id"].as_str().and_then(|id| locale.terminal(id, &facts)).unwrap_or_else(|| text(&check["detail"]).to_owned());
+                    @let facts = Facts::of_map(&check.facts);
+                    @let said = locale.terminal(&check.id, &facts).unwrap_or_else(|| check.detail.clone());
                     p { b { (said) } }
                 }
             }
-            li { div.row { span { (locale.say("page-checked-others", [("count", (checks.len() - bad).into())])) } span.end { span.best { (locale.word("page-checked-well")) } } } }
+            li {
+                div.row {
+                    span { (locale.say("page-checked-others", [("count", (checks.len() - bad).into())])) }
+                    span.end { span.best { (locale.word("page-checked-well")) } }
+                }
+            }
         }
     };
     Ok(context.screen(Tab::Settings, &locale.text("page-place-settings", []), &content))
@@ -204,14 +271,14 @@ async fn everything(context: PageContext, wanted: Sent) -> Shown {
     let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
     let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", wanted.some("kind").or(format.kind()));
-    let mut page = context.get(&url()).await?;
+    let ExportPageJson { exported, mut page } = context.get(&url()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
-    let mut document = Document::begin(Vec::new(), format, text(&page["exported"])).map_err(broken)?;
+    let mut document = Document::begin(Vec::new(), format, &exported).map_err(broken)?;
     loop {
-        for record in items(&page) {
-            document.add(record).map_err(broken)?;
+        for record in &page.items {
+            document.add(&json!(record)).map_err(broken)?;
         }
-        let Some(next) = page["next"].as_str() else { break };
+        let Some(next) = &page.next else { break };
         page = context.get(&url().with("after", next)).await?;
     }
     let (written, _) = document.end().map_err(broken)?;
@@ -242,8 +309,8 @@ async fn ask_first(Sleeper(context): Sleeper) -> Shown {
 /// The passphrase, or the 24 words. Locked or only closed: the title says which.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let locale = &context.locale;
-    let status = context.try_get(&Url::new("/v1/status")).await.unwrap_or_default();
-    let sealed = status["vault"] != "open";
+    let status = context.try_get::<StatusJson>(&Url::new("/v1/status")).await;
+    let sealed = !status.is_ok_and(|status| status.vault == "open");
     let (title, lead) = match (sealed, context.page.auth().is_guarded()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
         (false, true) => ("agent-door", "agent-door-why"),
@@ -260,7 +327,8 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
                 div.field {
                     label for="pass" { (locale.word("page-passphrase")) }
                     @if let Some(wrong) = wrong_pass { p.late #said { (locale.word(wrong)) } }
-                    input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words] aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
+                    input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
+                        aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
                 }
             }
             div.actions { button { (locale.word("page-open")) } }
@@ -289,7 +357,7 @@ async fn open(Sleeper(context): Sleeper, sent: Sent) -> Shown {
     };
     match context.try_post(&Url::new("/v1/unlock"), body).await {
         Ok(_) => context.wake(),
-        Err(ClientError::Answered(error)) if matches!(text(&error["code"]), "locked" | "invalid" | "usage") => {
+        Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "locked" | "invalid" | "usage") => {
             return Ok(ask(&context, words, Some(wrong)).await);
         }
         Err(error) => return Err(context.trouble(&error)),

@@ -39,15 +39,15 @@ pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) 
     let label =
         html! { (locale.word("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.word(hint)) } } };
     let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
-    html! { @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some())) }
+    html! {
+        @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some()))
+    }
 }
 
 /// What a form says when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble> {
     match error {
-        ClientError::Answered(error) if error["id"] == "node-wrong-passphrase" => {
-            Ok(context.locale.word("agent-wrong"))
-        }
+        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.word("agent-wrong")),
         error => Ok(bdi(&context.refusal(error)?)),
     }
 }

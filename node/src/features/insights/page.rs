@@ -7,20 +7,21 @@ use axum::Router;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
-use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::json;
 
 use super::{
     chart::{Chart, Column, table},
     figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
-    news::{self, KEPT, charges_path},
+    news,
+    news::{KEPT, charges_path},
     routes::{By, ContractJson, InsightsJson, LEFT_OUT, MeterJson, SumJson},
 };
 use crate::{
     client::Url,
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get, get_post,
-        indexed, items,
+        indexed,
     },
 };
 
@@ -37,12 +38,11 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn overview(context: &PageContext) -> Result<InsightsJson, Trouble> {
-    Ok(InsightsJson::deserialize(&indexed(context, &Url::new("/v1/insights/overview")).await?).unwrap_or_default())
+    indexed(context, &Url::new("/v1/insights/overview")).await
 }
 
 async fn sums(context: &PageContext, of: &str, by: By) -> Result<Vec<SumJson>, Trouble> {
-    let answer = context.get(&Url::new("/v1/insights").with("of", of).with("by", by.word())).await?;
-    Ok(items(&answer).iter().flat_map(SumJson::deserialize).collect())
+    context.items(&Url::new("/v1/insights").with("of", of).with("by", by.word())).await
 }
 
 fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
@@ -60,23 +60,39 @@ async fn year(context: PageContext) -> Shown {
     let locale = &context.locale;
     let dearer = contracts.iter().filter(|contract| contract.rose_within(locale, BACK)).count();
     let content = html! {
-        div.top { h1 { (locale.word("insights-title")) } (data_places(locale, "/insights")) p.lead { (locale.word("insights-lead")) } }
+        div.top {
+            h1 { (locale.word("insights-title")) }
+            (data_places(locale, "/insights"))
+            p.lead { (locale.word("insights-lead")) }
+        }
         @if !contracts.is_empty() {
             ul.ledger { li { div.row {
                 a href="/insights/renews" { (renews_title(locale, &contracts)) }
                 @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
-        @for series in Series::by_unit(&spent) { (spending(locale, &series, left_out.iter().find(|one| one.unit == series.unit))) }
+        @for series in Series::by_unit(&spent) {
+            (spending(locale, &series, left_out.iter().find(|one| one.unit == series.unit)))
+        }
         @for series in left_out.iter().filter(|series| spent.iter().all(|sum| sum.unit != series.unit)) {
-            section.part { h2 { (locale.word("insights-nothing-spent")) } (not_spent(locale, series, series.last(), months(locale, series).len())) }
+            section.part {
+                h2 { (locale.word("insights-nothing-spent")) }
+                (not_spent(locale, series, series.last(), months(locale, series).len()))
+            }
         }
         @for series in Series::by_unit(&future) {
-            p { (locale.say("insights-future", [("count", series.count().into()), ("amount", money(locale, series.total(), series.unit).into())])) }
+            p {
+                (locale.say(
+                    "insights-future",
+                    [("count", series.count().into()), ("amount", money(locale, series.total(), series.unit).into())],
+                ))
+            }
         }
         @for series in Series::by_group(&measured) { (usage(locale, &series)) }
         (too_many(locale, skipped))
-        @if spent.is_empty() && left_out.is_empty() && measured.is_empty() { (nothing_yet(locale, "insights-empty")) } @else {
+        @if spent.is_empty() && left_out.is_empty() && measured.is_empty() {
+            (nothing_yet(locale, "insights-empty"))
+        } @else {
             p.soft { (locale.word("insights-missing")) " " a href="/import" { (locale.word("page-data-import")) } }
         }
     };
@@ -195,10 +211,18 @@ async fn renews(context: PageContext) -> Shown {
         (back("/insights", locale.word("insights-place")))
         div.top { h1 { (title) } p.lead { (locale.word("insights-renews-lead")) } }
         @if !soon.is_empty() {
-            ul.needs { @for contract in soon { (news::renewal(locale, contract).actions(news::end_it(locale, contract))) } }
+            ul.needs {
+                @for contract in soon { (news::renewal(locale, contract).actions(news::end_it(locale, contract))) }
+            }
         }
-        @if !rises.is_empty() { section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } } }
-        @if contracts.is_empty() { (nothing_yet(locale, "insights-none-renews")) } @else { (all_contracts(locale, &contracts)) }
+        @if !rises.is_empty() {
+            section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
+        }
+        @if contracts.is_empty() {
+            (nothing_yet(locale, "insights-none-renews"))
+        } @else {
+            (all_contracts(locale, &contracts))
+        }
     };
     Ok(context.screen(Tab::Data, &title, &content))
 }
@@ -219,7 +243,11 @@ fn all_contracts(locale: &Locale, contracts: &[ContractJson]) -> Markup {
         section.part {
             h2 { (locale.word("insights-all-title")) }
             p { (locale.say("insights-all-cost", cost)) }
-            (table(&locale.text("insights-all-caption", []), &titles(locale, &["company", "next", "yearly"]), rows.collect()))
+            (table(
+                &locale.text("insights-all-caption", []),
+                &titles(locale, &["company", "next", "yearly"]),
+                rows.collect(),
+            ))
         }
     }
 }
@@ -238,7 +266,7 @@ async fn charges(context: PageContext, name: String) -> Shown {
     let mut contracts = overview(&context).await?.contracts;
     let paid = sums(&context, &name, By::Year).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
-    let is_registered = context.get(&Url::new("/v1/companies").part(&name)).await.is_ok();
+    let is_registered = context.get::<IgnoredAny>(&Url::new("/v1/companies").part(&name)).await.is_ok();
     let (locale, all) = (&context.locale, Series::by_unit(&paid));
     let totals: Vec<Markup> = all.iter().map(|series| html! { (money(locale, series.total(), series.unit)) }).collect();
     let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
@@ -248,7 +276,11 @@ async fn charges(context: PageContext, name: String) -> Shown {
         div.top {
             h1 { (locale.say("insights-charged", title)) }
             @for contract in &contracts {
-                p.lead { (news::rise(locale, contract).unwrap_or_else(|| locale.text("insights-you-pay", [("price", contract.price(locale).into())]))) }
+                p.lead {
+                    (news::rise(locale, contract).unwrap_or_else(|| {
+                        locale.text("insights-you-pay", [("price", contract.price(locale).into())])
+                    }))
+                }
             }
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
@@ -256,7 +288,13 @@ async fn charges(context: PageContext, name: String) -> Shown {
             h2 { (locale.word("insights-can-do")) }
             ul.ledger {
                 li { a href=(Url::new("/data").with("q", &name).as_str()) { (locale.word("insights-see-payments")) } }
-                @if is_registered { li { a href=(company_path(&name)) { (locale.say("insights-see-company", [("name", (&name).into())])) } } }
+                @if is_registered {
+                    li {
+                        a href=(company_path(&name)) {
+                            (locale.say("insights-see-company", [("name", (&name).into())]))
+                        }
+                    }
+                }
             }
             @if let Some(contract) = contracts.first() { div.actions { (news::end_it(locale, contract)) } }
         }
@@ -289,7 +327,9 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
         series.sums.iter().map(|sum| (html! { (year(sum)) }, vec![sum.count.to_string(), written(number(&sum.value))]));
     html! {
         (chart.draw(locale))
-        @if is_contract { (table(&caption("insights-total-by-year"), &titles(locale, &["year", "payments", "spent"]), rows.collect())) }
+        @if is_contract {
+            (table(&caption("insights-total-by-year"), &titles(locale, &["year", "payments", "spent"]), rows.collect()))
+        }
     }
 }
 
@@ -299,10 +339,14 @@ async fn energy(context: PageContext) -> Shown {
     let locale = &context.locale;
     let content = html! {
         (back("/insights", locale.word("insights-place")))
-        @if measured.is_empty() { div.top { h1 { (locale.word("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings")) }
+        @if measured.is_empty() {
+            div.top { h1 { (locale.word("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings"))
+        }
         @for (place, series) in Series::by_group(&measured).iter().enumerate() {
             @if let Some(meter) = meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit) {
-                @let (title, line) = meter.comparison(locale).unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year", [])));
+                @let (title, line) = meter
+                    .comparison(locale)
+                    .unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year", [])));
                 div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
                 (two_years(locale, series, meter))
             }
@@ -333,10 +377,20 @@ fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup 
         section.part { (chart.draw(locale)) }
         section.part {
             h2 { (locale.word("insights-sources")) }
-            ul.ledger { @for one in &meter.sources { li { div.row {
-                span.yours { (one.source.split_once(':').map_or_else(|| locale.word("page-source-typed"), |(_, name)| bdi(name))) }
-                span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
-            } } } }
+            ul.ledger {
+                @for one in &meter.sources {
+                    li {
+                        div.row {
+                            span.yours {
+                                (one.source
+                                    .split_once(':')
+                                    .map_or_else(|| locale.word("page-source-typed"), |(_, name)| bdi(name)))
+                            }
+                            span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
+                        }
+                    }
+                }
+            }
         }
     }
 }

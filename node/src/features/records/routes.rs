@@ -26,6 +26,7 @@ use crate::{
     api::{
         Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, answered, bad_parameter,
         input::{field_path, path, read_kind, read_purpose, record_path},
+        json::FieldJson,
         known_time, routes, told,
     },
     messages::Lang,
@@ -82,29 +83,6 @@ impl From<WrittenView> for VersionJson {
     }
 }
 
-/// One field.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct FieldJson {
-    pub path: String,
-    /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
-    pub value: serde_json::Value,
-    pub r#type: String,
-    pub version: u64,
-    pub at: String,
-    pub source: String,
-    /// Who lends it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    /// Under which selector it would leave, where that is the question.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub selector: Option<String>,
-    /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-}
-
 impl From<FieldView> for FieldJson {
     fn from(field: FieldView) -> Self {
         Self {
@@ -142,16 +120,16 @@ impl From<RecordView> for RecordJson {
 }
 
 /// A record with its values.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ExportedJson {
-    record: String,
+    pub record: String,
     /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
     /// A given value also has `accepted`.
     #[schema(value_type = Object)]
-    fields: Map<String, serde_json::Value>,
+    pub fields: Map<String, serde_json::Value>,
     /// As in a field.
     #[serde(skip_serializing_if = "Option::is_none")]
-    about: Option<String>,
+    pub about: Option<String>,
 }
 
 impl From<ExportedRecord> for ExportedJson {
@@ -169,12 +147,12 @@ impl From<ExportedRecord> for ExportedJson {
 }
 
 /// A page of an export.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 pub struct ExportPageJson {
     /// Now.
-    exported: String,
+    pub exported: String,
     #[serde(flatten)]
-    page: Items<ExportedJson>,
+    pub page: Items<ExportedJson>,
 }
 
 /// What `POST /v1/remove` takes.
@@ -194,7 +172,8 @@ pub struct RemovedJson {
 
 /// Writes fields, all or none.
 #[utoipa::path(post, path = "/v1/set", request_body = SetRequest, responses((status = 200, body = WrittenJson)),
-    params(("Content-Language" = Option<String>, Header, description = "`fr` where dates, numbers and yes are written as French people do")))]
+    params(("Content-Language" = Option<String>, Header,
+        description = "`fr` where dates, numbers and yes are written as French people do")))]
 async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> Reply<WrittenJson> {
     let lang = headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale);
     let (mut items, mut about) = (Vec::new(), Vec::new());
@@ -298,7 +277,8 @@ fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: La
         ("path" = Vec<String>, Query, description = "A field or record; may stand there several times"),
         ("from" = Option<String>, Query, description = "The peer that lends"),
         ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count"),
-        ("reason" = Option<String>, Query, description = "With `from`: a few words for the lender, 128 bytes at most")))]
+        ("reason" = Option<String>, Query,
+            description = "With `from`: a few words for the lender, 128 bytes at most")))]
 async fn fields(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     let paths = parameters.all("path").iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
     let from = parameters.one("from")?;

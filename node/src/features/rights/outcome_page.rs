@@ -8,20 +8,21 @@ use allod_protocol::{
 };
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{
-    json::{RequestJson, RightTallyJson},
+    json::{NewRightRequest, RequestJson, RightTallyJson},
     outcome::{is_annex, lendable},
+    right::RightWord,
     shown::correct_path,
 };
 use crate::{
+    api::json::{FieldJson, PeerJson, Text},
     client::Url,
-    features::{domain::page::identity, records::routes::FieldJson},
+    features::domain::page::identity,
     page::{
-        Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, items,
-        marked, record_path, text, things,
+        Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, marked,
+        record_path, things,
         things::{ME, field_label, kind_label, of_fields, parts},
     },
 };
@@ -44,13 +45,22 @@ pub fn tallies(locale: &Locale, heading: &str, tallies: &[RightTallyJson]) -> Ma
     html! {
         section.part {
             h2 { (locale.word(heading)) }
-            @if tallies.is_empty() { p { (locale.word("rights-list-nothing")) } } @else {
+            @if tallies.is_empty() {
+                p { (locale.word("rights-list-nothing")) }
+            } @else {
                 ul.ledger {
                     @for tally in tallies {
                         @let fields = tally.fields.iter().filter(|field| !field.ends_with(CONCLUDED));
-                        @let labels: Vec<String> = fields.map(|field| field_label(locale, &tally.kind, field)).collect();
+                        @let labels: Vec<String> =
+                            fields.map(|field| field_label(locale, &tally.kind, field)).collect();
                         li {
-                            div.row { b { (bdi(&kind_label(locale, &tally.kind))) @if tally.lent { " " (locale.word("page-answer-lent")) } } span.end { (locale.say("page-answer-records", [("count", tally.records.into())])) } }
+                            div.row {
+                                b {
+                                    (bdi(&kind_label(locale, &tally.kind)))
+                                    @if tally.lent { " " (locale.word("page-answer-lent")) }
+                                }
+                                span.end { (locale.say("page-answer-records", [("count", tally.records.into())])) }
+                            }
                             @if !is_annex(&tally.kind) { p.soft { (bdi(&labels.join(", "))) } }
                         }
                     }
@@ -79,25 +89,33 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
             section.part {
                 h2 { (locale.word("page-answer-now")) }
                 div.actions {
-                    @if !lendable(values).is_empty() { a.button href={ "/requests/" (request.request) "/lend" } { (locale.word("page-answer-lend")) } }
-                    a.button.second href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str()) { (locale.word("page-answer-erase")) }
+                    @if !lendable(values).is_empty() {
+                        a.button href={ "/requests/" (request.request) "/lend" } { (locale.word("page-answer-lend")) }
+                    }
+                    a.button.second
+                        href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str())
+                    {
+                        (locale.word("page-answer-erase"))
+                    }
                     a href="/requests" { (locale.word("page-answer-enough")) }
                 }
             }
         }
         @if let Some(at) = &outcome.proof_until {
-            p.soft { @if is_ours && outcome.kept.is_some() { (say("page-answer-its-word")) " " } (until("rights-proof-until", at)) }
+            p.soft {
+                @if is_ours && outcome.kept.is_some() { (say("page-answer-its-word")) " " }
+                (until("rights-proof-until", at))
+            }
         }
     })
 }
 
 async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, Trouble> {
-    let answer = context.get(&Url::new("/v1/rights").part(id).word("values")).await?;
-    Ok(items(&answer).iter().flat_map(FieldJson::deserialize).collect())
+    context.items(&Url::new("/v1/rights").part(id).word("values")).await
 }
 
 fn written(locale: &Locale, field: &FieldJson) -> String {
-    things::shortened(&things::value(locale, &json!(field)))
+    things::shortened(&things::value(locale, field))
 }
 
 fn record_of(field: &FieldJson) -> &str {
@@ -128,7 +146,7 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
                         div {
                             dt { (bdi(&field_label(locale, kind, field))) }
                             dd.value { (marked(bdi(&written(locale, one)))) }
-                            dd { (locale.word("page-answer-criteria")) " " q { (bdi(&things::value(locale, &json!(why)))) } }
+                            dd { (locale.word("page-answer-criteria")) " " q { (bdi(&things::value(locale, why))) } }
                         }
                     }
                 }
@@ -140,14 +158,26 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
             ul.ledger {
                 @for fields in context.paged(&records) {
                     @let (kind, record) = (parts(&fields[0].path).0, record_of(&fields[0]));
-                    @let original = by_path.get(format!("{record}/copy_of").as_str()).map_or(kind, |of| parts(text(&of.value)).0);
-                    @let shown = fields.iter().filter(|one| !one.path.ends_with(CONCLUDED) && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2));
+                    @let original = by_path
+                        .get(format!("{record}/copy_of").as_str())
+                        .map_or(kind, |of| parts(of.value.as_text()).0);
+                    @let shown = fields.iter().filter(|one| {
+                        !one.path.ends_with(CONCLUDED)
+                            && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2)
+                    });
                     li {
                         div.row {
                             h3.name { a href=(record_path(record)) { (bdi(&kind_label(locale, kind))) } }
-                            @if kind != LENT_COPY { a.end href=(correct_path(&request.who, record)) { (locale.word("page-answer-wrong")) } }
+                            @if kind != LENT_COPY {
+                                a.end href=(correct_path(&request.who, record)) { (locale.word("page-answer-wrong")) }
+                            }
                         }
-                        @for one in shown { p { (bdi(&field_label(locale, original, parts(&one.path).2))) " " mark.yours { (bdi(&written(locale, one))) } } }
+                        @for one in shown {
+                            p {
+                                (bdi(&field_label(locale, original, parts(&one.path).2))) " "
+                                mark.yours { (bdi(&written(locale, one))) }
+                            }
+                        }
                     }
                 }
                 @for kind in annexes { li { a href={ "/data/" (kind) } { (kind_label(locale, kind)) } } }
@@ -169,33 +199,39 @@ fn tick(locale: &Locale, value: &str, label: &str, shown: &str, is_ticked: bool)
         div.item {
             input type="checkbox" id=(id) name="what" value=(value) checked[is_ticked];
             label for=(id) {
-                span.what { (bdi(label)) } " " span.value { (marked(bdi(shown))) } " " span.stays { (locale.word("page-ask-stays")) }
+                span.what { (bdi(label)) }
+                " "
+                span.value { (marked(bdi(shown))) }
+                " "
+                span.stays { (locale.word("page-ask-stays")) }
             }
         }
     }
 }
 
 async fn choose_loan(context: PageContext, id: String) -> Shown {
-    let (request, peers) =
-        (context.get(&Url::new("/v1/rights").part(&id)).await?, context.get(&Url::new("/v1/peers")).await?);
+    let request: RequestJson = context.get(&Url::new("/v1/rights").part(&id)).await?;
+    let mut others: Vec<PeerJson> = context.items(&Url::new("/v1/peers")).await?;
     let (locale, here) = (&context.locale, Url::new("/requests").part(&id));
-    let is_other =
-        |peer: &&Value| peer["kind"] == "vendor" && peer["state"] == "paired" && peer["peer"] != request["who"];
-    let others: Vec<&Value> = items(&peers).iter().filter(is_other).collect();
+    others.retain(|peer| peer.kind.as_text() == "vendor" && peer.state == "paired" && peer.peer != request.who);
     let mut columns: BTreeMap<String, Vec<FieldJson>> = BTreeMap::new();
     for one in lendable(values(&context, &id).await?) {
         columns.entry(column_of(&one)).or_default().push(one);
     }
     let content = html! {
         (back(here.as_str(), locale.word("page-answer-back")))
-        div.top { h1 { (locale.about("page-answer-lend-title", text(&request["who"]))) } }
-        @if others.is_empty() { p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } } } @else {
+        div.top { h1 { (locale.about("page-answer-lend-title", &request.who)) } }
+        @if others.is_empty() {
+            p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } }
+        } @else {
             form.stack method="post" action=(context.to(&format!("{}/lend", here.as_str()))) {
                 fieldset.part {
                     legend { (locale.word("page-answer-lend-to")) }
                     div.choices {
-                        @for peer in others {
-                            (Choice::new("radio", "peer", text(&peer["id"]), text(&peer["peer"])).required(true).titled(bdi(text(&peer["peer"])), identity(locale, peer)))
+                        @for peer in &others {
+                            (Choice::new("radio", "peer", &peer.id, &peer.peer)
+                                .required(true)
+                                .titled(bdi(&peer.peer), identity(locale, peer)))
                         }
                     }
                 }
@@ -205,9 +241,12 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
                     div.asked {
                         @for (column, fields) in &columns {
                             @let (kind, _, name) = parts(column);
-                            @let more = (fields.len() > SAMPLES).then(|| locale.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
-                            @let shown: Vec<String> = fields.iter().take(SAMPLES).map(|one| written(locale, one)).chain(more).collect();
-                            @let is_delicate = fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
+                            @let more = (fields.len() > SAMPLES)
+                                .then(|| locale.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
+                            @let shown: Vec<String> =
+                                fields.iter().take(SAMPLES).map(|one| written(locale, one)).chain(more).collect();
+                            @let is_delicate =
+                                fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
                             @let label = format!("{} ({})", field_label(locale, kind, name), kind_label(locale, kind));
                             (tick(locale, column, &label, &shown.join(" · "), !is_delicate))
                         }
@@ -217,16 +256,24 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
                     legend { (locale.word("page-answer-lend-for")) }
                     div.choices {
                         @for purpose in PURPOSES {
-                            (Choice::new("radio", "purpose", purpose, purpose).checked(purpose == PURPOSES[0]).label(html! { b { (locale.word(&format!("purpose-{purpose}"))) } }))
+                            (Choice::new("radio", "purpose", purpose, purpose)
+                                .checked(purpose == PURPOSES[0])
+                                .label(html! { b { (locale.word(&format!("purpose-{purpose}"))) } }))
                         }
                     }
                 }
                 div.field {
                     label for="day" { (locale.word("page-ask-until")) }
-                    input #day type="date" name="day" required min=(locale.day_ahead(0).to_string()) value=(locale.day_ahead(LENT_DAYS).to_string());
+                    input #day type="date" name="day" required min=(locale.day_ahead(0).to_string())
+                        value=(locale.day_ahead(LENT_DAYS).to_string());
                 }
-                section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-ask-once")) " " (locale.word("page-may-remember")) } }
-                div.actions { button { (locale.word("page-ask-lend")) } a href=(here.as_str()) { (locale.word("page-not-now")) } }
+                section.note {
+                    h2 { (locale.word("page-ask-cannot-undo")) }
+                    p { (locale.word("page-ask-once")) " " (locale.word("page-may-remember")) }
+                }
+                div.actions {
+                    button { (locale.word("page-ask-lend")) } a href=(here.as_str()) { (locale.word("page-not-now")) }
+                }
             }
         }
     };
@@ -243,7 +290,9 @@ async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
         return choose_loan(context, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {
-        let grant = json!({ "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once" });
+        let grant = json!({
+            "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once",
+        });
         context.post(&Url::new("/v1/grants"), grant).await?;
     }
     let said = context.locale.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]);
@@ -253,8 +302,8 @@ async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
 async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
     let (locale, who, record) = (&context.locale, sent.one("who"), sent.some("record").unwrap_or(ME));
     let peer = context.peer(who).await?;
-    let mut fields = things::in_order(items(&context.get(&Url::new("/v1/fields").with("path", record)).await?));
-    fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| text(&field["path"]).ends_with(end)));
+    let mut fields = things::in_order(&context.items(&Url::new("/v1/fields").with("path", record)).await?);
+    fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| field.path.ends_with(end)));
     let all = of_fields(locale, &fields);
     let content = html! {
         (back("/requests", locale.word("page-requests")))
@@ -264,12 +313,24 @@ async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
             fieldset.part {
                 legend { h1 { (locale.about("page-correct-title", who)) } }
                 p.soft { (identity(locale, &peer)) }
-                p { (locale.about("page-correct-how", who)) " " a href=(record_path(record)) { (locale.word("page-correct-first")) } }
-                div.asked { @for thing in &all { (tick(locale, &thing.selectors.join(" "), &thing.label, &thing.value, false)) } }
+                p {
+                    (locale.about("page-correct-how", who)) " "
+                    a href=(record_path(record)) { (locale.word("page-correct-first")) }
+                }
+                div.asked {
+                    @for thing in &all { (tick(locale, &thing.selectors.join(" "), &thing.label, &thing.value, false)) }
+                }
             }
-            div.field { label for="text" { (locale.word("page-request-text")) } input #text type="text" name="text" maxlength="500"; }
-            section.note { h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-correct-keeps", who)) } }
-            div.actions { button { (locale.word("page-request-send")) } a href="/requests" { (locale.word("page-not-now")) } }
+            div.field {
+                label for="text" { (locale.word("page-request-text")) }
+                input #text type="text" name="text" maxlength="500";
+            }
+            section.note {
+                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-correct-keeps", who)) }
+            }
+            div.actions {
+                button { (locale.word("page-request-send")) } a href="/requests" { (locale.word("page-not-now")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("right-rectify", []), &content))
@@ -281,14 +342,17 @@ async fn correct(context: PageContext, sent: Sent) -> Shown {
         let form = correct_path(sent.one("who"), sent.one("record"));
         return Ok(context.tell(&form, context.locale.word("page-answer-tick-one")));
     }
-    let mut new = json!({ "who": context.peer(sent.one("who")).await?["id"], "right": "rectify", "paths": paths, "text": sent.one("text") });
-    let answer = match context.try_post(&Url::new("/v1/rights"), new.clone()).await {
-        Err(crate::client::ClientError::Answered(error)) if error["id"] == "peer-too-old" => {
+    let who = context.peer(sent.one("who")).await?.id;
+    let (paths, text) = (paths.into_iter().map(str::to_owned).collect(), sent.one("text").to_owned());
+    let new = NewRightRequest { who, right: RightWord::Rectify, paths, text };
+    let answer: RequestJson = match context.try_post_for(&Url::new("/v1/rights"), json!(new)).await {
+        Err(crate::client::ClientError::Answered(error)) if error.id == "peer-too-old" => {
             context.say_next(context.locale.about("letter-too-old", sent.one("who")));
-            new["lang"] = context.locale.lang().as_str().into();
-            context.post(&Url::new("/v1/letters"), new).await?
+            let lang = context.locale.lang().as_str();
+            let new = json!({ "who": new.who, "right": new.right, "paths": new.paths, "text": new.text, "lang": lang });
+            context.post_for(&Url::new("/v1/letters"), new).await?
         }
         other => other.map_err(|error| context.trouble(&error))?,
     };
-    Ok(go(&super::shown::path(text(&answer["request"]))))
+    Ok(go(&super::shown::path(&answer.request)))
 }

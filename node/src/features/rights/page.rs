@@ -1,20 +1,21 @@
 //! A person's requests on the page: all of them, a new one, and how far one has come.
 
+use allod_protocol::exchanges::rights::Right;
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
 use serde_json::json;
 
 use super::{
     json::{ExplanationJson, RequestJson},
-    letters::page::{self as letters, choosing},
+    letters::{page as letters, page::choosing},
     shown::{last_day, path, standing},
 };
 use crate::{
     client::Url,
+    features::companies::{page::OpenRequest, who::addressee},
     page::{
-        Locale, Page, PageContext, Shown, Tab, back, bdi, company_places, get, get_post, go, mention_own,
-        nothing_there, post,
+        Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, company_places, get, get_post, go, mention_own,
+        post,
         things::{kind_label, parts},
     },
 };
@@ -32,9 +33,25 @@ pub fn routes() -> Router<Page> {
         .merge(super::queue_page::routes())
 }
 
+/// The person's requests that no company has answered yet.
+pub async fn open_requests(context: &PageContext) -> Result<Vec<OpenRequest>, Trouble> {
+    let mut all: Vec<RequestJson> = context.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
+    all.retain(|request| matches!(request.state.as_str(), "waiting" | "extended" | "overdue"));
+    let open = |request: RequestJson| OpenRequest {
+        id: request.request,
+        right: Right::from(request.right).word(),
+        due: request.due,
+        is_overdue: request.state == "overdue",
+        who: request.who,
+        addressee: request.letter.map(|letter| addressee(&letter.proceeding.company, &letter.proceeding.who)),
+    };
+    Ok(all.into_iter().map(open).collect())
+}
+
 async fn all(context: PageContext) -> Shown {
-    let listed = context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
-    let mut requests: Vec<RequestJson> = listed.iter().rev().flat_map(RequestJson::deserialize).collect();
+    let mut requests: Vec<RequestJson> =
+        context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
+    requests.reverse();
     // A draft that was dropped was never a request.
     requests.retain(|one| {
         one.state != "withdrawn" || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
@@ -44,7 +61,9 @@ async fn all(context: PageContext) -> Shown {
     let (locale, open) =
         (&context.locale, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
     let content = html! {
-        div.top { h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests")) }
+        div.top {
+            h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests"))
+        }
         (super::queue_page::link(&context).await?)
         @if requests.is_empty() { p { (locale.word("page-requests-none")) } }
         @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
@@ -52,7 +71,9 @@ async fn all(context: PageContext) -> Shown {
                 @if group[0].next.is_none() { h2 { (locale.word("letter-list-closed")) } }
                 ul.ledger {
                     @for request in group {
-                        @let link = html! { a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) } };
+                        @let link = html! {
+                            a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) }
+                        };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
                             p.late[request.state == "overdue"] { (standing(locale, request)) }
@@ -68,8 +89,7 @@ async fn all(context: PageContext) -> Shown {
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let found = RequestJson::deserialize(&context.get(&Url::new("/v1/rights").part(&id)).await?);
-    let Ok(request) = found else { return Ok(nothing_there(context).await) };
+    let request: RequestJson = context.get(&Url::new("/v1/rights").part(&id)).await?;
     if request.direction == "in" {
         return super::queue_page::one(&context, &request, None).await;
     }
@@ -83,7 +103,9 @@ async fn one(context: PageContext, id: String) -> Shown {
     let explained = |one: &ExplanationJson| {
         html! {
             (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
-            @if !one.passed_to.is_empty() { p { (locale.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) } }
+            @if !one.passed_to.is_empty() {
+                p { (locale.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
+            }
         }
     };
     let content = html! {
@@ -91,12 +113,16 @@ async fn one(context: PageContext, id: String) -> Shown {
         div.top {
             h1 { (standing(locale, &request)) }
             p.lead { (locale.word(&request.right.message("right"))) }
-            @if !request.paths.is_empty() { p { (locale.say("rights-only", [("paths", in_words(locale, &request.paths).into())])) } }
+            @if !request.paths.is_empty() {
+                p { (locale.say("rights-only", [("paths", in_words(locale, &request.paths).into())])) }
+            }
         }
         ol.way {
             li { b { (say("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
             @if let Some(at) = &request.received { li { b { (say("page-request-received")) } (day(at)) } }
-            @if let Some(extension) = &request.extension { li { b { (say("page-request-longer")) } (explained(extension)) } }
+            @if let Some(extension) = &request.extension {
+                li { b { (say("page-request-longer")) } (explained(extension)) }
+            }
             @if let Some(answer) = &request.answer {
                 li { b { (standing(locale, &request)) } (explained(answer)) }
             } @else {
@@ -104,14 +130,23 @@ async fn one(context: PageContext, id: String) -> Shown {
                     b { (say("page-request-today")) }
                     @if request.received.is_none() { span.soft { (say("rights-no-receipt")) } }
                 }
-                li.ahead { b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) } }
+                li.ahead {
+                    b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) }
+                }
             }
         }
         (super::outcome_page::outcome(&context, &request).await?)
-        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) { (letters::follow_ups(&context, &request.request, false)) }
+        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) {
+            (letters::follow_ups(&context, &request.request, false))
+        }
         @if is_open {
             @let what = html! { p { (say("page-request-withdraw-what")) } };
-            (context.drawer(say("page-request-withdraw"), &format!("{}/withdraw", path(&request.request)), "page-request-withdraw-do", what))
+            (context.drawer(
+                say("page-request-withdraw"),
+                &format!("{}/withdraw", path(&request.request)),
+                "page-request-withdraw-do",
+                what,
+            ))
         }
     };
     Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))

@@ -7,12 +7,13 @@ use serde_json::json;
 
 use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
 use crate::{
+    api::json::Text,
     client::Url,
     features::imports::{
         questions,
         questions::{Question, is_payments, map_of},
     },
-    page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked, text},
+    page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked},
 };
 
 /// The table at this place among the last files. A form names its file, since another tab may have brought others.
@@ -49,12 +50,26 @@ fn cells(locale: &Locale, table: &Understood) -> Markup {
         table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
     };
     html! {
-        div.scroll tabindex="0" role="region" aria-labelledby="cells" { table.cells {
-            thead { tr { @for (index, column) in columns() { th scope="col" { (bdi(&questions::column_name(index, column, locale.lang()))) } } } }
-            tbody { @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
-                tr { @for (_, column) in columns() { td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) } } }
-            } }
-        } }
+        div.scroll tabindex="0" role="region" aria-labelledby="cells" {
+            table.cells {
+                thead {
+                    tr {
+                        @for (index, column) in columns() {
+                            th scope="col" { (bdi(&questions::column_name(index, column, locale.lang()))) }
+                        }
+                    }
+                }
+                tbody {
+                    @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
+                        tr {
+                            @for (_, column) in columns() {
+                                td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
     }
 }
 
@@ -117,7 +132,9 @@ pub(super) async fn ask(context: PageContext, place: String) -> Shown {
                     div.opened { @for question in &others { (field(question, &table)) } }
                 }
             }
-            div.actions { button { (locale.word("page-table-show")) } a href="/import/done" { (locale.word("page-ask-later")) } }
+            div.actions {
+                button { (locale.word("page-table-show")) } a href="/import/done" { (locale.word("page-ask-later")) }
+            }
         }
     };
     Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
@@ -190,7 +207,7 @@ async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<Url, 
     let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
     match &outcome.read {
         Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
-            context.post(&Url::new("/v1/imports").part(text(&answer["import"])).word("undo"), json!({})).await?;
+            context.post(&Url::new("/v1/imports").part(answer.import.as_text()).word("undo"), json!({})).await?;
             Ok(Url::new("/v1/import"))
         }
         _ => Ok(next_of(&outcomes)),

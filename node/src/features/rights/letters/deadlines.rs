@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use allod_formats::time_text::{now, parse_rfc3339};
 use allod_protocol::exchanges::rights::Right;
-use serde::Deserialize;
 
 use super::{
     calendar::Day,
@@ -139,9 +138,11 @@ impl LetterJson {
         let (summary, uid, sequence) = (summary.join("\n "), &self.proceeding.request, self.proceeding.steps.len());
         let (stamp, start, end) = (compact(self.standing.today), compact(day), compact(day.plus(1)));
         let event = format!(
-            "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\nSEQUENCE:{sequence}\n\
+            "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
+             SEQUENCE:{sequence}\n\
              DTSTAMP:{stamp}T000000Z\nDTSTART;VALUE=DATE:{start}\nDTEND;VALUE=DATE:{end}\nSUMMARY:{summary}\n\
-             BEGIN:VALARM\nACTION:DISPLAY\nDESCRIPTION:{summary}\nTRIGGER:-P2DT15H\nEND:VALARM\nEND:VEVENT\nEND:VCALENDAR\n"
+             BEGIN:VALARM\nACTION:DISPLAY\nDESCRIPTION:{summary}\nTRIGGER:-P2DT15H\n\
+             END:VALARM\nEND:VEVENT\nEND:VCALENDAR\n"
         );
         Some(event.replace('\n', "\r\n").into_bytes())
     }
@@ -155,8 +156,7 @@ pub fn question(lang: Lang, asked: &str) -> String {
 
 /// For Today: the answers that companies owe and the letters that wait, the nearest first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let listed = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
-    let mut requests: Vec<RequestJson> = listed.iter().flat_map(RequestJson::deserialize).collect();
+    let mut requests: Vec<RequestJson> = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
     let (locale, now) = (&reader.locale, now());
     let item = |request: &RequestJson| {
