@@ -109,6 +109,9 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
         none if none.is_empty() => fact("selectors").split(", ").filter(|text| !text.is_empty()).collect(),
         some => some,
     };
+    // An older copy of a home hears of uses under loans that it does not know.
+    let is_use = matches!(id, "page-happened-used" | "page-happened-read");
+    let id = if is_use && selectors.is_empty() { "page-happened-used-unknown" } else { id };
     let is_held =
         matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-lent" | "page-happened-rule-lent");
     let things = if is_held {

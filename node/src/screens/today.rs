@@ -45,7 +45,7 @@ async fn today(context: PageContext) -> Shown {
     let doubts = crate::features::peers::page::of_all(&context).await?;
     let has_address = find("street").is_some();
     let (mut news, is_complete) = gather(&context).await;
-    let pressing = asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
+    let pressing = usize::from(!doubts.0.is_empty()) + asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
     news.extend(ask_items(&context.locale, &asks));
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();

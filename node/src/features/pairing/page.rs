@@ -99,7 +99,7 @@ async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Optio
             h1 { (locale.about("page-relocated-title", peer)) } p.lead { (locale.about("page-relocated-lead", peer)) }
         }
         @if let Some(wrong) = &wrong {
-            div.note.bad role="alert" { p { b { (wrong) } } p { (locale.word("page-connect-new-code")) } }
+            div.note.bad role="alert" { p { b { (wrong) } } p { (locale.about("page-relocated-new-code", peer)) } }
         }
         ul.terms {
             li { span { (locale.about("page-relocated-proof", peer)) } }

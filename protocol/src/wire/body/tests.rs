@@ -1,3 +1,5 @@
+//! Tests of how the bodies of entries are encoded and limited.
+
 use super::*;
 use crate::{dispatch::kinds::Body, model::codec::DecodeError};
 

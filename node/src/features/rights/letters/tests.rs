@@ -1,3 +1,5 @@
+//! Tests of the laws, deadlines and texts of letters.
+
 use std::collections::BTreeSet;
 
 use clap::ValueEnum;
