@@ -4,7 +4,6 @@
 //! What each route takes and answers stands in the OpenAPI document that is made from the handlers themselves.
 
 use std::{
-    collections::BTreeSet,
     convert::Infallible,
     sync::{Arc, Mutex, PoisonError},
 };
@@ -77,8 +76,6 @@ struct Shared {
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
     index: tokio::sync::Mutex<Option<Index>>,
-    /// Separate from the index, so that a write does not wait while the index is built.
-    stale: tokio::sync::Mutex<BTreeSet<String>>,
     document: String,
 }
 
@@ -90,7 +87,6 @@ impl Api {
             watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
             backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
             index: tokio::sync::Mutex::default(),
-            stale: tokio::sync::Mutex::default(),
             document,
         }))
     }
@@ -129,16 +125,6 @@ impl Api {
     /// The search index; none while the node is locked.
     pub(crate) fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
         &self.0.index
-    }
-
-    /// A record was written or removed: the index looks at it again before it answers.
-    pub(crate) async fn changed(&self, records: impl IntoIterator<Item = String>) {
-        self.0.stale.lock().await.extend(records);
-    }
-
-    /// Takes the records that changed since the index read them.
-    pub async fn take_stale(&self) -> BTreeSet<String> {
-        std::mem::take(&mut *self.0.stale.lock().await)
     }
 
     pub(crate) fn event_buffer(&self) -> Arc<EventBuffer> {

@@ -75,7 +75,7 @@ use crate::{
         job::{Job, ResealStage},
         store::{Batch, StoreFault, View},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{RecordChange, StepError, Tx},
     },
     wire::hint::MAILBOXES,
 };
@@ -85,6 +85,16 @@ use crate::{
 pub struct Step {
     pub writes: Batch,
     pub effects: Vec<Effect>,
+    /// What the writes change of our own records. A change may be listed more than once.
+    pub changed: Vec<RecordChange>,
+}
+
+impl Step {
+    fn of(mut tx: Tx<'_>) -> Self {
+        let changed = std::mem::take(&mut tx.changed);
+        let (writes, effects) = tx.finish();
+        Self { writes, effects, changed }
+    }
 }
 
 /// What the person set for this node.
@@ -206,8 +216,8 @@ impl Engine {
         let mut engine = Self { vault, live };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
         engine.live.take_up(&mut tx).map_err(StepError::into_fault)?;
-        let (writes, effects) = tx.finish();
-        Ok((engine, Step { writes, effects }))
+        let step = Step::of(tx);
+        Ok((engine, step))
     }
 
     /// Takes in one event.
@@ -234,17 +244,17 @@ impl Engine {
             Ok(()) => {
                 self.live.jobs |= tx.started_job();
                 invariants::hold(&tx)?;
-                let (writes, effects) = tx.finish();
-                self.live.cache.forget(&writes);
-                Ok(Step { writes, effects })
+                let step = Step::of(tx);
+                self.live.cache.forget(&step.writes);
+                Ok(step)
             }
             Err(StepError::Fault(fault)) => Err(fault),
-            Err(StepError::Refused(refusal)) => Ok(Step { writes: Batch::new(), effects: blame.refused(refusal) }),
+            Err(StepError::Refused(refusal)) => Ok(Step { effects: blame.refused(refusal), ..Step::default() }),
             Err(StepError::Misbehaved(_)) => {
                 if let Some(peer) = blame.link().and_then(|link| self.live.sessions.at_link(link)) {
                     self.live.dialler.failed(peer, "peer-misbehaved", now, rng);
                 }
-                Ok(Step { writes: Batch::new(), effects: blame.misbehaved() })
+                Ok(Step { effects: blame.misbehaved(), ..Step::default() })
             }
         }
     }
@@ -325,7 +335,7 @@ impl Engine {
             _ => return Ok(None),
         }
         self.live.rotation = Rotation::Replacing;
-        Ok(Some(Step { writes: Batch::new(), effects: vec![Effect::ReplaceVault] }))
+        Ok(Some(Step { effects: vec![Effect::ReplaceVault], ..Step::default() }))
     }
 }
 

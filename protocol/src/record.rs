@@ -115,14 +115,6 @@ pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<RecordRo
     tx.get(&key_of(tx, record).0)
 }
 
-/// Writes a record's row again as it is, so that whoever watches the store reads the record anew.
-pub(crate) fn touch(tx: &mut Tx<'_>, record: &RecordPath) -> Result<(), StoreFault> {
-    if let Some(row) = row_of(tx, record)? {
-        tx.put(&key_of(tx, record).0, &row);
-    }
-    Ok(())
-}
-
 fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, StepError> {
     Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?)
 }
@@ -359,13 +351,6 @@ pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, S
         .collect();
     all.push(Removed { path: record.field(FieldName::id()), version: ID_VERSION });
     Ok(all)
-}
-
-/// The record whose row has this key in the store, if there is one.
-pub fn stored_at(tx: &Tx<'_>, key: &[u8]) -> Result<Option<RecordPath>, StoreFault> {
-    let Some((front, record)) = key.split_last_chunk() else { return Ok(None) };
-    let Some(kind) = front.last_chunk() else { return Ok(None) };
-    Ok(tx.get::<RecordRow>(&Key::record(*kind, *record))?.map(|row| RecordPath { kind: row.kind, id: row.id }))
 }
 
 /// A page of whole records with their values. Unless all are asked for, it ends early after [`EXPORT_PAGE_MAX_BYTES`].

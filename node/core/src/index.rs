@@ -1,7 +1,7 @@
 //! The full-text index of the node's own records. It lives in memory, never on disk, and holds nothing that others lend.
 //!
-//! Its values are in the clear, so `lock` drops it with the keys. It is filled in the background after unlocking, and records that the API
-//! writes later are indexed again before the next answer.
+//! Its values are in the clear, so `lock` drops it with the keys. It is filled in the background after unlocking. Each
+//! commit names the records that it changed, and these are indexed again before the next answer.
 //!
 //! Given values that are not accepted can be found and listed. [`Index::each`], from which books, register and queries
 //! get their records, leaves them out.
@@ -111,7 +111,7 @@ impl Index {
             let mut words = step.prepare_cached("INSERT INTO words (rowid, text) VALUES (?1, ?2)")?;
             for exported in records {
                 let record = exported.record.to_string();
-                forget(&step, &record)?;
+                self.waiting_bytes -= forget(&step, &record)?;
                 if exported.fields.is_empty() {
                     continue;
                 }
@@ -145,6 +145,11 @@ impl Index {
             }
         }
         step.commit()
+    }
+
+    /// Whether values that wait for a yes are left out, because they take too much room.
+    pub fn is_full(&self) -> bool {
+        self.waiting_bytes >= WAITING_MAX_BYTES
     }
 
     /// The memory that its tables take.
@@ -295,13 +300,19 @@ impl Index {
     }
 }
 
-fn forget(tables: &Connection, record: &str) -> rusqlite::Result<()> {
+/// Removes a record, and returns what its waiting values counted towards [`WAITING_MAX_BYTES`].
+fn forget(tables: &Connection, record: &str) -> rusqlite::Result<usize> {
     let run = |sql| tables.prepare_cached(sql)?.execute([record]);
-    if run("DELETE FROM records WHERE record = ?1")? > 0 {
-        run("INSERT INTO words (words, rowid, text) SELECT 'delete', id, text FROM fields WHERE record = ?1")?;
-        run("DELETE FROM fields WHERE record = ?1")?;
+    if run("DELETE FROM records WHERE record = ?1")? == 0 {
+        return Ok(0);
     }
-    Ok(())
+    run("INSERT INTO words (words, rowid, text) SELECT 'delete', id, text FROM fields WHERE record = ?1")?;
+    let sql = "DELETE FROM fields WHERE record = ?1 RETURNING waits, text, value";
+    let counted = |row: &rusqlite::Row<'_>| {
+        let length = |column: usize| row.get::<_, String>(column).map(|text| text.len());
+        Ok(if row.get(0)? { FIELD_BYTES + length(1)? + length(2)? } else { 0 })
+    };
+    tables.prepare_cached(sql)?.query_map([record], counted)?.sum()
 }
 
 fn text_of(value: &Value) -> String {
@@ -334,6 +345,17 @@ mod tests {
 
     fn paths(index: &Index, text: &str) -> Vec<String> {
         index.search(text, None, 10).unwrap().into_iter().map(|found| found.path).collect()
+    }
+
+    #[test]
+    fn a_gift_that_is_removed_gives_its_room_back() {
+        let mut index = Index::new().unwrap();
+        let mut given = record("note/1", &[("text", "Chloé"), ("title", "typed over")]);
+        given.waiting.push(FieldName::parse("text").unwrap());
+        index.put(&[given]).unwrap();
+        assert!(index.waiting_bytes > 0);
+        index.put(&[record("note/1", &[])]).unwrap();
+        assert_eq!(index.waiting_bytes, 0);
     }
 
     #[test]

@@ -347,6 +347,7 @@ impl<'a> Turn<'a> {
             }
         } else {
             self.step.writes.append(step.writes);
+            self.step.changed.extend(step.changed);
         }
         step.effects.into_iter().try_for_each(|effect| self.perform(side, effect))
     }

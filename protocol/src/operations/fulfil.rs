@@ -212,7 +212,7 @@ impl Task for Preview {
     }
 }
 
-/// Replies to a request, and carries it out as far as this node can. Its output also names the records that it changed.
+/// Replies to a request, and carries it out as far as this node can.
 #[derive(Debug)]
 pub struct Fulfil {
     pub reply: Reply,
@@ -222,7 +222,7 @@ pub struct Fulfil {
 }
 
 impl Task for Fulfil {
-    type Output = (View, Vec<RecordPath>);
+    type Output = View;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let Self { reply, keep, until } = self;
@@ -232,7 +232,7 @@ impl Task for Fulfil {
             return Err(Refusal::KeepsOnlyPartly { id }.into());
         }
         if !right.is_about_records() || !matches!(step, Step::Done | Step::Partly) {
-            return Ok((reply.run(tx)?, Vec::new()));
+            return reply.run(tx);
         }
         if until.is_some_and(|until| until <= tx.wall()) {
             return Err(Refusal::BadEnd {}.into());
@@ -246,13 +246,11 @@ impl Task for Fulfil {
             return Err(Refusal::CorrectionsMissing { peer: peer.petname, id }.into());
         }
         let plan = Plan::of(tx, &peer, &request, step, &keep)?;
-        let corrected = plan.corrections.iter().map(|one| &one.path.record);
-        let changed = plan.erase.iter().map(|(record, _)| record).chain(corrected).cloned().collect();
         request.outcome = Some(Outcome { until, ..plan.carry_out(tx, &peer, &request)? });
         let body = Answered { explanation: reply.explanation, ..request.step(step, tx.wall()) };
         log::append_with(tx, &peer, &body, &Extras::of(request.outcome.as_ref()), None)?;
         request.take(tx, body)?;
-        Ok((view(tx, request)?, changed))
+        Ok(view(tx, request)?)
     }
 }
 

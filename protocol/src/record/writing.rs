@@ -121,6 +121,7 @@ pub(crate) fn take_out(
     } else {
         tx.put(&key, &row);
     }
+    tx.note_changed(record);
     let records = u64::from(row.fields.is_empty());
     let fields = u64::try_from(fields_before - row.fields.len()).expect("a record holds few fields");
     count(tx, |counts| {
@@ -328,6 +329,7 @@ impl<'r> Writing<'r> {
             return Counts::default();
         }
         tx.put(&self.key, &self.row);
+        tx.note_changed(self.record);
         let more = self.row.fields.len() - self.fields_before;
         Counts { records: u64::from(self.is_new), fields: u64::try_from(more).expect("a record holds few fields") }
     }

@@ -204,7 +204,7 @@ pub(crate) fn keep_answer(
             new.push((path.clone(), value));
         } else {
             acceptance::note_answered(tx, &path, tx.value_tag(&value));
-            record::touch(tx, &path.record)?;
+            tx.note_changed(&path.record);
         }
         paths.push(path);
     }

@@ -100,6 +100,15 @@ pub enum Note {
     Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, StepError>>> },
 }
 
+/// A change that a step makes to our own records. The keys of its writes are blinded, so they cannot tell it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RecordChange {
+    /// This record was written or removed, or its given values began to count as our own.
+    Record(RecordPath),
+    /// We said yes or no to all that this giver gave of this kind.
+    Gift(RelationshipId, Kind),
+}
+
 /// A step under way.
 pub struct Tx<'a> {
     view: &'a dyn View,
@@ -118,6 +127,8 @@ pub struct Tx<'a> {
     pub(crate) received: Vec<Written>,
     /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
     pub(crate) removed: Vec<Gone>,
+    /// What it changed of our records, for the search index.
+    pub(crate) changed: Vec<RecordChange>,
     /// Rows as they stand that were read.
     stood: InClear,
     /// Rows as they were put.
@@ -167,6 +178,7 @@ impl<'a> Tx<'a> {
             touched: BTreeSet::new(),
             received: Vec::new(),
             removed: Vec::new(),
+            changed: Vec::new(),
             erased: Vec::new(),
             started_job: false,
             notes: Vec::new(),
@@ -206,6 +218,11 @@ impl<'a> Tx<'a> {
     /// The notes that were left since this was last called.
     pub fn take_notes(&mut self) -> Vec<Note> {
         std::mem::take(&mut self.notes)
+    }
+
+    /// Notes that a record has changed.
+    pub(crate) fn note_changed(&mut self, record: &RecordPath) {
+        self.changed.push(RecordChange::Record(record.clone()));
     }
 
     /// Notes that there is long work to be done.

@@ -1,4 +1,4 @@
-//! Which relationships and given records the last commits have changed, so that a client with a cache reads only those again.
+//! Which relationships and records the last commits have changed, so that a cache reads only those again.
 
 use std::{
     collections::{BTreeSet, VecDeque},
@@ -7,13 +7,15 @@ use std::{
 
 use allod_protocol::{
     model::id::RelationshipId,
-    step::{store::Batch, table::Table},
+    step::{store::Batch, table::Table, tx::RecordChange},
 };
 
 /// Relationships that are remembered. Reading more of them one by one takes longer than reading all at once.
 const KEPT_MAX: usize = 128;
+/// Changes of records that are remembered, which takes about ten megabytes. Beyond them the index is filled anew.
+const RECORDS_MAX: usize = 65_536;
 
-/// The relationships that changed last.
+/// The relationships and records that changed last.
 #[derive(Default)]
 pub struct Changes(Mutex<Kept>);
 
@@ -26,17 +28,13 @@ struct Kept {
     asks: u64,
     /// Each with the revision of its last change, oldest first.
     changed: VecDeque<(u64, RelationshipId)>,
-    /// The store keys of records that gifts have written since the search index last looked.
-    given: BTreeSet<Vec<u8>>,
+    /// What has changed since the search index last looked. It is `None` if that is not known.
+    records: Option<BTreeSet<RecordChange>>,
 }
 
 impl Changes {
     /// Notes a commit. This must happen before anybody is told of it.
     pub fn note(&self, batch: &Batch) {
-        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Gifts | Table::Acceptance))) {
-            let records = batch.writes().filter(|(key, _)| Table::of(key) == Some(Table::Records));
-            self.0.lock().unwrap_or_else(PoisonError::into_inner).given.extend(records.map(|(key, _)| key.to_vec()));
-        }
         // The row of a log is also written when a peer was only heard from.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
         for (key, _) in batch.writes() {
@@ -69,9 +67,23 @@ impl Changes {
         }
     }
 
-    /// Takes the store keys of the records that gifts have written. They come from the network, so no route knows of them.
-    pub fn take_given(&self) -> Vec<Vec<u8>> {
-        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner).given).into_iter().collect()
+    /// Notes what a commit has changed of our records. This must happen before anybody is told of it.
+    pub(super) fn note_records(&self, changed: Vec<RecordChange>) {
+        let records = &mut self.0.lock().unwrap_or_else(PoisonError::into_inner).records;
+        if let Some(known) = records {
+            known.extend(changed);
+        }
+        records.take_if(|known| known.len() > RECORDS_MAX);
+    }
+
+    /// Drops the changes of records, since they hold paths in the clear.
+    pub(super) fn forget_records(&self) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).records = None;
+    }
+
+    /// Takes the changes of records since the last call. `None` means that any record may have changed.
+    pub fn take_records(&self) -> Option<BTreeSet<RecordChange>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).records.replace(BTreeSet::new())
     }
 
     /// A number that changes whenever the list of open asks may have.
@@ -99,5 +111,21 @@ mod tests {
         (3..=129).for_each(|number| changes.add(id(number)));
         assert_eq!(changes.after(Some(1)).1, None);
         assert_eq!(changes.after(Some(2)).1.unwrap().len(), KEPT_MAX);
+    }
+
+    #[test]
+    fn the_index_learns_every_changed_record_or_that_it_must_read_everything() {
+        let changes = Changes::default();
+        let note = |count| {
+            let change = |number| RecordChange::Record(format!("note/{number}").parse().unwrap());
+            changes.note_records((0..count).map(change).collect());
+        };
+        assert_eq!(changes.take_records(), None);
+        note(RECORDS_MAX);
+        assert_eq!(changes.take_records().unwrap().len(), RECORDS_MAX);
+        note(RECORDS_MAX + 1);
+        note(1);
+        assert_eq!(changes.take_records(), None);
+        assert_eq!(changes.take_records(), Some(BTreeSet::new()));
     }
 }

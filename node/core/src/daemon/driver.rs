@@ -35,6 +35,7 @@ use allod_protocol::{
         event::Event,
         store::{Batch, Counted, Overlay, Store, StoreFault, View},
         table::Table,
+        tx::RecordChange,
     },
 };
 use rand_core::CryptoRng;
@@ -198,6 +199,7 @@ struct Together {
     /// A step that found no room in `writes`: it gets a commit of its own, right after, and ends the batch.
     overflow: Option<Batch>,
     effects: Vec<Effect>,
+    changed: Vec<RecordChange>,
     /// A step asked to rewrite the vault file. That ends the batch, since no row may be sealed under a key that is not on disk yet.
     replaces_vault: bool,
 }
@@ -211,6 +213,7 @@ impl Together {
         }
         self.replaces_vault |= step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault));
         self.effects.extend(step.effects);
+        self.changed.extend(step.changed);
     }
 
     fn is_full(&self) -> bool {
@@ -324,6 +327,7 @@ impl Running {
                 }
             }
         }
+        self.driver.event_buffer.changes.note_records(together.changed);
         self.perform_all(together.effects)
     }
 
@@ -428,6 +432,7 @@ impl Running {
         self.driver.bridge.close_all();
         // The recent events name fields and peers.
         self.driver.event_buffer.clear();
+        self.driver.event_buffer.changes.forget_records();
         Ok(())
     }
 

@@ -23,7 +23,7 @@ pub struct EventBuffer {
     kept: Mutex<Kept>,
     /// The number of the newest.
     newest: watch::Sender<u64>,
-    /// Which relationships changed, also where no event tells of it.
+    /// Which relationships and records changed, also where no event tells of it.
     pub changes: crate::daemon::changes::Changes,
 }
 

@@ -33,6 +33,7 @@ use allod_protocol::{
         effect::{Effect, Message},
         event::Event,
         store::{StoreFault, View},
+        tx::RecordChange,
     },
 };
 use rand_core::CryptoRng;
@@ -99,6 +100,7 @@ impl Puppet {
                         selectors: Vec::new(),
                         path: Some(item.path.to_string()),
                     }));
+                    step.changed.push(RecordChange::Record(item.path.record.clone()));
                     written.push(WrittenView { path: item.path, version: self.writes });
                 }
                 Ok(Answer::Written { written, told: Vec::new() })

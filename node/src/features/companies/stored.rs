@@ -101,14 +101,12 @@ pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> 
     }
     if !items.is_empty() {
         api.ask(Command::Set { items, about: Vec::new() }).await?;
-        api.changed([record.to_string()]).await;
     }
     Ok(())
 }
 
 pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
-    api.ask(Command::Remove { path: Path::Record(record.clone()) }).await?;
-    api.changed([record.to_string()]).await;
+    api.ask(Command::Remove { path: Path::Record(record) }).await?;
     Ok(())
 }
 

@@ -110,13 +110,12 @@ async fn refuse_gift(api: Api, PathPart(peer): PathPart, parameters: Parameters)
 
 async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
     let own = api.clone();
-    // The index must follow the decision even if the caller hangs up.
+    // Unwanted gifts must be given back even if the caller hangs up.
     let decided = api.node().to_its_end(|_| async move {
         let ((decision, unwanted), _) = own.run(decide).await?;
         let (giver, kind) = (decision.giver, decision.kind.to_string());
         let records = with_index(&own, move |index| index.given(giver, &kind)).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);
-        own.changed(records).await;
         for grant in unwanted {
             answered!(Answer::GaveBack { told: peers, .. } = own.ask(Command::GiveBack { grant: grant.long() }).await?);
             gift.told = told(peers);

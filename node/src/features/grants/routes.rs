@@ -365,10 +365,6 @@ async fn give_back(api: Api, PathPart(id): PathPart, Body(request): Body<GiveBac
             Answer::GiftRemoved { removed, next } = api.ask(Command::RemoveGift { grant: id.clone(), after }).await?
         );
         *sum += removed;
-        if removed > 0 {
-            // The index is filled again, without what was removed.
-            *api.index().lock().await = None;
-        }
         after = next;
         if after.is_none() {
             break;

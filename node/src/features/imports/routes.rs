@@ -391,9 +391,6 @@ impl Writing {
                 _ => failure,
             };
             answered!(Answer::Imported(page) = api.ask(command).await.map_err(cut_short)?);
-            if !dry_run {
-                api.changed(page.brought.iter().map(|brought| brought.record.to_string())).await;
-            }
             add(&mut all, page);
         }
         let _ = tokio::task::spawn_blocking(process::give_back_memory).await;
@@ -489,8 +486,6 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
         if page.next.is_none() {
             tables::forget(api, page.import.import.long()).await?;
-            // The index is rebuilt, since any record may have changed.
-            *api.index().lock().await = None;
             return Ok(UndoneJson {
                 import: page.import.into(),
                 removed,

@@ -185,7 +185,6 @@ pub async fn lock(api: Api) -> Reply<VaultJson> {
         node.lock().await?;
         api.shown().clear();
         *api.index().lock().await = None;
-        api.take_stale().await;
         Page::beside(&api).forget().await;
         Ok(())
     });

@@ -214,7 +214,6 @@ async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> R
         api.run(allod_protocol::peer::about::NoOthers(written_about)).await?;
     }
     answered!(Answer::Written { written, told: who } = api.ask(Command::Set { items, about }).await?);
-    api.changed(written.iter().map(|one| one.path.record.to_string())).await;
     Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
 }
 
@@ -345,10 +344,7 @@ async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
 #[utoipa::path(post, path = "/v1/remove", request_body = RemoveRequest, responses((status = 200, body = RemovedJson)))]
 async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
-    let record = record_of(path.clone()).to_string();
-    let answer = api.ask(Command::Remove { path }).await;
-    api.changed([record]).await;
-    answered!(Answer::Removed { removed, told: who } = answer?);
+    answered!(Answer::Removed { removed, told: who } = api.ask(Command::Remove { path }).await?);
     Ok(Json(RemovedJson { removed, told: told(who) }))
 }
 

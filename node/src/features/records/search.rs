@@ -14,7 +14,7 @@ use allod_protocol::{
     step::{
         command::{Answer, Command, ExportedRecord, FieldView, Page},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{RecordChange, StepError, Tx},
     },
 };
 use axum::Json;
@@ -101,29 +101,36 @@ pub async fn with_index<T: Send + 'static>(
 }
 
 async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
-    let (written, given) = (api.take_stale().await, api.event_buffer().changes.take_given());
-    let Some(mut index) = index else { return filled(api).await };
-    let mut stale: Vec<Stale> = written.iter().flat_map(|record| record.parse()).map(Stale::Path).collect();
-    stale.extend(given.into_iter().map(Stale::Key));
+    let Some((changes, mut index)) = api.event_buffer().changes.take_records().zip(index) else {
+        return filled(api).await;
+    };
+    let (mut stale, was_full) = (Vec::new(), index.is_full());
+    for change in changes {
+        match change {
+            RecordChange::Record(record) => stale.push(record),
+            RecordChange::Gift(giver, kind) => {
+                let given = index.given(giver, kind.as_str()).map_err(failed)?;
+                stale.extend(given.iter().flat_map(|record| record.parse::<RecordPath>()));
+            }
+        }
+    }
     let mut rest = &stale[..];
     while !rest.is_empty() {
         let ((records, read), _) = api.run(ReadAgain(rest[..rest.len().min(PAGE_RECORDS)].to_vec())).await?;
         index = put(index, records).await?;
         rest = &rest[read..];
     }
+    if was_full && !index.is_full() {
+        // There is room for values that were left out.
+        drop(index);
+        return filled(api).await;
+    }
     Ok(index)
-}
-
-/// A record that has changed, by its path or by its key in the store.
-#[derive(Clone, Debug)]
-enum Stale {
-    Path(RecordPath),
-    Key(Vec<u8>),
 }
 
 /// Reads records as they are now. One that was removed has no fields.
 #[derive(Debug)]
-struct ReadAgain(Vec<Stale>);
+struct ReadAgain(Vec<RecordPath>);
 
 impl Task for ReadAgain {
     /// With how many were read, which is fewer than all if they are large.
@@ -132,16 +139,11 @@ impl Task for ReadAgain {
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let named = |view: FieldView| Some((FieldName::parse(view.path.rsplit('/').next()?).ok()?, view));
         let (mut records, mut read, mut bytes) = (Vec::new(), 0, 0);
-        for stale in self.0 {
+        for record in self.0 {
             if bytes > EXPORT_PAGE_MAX_BYTES {
                 break;
             }
             read += 1;
-            let path = match stale {
-                Stale::Path(path) => Some(path),
-                Stale::Key(key) => record::stored_at(tx, &key)?,
-            };
-            let Some(record) = path else { continue };
             let fields = match record::fields(tx, &record) {
                 Err(StepError::Refused(_)) => Vec::new(),
                 fields => fields?.into_iter().filter_map(named).collect(),

@@ -94,10 +94,7 @@ pub async fn answer(
         return api.run(reply).await;
     }
     let until = answer.until.as_deref().map(read_time);
-    let ((view, changed), told) =
-        api.run(fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await?;
-    api.changed(changed.iter().map(ToString::to_string)).await;
-    Ok((view, told))
+    api.run(fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await
 }
 
 /// What the answer `done` to a request would give, erase or correct now.

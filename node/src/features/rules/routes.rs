@@ -131,7 +131,6 @@ async fn add_rule(api: Api, Body(new): Body<RuleRequest>) -> Reply<RuleJson> {
     };
     let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
     let (view, _) = api.run(rules::Add(rule)).await?;
-    api.changed([format!("rule/{}", view.id)]).await;
     Ok(Json(shown(view, &[])))
 }
 
@@ -151,7 +150,6 @@ async fn remove_rule(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
     }
     let record = format!("rule/{id}");
     api.ask(Command::Remove { path: path(&record)? }).await?;
-    api.changed([record]).await;
     Ok(Json(DoneJson::done()))
 }
 

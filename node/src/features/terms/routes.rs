@@ -127,13 +127,6 @@ pub struct AnswerTermsRequest {
     terms: Option<String>,
 }
 
-/// Runs a task that writes the record `terms/RECORD`.
-async fn change(api: &Api, record: &str, task: Sets) -> Result<Vec<sets::Listed>, Failure> {
-    let sets = api.run(task).await?.0;
-    api.changed([format!("terms/{record}")]).await;
-    Ok(sets)
-}
-
 /// The ready sets of terms, and our own.
 #[utoipa::path(get, path = "/v1/terms", responses((status = 200, body = Items<TermsJson>)))]
 async fn list_terms(api: Api) -> Reply<Items<TermsJson>> {
@@ -143,8 +136,8 @@ async fn list_terms(api: Api) -> Reply<Items<TermsJson>> {
 /// Writes a set of our own.
 #[utoipa::path(post, path = "/v1/terms", request_body = NewTermsRequest, responses((status = 200, body = TermsJson)))]
 async fn new_terms(api: Api, Body(new): Body<NewTermsRequest>) -> Reply<TermsJson> {
-    let task = Sets::New { name: new.name.clone(), clauses: new.clauses, replace: new.replace };
-    Ok(Json(change(&api, &new.name, task).await?.remove(0).into()))
+    let task = Sets::New { name: new.name, clauses: new.clauses, replace: new.replace };
+    Ok(Json(api.run(task).await?.0.remove(0).into()))
 }
 
 /// One set.
@@ -162,7 +155,7 @@ async fn default_terms(
     Body(request): Body<DefaultTermsRequest>,
 ) -> Reply<TermsJson> {
     let task = Sets::Default { name, scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()) };
-    Ok(Json(change(&api, sets::DEFAULTS, task).await?.remove(0).into()))
+    Ok(Json(api.run(task).await?.0.remove(0).into()))
 }
 
 /// A letter that proposes a set to a company without Allod. Nothing is sent or stored.
@@ -179,7 +172,7 @@ async fn terms_letter(api: Api, PathPart(name): PathPart, parameters: Parameters
 #[utoipa::path(post, path = "/v1/accepted-terms", request_body = AcceptTermsRequest,
     responses((status = 200, body = Items<TermsJson>)))]
 async fn accept_terms(api: Api, Body(request): Body<AcceptTermsRequest>) -> Reply<Items<TermsJson>> {
-    Ok(Json(Items::all(change(&api, sets::ACCEPTED, Sets::Accept(request.terms)).await?)))
+    Ok(Json(Items::all(api.run(Sets::Accept(request.terms)).await?.0)))
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.

@@ -4,12 +4,22 @@ use proptest::prelude::*;
 
 use crate::{
     engine::fixtures::{Ours, Peer},
-    model::{path::FieldName, purpose::Purpose, refusal::Refusal, value::Value},
+    model::{
+        path::{FieldName, Kind},
+        purpose::Purpose,
+        refusal::Refusal,
+        value::Value,
+    },
     peer::relationship::Side,
     record,
-    step::command::{
-        Answer, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
-        Lending, Mode, NodeKind, Page, PeerState, SetItem, UndoneView,
+    sharing::gift::acceptance::Decide,
+    step::{
+        command::{
+            Answer, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage, ImportedView,
+            Input, Lending, Mode, NodeKind, Page, PeerState, SetItem, Ticket, UndoneView,
+        },
+        event::Event,
+        tx::RecordChange,
     },
 };
 
@@ -460,4 +470,23 @@ fn a_path_is_who_a_record_is_where_nothing_else_says_so() {
     ours.does(Command::import(item("1"), "bank.csv")).unwrap();
     ours.does(Command::import(item("2"), "bank.csv")).unwrap();
     assert_eq!(value(&mut ours, "transaction/1/amount"), "2");
+}
+
+#[test]
+fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
+    let (mut ours, _) = ours();
+    let changed = |ours: &mut Ours, command| ours.takes(Event::Command { ticket: Ticket(0), command }).changed;
+    let [ann, bob] = ["contact/ann", "contact/bob"].map(|path| [RecordChange::Record(path.parse().unwrap())]);
+    let import = |name| Command::import(vec![card(name, name, &[])], "import:contacts.vcf");
+    assert_eq!(changed(&mut ours, import("Ann")), ann);
+    assert_eq!(changed(&mut ours, import("Ann")), []);
+    assert_eq!(changed(&mut ours, Command::Remove { path: "contact/ann".parse().unwrap() }), ann);
+    let import = imports(&mut ours, vec![card("Bob", "Bob", &[])]).so_far.import.unwrap().long();
+    let mut undone = changed(&mut ours, Command::UndoImport { import, consent: Consent::Given, after: None });
+    undone.dedup();
+    assert_eq!(undone, bob);
+    let kind = Kind::parse("invoice").unwrap();
+    let decide = Decide { peer: "shop".to_owned(), kind: kind.clone(), accepts: true };
+    let decided = changed(&mut ours, Command::Task(Box::new(decide)));
+    assert!(matches!(&decided[..], [RecordChange::Gift(_, of)] if *of == kind));
 }

@@ -25,7 +25,7 @@ use crate::{
         store::StoreFault,
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{RecordChange, StepError, Tx},
     },
 };
 
@@ -263,6 +263,7 @@ impl Task for Decide {
         };
         let row = DecisionRow { giver: giver.id, kind: kind.clone(), since, first: first.or(since) };
         tx.put(&Key::decision(giver.id, tx.kind_tag(&kind)), &row);
+        tx.changed.push(RecordChange::Gift(giver.id, kind.clone()));
         let mut unwanted = Vec::new();
         for grant in Grant::open_with(tx, giver.id)? {
             let has_kind = grant.selectors.iter().any(|lent| stored_kind(lent.selector.kind()) == kind);

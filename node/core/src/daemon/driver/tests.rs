@@ -210,6 +210,18 @@ async fn many_commands_that_wait_share_one_commit() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_it_at_the_lock() {
+    let rig = Rig::open().await;
+    let changes = &rig.event_buffer.changes;
+    changes.take_records();
+    rig.engine.ask(set()).await.unwrap();
+    assert_eq!(changes.take_records(), Some([RecordChange::Record("contact/me".parse().unwrap())].into()));
+    rig.engine.ask(set()).await.unwrap();
+    rig.engine.lock().await.unwrap();
+    assert_eq!(changes.take_records(), None);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     let rig = Rig::open().await;
     // The thread is held by a lock that the first step needs, so that both sides gather behind it.

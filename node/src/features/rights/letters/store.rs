@@ -89,7 +89,6 @@ pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
         items.push(SetItem { path: field_path(&at)?, explicit: None, schema: None, input });
     }
     api.ask(Command::Set { items, about: Vec::new() }).await?;
-    api.changed([record]).await;
     Ok(())
 }
 
