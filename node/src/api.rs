@@ -17,10 +17,7 @@ use allod_core::{
     failure::Failure,
     index::Index,
 };
-use allod_protocol::step::{
-    command::{Answer, Command, DeliveryStatus},
-    task::Task,
-};
+use allod_protocol::step::command::{Answer, Command};
 use axum::{
     extract::FromRequestParts,
     http::{Extensions, Uri, request::Parts},
@@ -42,7 +39,7 @@ pub use self::{
     reply::{DoneJson, Items, Reply, ToldJson},
 };
 pub(crate) use self::{
-    errors::{read_time, unexpected},
+    errors::{internal, read_time},
     input::bad_parameter,
     reply::{known_time, time, told},
 };
@@ -57,14 +54,6 @@ macro_rules! routes {
     };
 }
 pub(crate) use routes;
-
-/// Binds the engine's answer as `let` does. An answer of another variant is a bug, and fails the request.
-macro_rules! answered {
-    ($variant:pat = $answer:expr) => {
-        let $variant = $answer else { return Err($crate::api::unexpected(stringify!($variant)).into()) };
-    };
-}
-pub(crate) use answered;
 
 /// What handlers share.
 #[derive(Clone)]
@@ -91,14 +80,9 @@ impl Api {
         }))
     }
 
-    pub(crate) async fn ask(&self, command: Command) -> Result<Answer, Failure> {
-        self.0.node.engine().ask(command).await
-    }
-
-    /// Runs a task in the engine. Returns its output, and who has received what it wrote.
-    pub async fn run<T: Task>(&self, task: T) -> Result<(T::Output, Vec<DeliveryStatus>), Failure> {
-        answered!(Answer::Task { output, told } = self.ask(Command::Task(Box::new(task))).await?);
-        Ok((*output.downcast().map_err(|_| unexpected("task"))?, told))
+    /// Runs a command in the engine. Returns its output, and who has received what it wrote.
+    pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
+        self.0.node.engine().run(command).await
     }
 
     pub(crate) fn node(&self) -> &Arc<Node> {

@@ -45,7 +45,7 @@ use allod_platform::{
     signals::{Farewell, Signals},
 };
 use allod_protocol::step::{
-    command::{Answer, Command},
+    command::{self},
     store::{Store, StoreFault},
 };
 use serde_json::json;
@@ -329,7 +329,7 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
     loop {
         // The position is taken before the query, so that no event is missed in between.
         let after = node.event_buffer().newest();
-        if let Ok(Answer::Status(status)) = node.engine().ask(Command::Status).await
+        if let Ok((status, _)) = node.engine().run(command::Status {}).await
             && !status.older_than.is_empty()
         {
             tracing::warn!(

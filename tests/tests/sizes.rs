@@ -14,7 +14,7 @@ use allod_protocol::{
     peer::{case::Case, relationship::Relationship},
     sharing::grant::Grant,
     step::{
-        command::{Answer, Command, Mode, Outcome, PeerState},
+        command::{self, Mode, Outcome, PeerState},
         effect::Effect,
         tx::Tx,
     },
@@ -28,23 +28,23 @@ use allod_tests::bench::{
 
 const FIELD: &str = change::FIELD;
 
-fn get(pair: &mut Pair, path: &FieldPath) -> Outcome {
+fn get(pair: &mut Pair, path: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let paths = vec![Path::Field(path.clone())];
-    pair.command(Who::Vendor, Command::get(paths, Some(prepared::owner())))
+    pair.command(Who::Vendor, command::Get::new(paths, Some(prepared::owner())))
 }
 
-fn value(outcome: Outcome) -> Value {
-    let Ok(Answer::Fields(mut fields)) = outcome else { panic!("{outcome:?}") };
+fn value(outcome: Outcome<Vec<command::FieldView>>) -> Value {
+    let Ok((mut fields, _)) = outcome else { panic!("{outcome:?}") };
     fields.remove(0).value
 }
 
 fn set(pair: &mut Pair, text: &str) {
-    pair.command(Who::Person, Command::Set { items: vec![item(path(FIELD), text)], about: Vec::new() })
+    pair.command(Who::Person, command::Set { items: vec![item(path(FIELD), text)], about: Vec::new() })
         .expect("it is set");
 }
 
 fn lent(pair: &mut Pair, selectors: Vec<Selector>) -> String {
-    let Ok(Answer::Granted(view)) = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)) else {
+    let Ok((view, _)) = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)) else {
         panic!("it is lent")
     };
     view.grant
@@ -64,7 +64,7 @@ fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
     let (alice, shop) = world.paired("alice", "shop");
     let change = |world: &mut World, fields: usize, text: &str| {
         let items = FIELDS[..fields].iter().map(|field| item(path(field), text)).collect();
-        world.done(alice, Command::Set { items, about: Vec::new() });
+        world.done(alice, command::Set { items, about: Vec::new() });
         world.settle();
     };
     change(&mut world, FIELDS.len(), "first");
@@ -96,7 +96,7 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
             pair.person.step(event);
         }
         let id = lent(&mut pair, vec![selector]);
-        let (_, event) = pair.person.event_of(Command::RevokeGrant { grant: id.clone() });
+        let (_, event) = pair.person.event_of(command::RevokeGrant { grant: id.clone() });
         let (writes, _) = pair.person.handle(event);
         pair.person.commit(&writes);
         let (vault, mut rng) = (pair.person.vault(), rand_core::UnwrapErr(getrandom::SysRng));
@@ -125,7 +125,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     let second = lent(&mut pair, vec![Selector::Field(field.clone())]);
     pair.command(
         Who::Person,
-        Command::RevokePeer { peer: petname(0), selectors: vec![Selector::Field(field.clone())] },
+        command::RevokePeer { peer: petname(0), selectors: vec![Selector::Field(field.clone())] },
     )
     .expect("all of it is taken back");
     let refused = get(&mut pair, &field);
@@ -133,9 +133,9 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
 
     lent(&mut pair, vec![Selector::Field(field.clone())]);
     assert_eq!(value(get(&mut pair, &field)), Value::text("Brest"), "lent again");
-    pair.command(Who::Vendor, Command::Rename { old: prepared::owner(), new: "a customer".to_owned() }).unwrap();
+    pair.command(Who::Vendor, command::Rename { old: prepared::owner(), new: "a customer".to_owned() }).unwrap();
     assert!(matches!(get(&mut pair, &field), Err(Refusal::NoPeer { .. })), "the old name leads nowhere");
-    pair.command(Who::Vendor, Command::Rename { old: "a customer".to_owned(), new: prepared::owner() }).unwrap();
+    pair.command(Who::Vendor, command::Rename { old: "a customer".to_owned(), new: prepared::owner() }).unwrap();
     assert_eq!(value(get(&mut pair, &field)), Value::text("Brest"));
 
     // The vendor hears nothing for longer than the lease: only its own clock goes on.
@@ -174,7 +174,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
             assert_eq!(value(get(&mut pair, &path(FIELD))), Value::text("Lyon"));
             assert_eq!(pair.vendor.cached_keys(), kept, "{wide} grants of {SELECTORS_MAX} selectors");
             let paths = vec![Path::Field(path(FIELD))];
-            let refused = pair.command(Who::Vendor, Command::get(paths, Some(STRANGER.to_owned())));
+            let refused = pair.command(Who::Vendor, command::Get::new(paths, Some(STRANGER.to_owned())));
             assert!(matches!(refused, Err(Refusal::NoGrantFrom { .. })), "{refused:?}");
             assert_eq!(pair.vendor.cached_keys(), 0, "the one makes room for the other");
         }
@@ -182,11 +182,11 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
 }
 
 /// A read of the vendor's while nothing is carried.
-fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome {
-    let command = Command::get(vec![Path::Field(field.clone())], Some(prepared::owner()));
+fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome<Vec<command::FieldView>> {
+    let command = command::Get::new(vec![Path::Field(field.clone())], Some(prepared::owner()));
     let (_, event) = pair.vendor.event_of(command);
     let reply = pair.vendor.step(event).into_iter().find_map(|effect| match effect {
-        Effect::Reply { outcome, .. } => Some(outcome),
+        Effect::Reply { outcome, .. } => Some(outcome.map(allod_sim::world::typed)),
         _ => None,
     });
     reply.expect("it is answered at once")

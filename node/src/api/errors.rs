@@ -105,9 +105,9 @@ impl IntoResponse for ApiError {
     }
 }
 
-/// The refusal for an answer that does not belong to its command.
-pub(crate) fn unexpected(command: &'static str) -> Failure {
-    NodeRefusal::Internal { what: format!("the engine answered something else to \"{command}\"") }.into()
+/// The failure for a part of this program that broke, which no caller can cause.
+pub(crate) fn internal(part: &'static str) -> Failure {
+    NodeRefusal::Internal { what: format!("\"{part}\" failed") }.into()
 }
 
 /// Reads a time in RFC 3339.

@@ -4,6 +4,7 @@ use allod_core::failure::Failure;
 use allod_protocol::{
     model::codec::Coded,
     step::{
+        command::Output,
         table::Key,
         task::Task,
         tx::{StepError, Tx},
@@ -14,19 +15,23 @@ use super::Api;
 
 type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync>;
 
-struct Step<T>(Work<T>);
+#[derive(Debug)]
+struct Step<T>(Opaque<Work<T>>);
 
-impl<T> std::fmt::Debug for Step<T> {
+/// Prints nothing of what it holds.
+struct Opaque<T>(T);
+
+impl<T> std::fmt::Debug for Opaque<T> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Step(..)")
+        f.write_str("Opaque(..)")
     }
 }
 
-impl<T: Send + Sync + 'static> Task for Step<T> {
+impl<T: Output> Task for Step<T> {
     type Output = T;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<T, StepError> {
-        self.0(tx)
+        self.0.0(tx)
     }
 }
 
@@ -45,16 +50,17 @@ impl Api {
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<R, Failure> {
-        let step = Step(Box::new(|tx| {
+        let step = Step(Opaque(Box::new(|tx| {
             let before: R = tx.get(&Key::meta(R::NAME))?.unwrap_or_default();
             let mut row = before.clone();
             change(&mut row);
             if row != before {
                 tx.put(&Key::meta(R::NAME), &row);
             }
-            Ok(before)
-        }));
-        Ok(self.run(step).await?.0)
+            Ok(Opaque(before))
+        })));
+        let (Opaque(before), _) = self.run(step).await?;
+        Ok(before)
     }
 }
 

@@ -6,7 +6,10 @@ use allod_core::{config::KindWord, daemon::*};
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
     model::refusal::{Code, Fact},
-    step::{command::Command, store::StoreFault},
+    step::{
+        command::{self},
+        store::StoreFault,
+    },
 };
 use serde_json::Value;
 use tokio::time::timeout;
@@ -364,9 +367,9 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     changed.unwrap();
     node.unlock(typed("second")).await.unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
-    node.engine().ask(Command::Remove { path }).await.unwrap();
+    node.engine().run(command::Remove { path }).await.unwrap();
     // The vault is replaced by now.
-    node.engine().ask(Command::Status).await.unwrap();
+    node.engine().run(command::Status {}).await.unwrap();
     assert_eq!(node.vault_file().open(&typed("first")).err().unwrap().id, "node-wrong-passphrase");
     node.vault_file().open(&typed("second")).unwrap();
     stopped(daemon).await;

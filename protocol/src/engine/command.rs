@@ -35,8 +35,9 @@ use crate::{
     },
     step::{
         command::{
-            Answer, AskDirection, AskState, Command, Delivery, Direction, FieldView, GrantedView, Hindrance,
-            ImportPage, Lending, Listing, Missing, Mode, Page, PairingStage, PeerState, StatusView, Ticket, WordsAre,
+            self, AnyCommand, AskDirection, AskState, Command, Direction, EntryView, FieldView, GrantView, GrantedView,
+            Hindrance, ImportPage, Lending, Listing, Missing, Mode, Page, PairingStage, PeerState, PeerView,
+            StatusView, Ticket, UsedView, WordsAre,
         },
         effect::Effect,
         task::AnyTask,
@@ -46,114 +47,118 @@ use crate::{
 };
 
 /// Whether a full disk refuses this command. A task is judged by what it writes.
-fn needs_room(command: &Command) -> bool {
+fn needs_room(command: &AnyCommand) -> bool {
     matches!(
         command,
-        Command::Set { .. }
-            | Command::Import(ImportPage { dry_run: false, .. })
-            | Command::UndoImport { .. }
-            | Command::Invite { .. }
-            | Command::Accept { .. }
-            | Command::Ask { .. }
-            | Command::AnswerAsk { .. }
-            | Command::Grant { .. }
-            | Command::Resume { .. }
-            | Command::Rename { .. }
+        AnyCommand::Set { .. }
+            | AnyCommand::Import { page: ImportPage { dry_run: false, .. } }
+            | AnyCommand::UndoImport { .. }
+            | AnyCommand::Invite { .. }
+            | AnyCommand::Accept { .. }
+            | AnyCommand::Ask { .. }
+            | AnyCommand::AnswerAsk { .. }
+            | AnyCommand::Grant { .. }
+            | AnyCommand::Resume { .. }
+            | AnyCommand::Rename { .. }
     )
 }
 
 impl Live {
-    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: Command) -> Result<(), StepError> {
+    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> Result<(), StepError> {
         if self.is_disk_full && needs_room(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
-        let answer = match command {
-            Command::Task(task) => return self.task(tx, ticket, task),
+        let output = match command {
+            AnyCommand::Task(task) => return self.task(tx, ticket, task),
             // Only a `Host` has room for assistants, and it takes these commands itself.
-            Command::Agent(_) => return Err(Refusal::TooManyAgents { most: 0 }.into()),
-            Command::Status => self.status(tx)?,
-            Command::Set { items, about } => return self.set(tx, ticket, &items, about),
-            Command::Import(page) => self.import(tx, page)?,
-            Command::Imports { page } => Answer::Imports(import::list(tx, &page)?),
-            Command::UndoImport { import, consent, after } => self.undo_import(tx, &import, consent, after)?,
-            Command::Get { paths, from: None, .. } => Answer::Fields(own_fields(tx, &paths)?),
-            Command::Get { paths, from: Some(peer), why } => return self.get_in_time(tx, ticket, paths, peer, why),
-            Command::List { kind, record, from, page } => match (from, record) {
+            AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
+                return Err(Refusal::TooManyAgents { most: 0 }.into());
+            }
+            AnyCommand::Status {} => command::Status::output(self.status(tx)?),
+            AnyCommand::Set { items, about } => return self.set(tx, ticket, &items, about),
+            AnyCommand::Import { page } => command::Import::output(self.import(tx, page)?),
+            AnyCommand::Imports { page } => command::Imports::output(import::list(tx, &page)?),
+            AnyCommand::UndoImport { import, consent, after } => {
+                command::UndoImport::output(self.undo_import(tx, &import, consent, after)?)
+            }
+            AnyCommand::Get { paths, from: None, .. } => command::Get::output(own_fields(tx, &paths)?),
+            AnyCommand::Get { paths, from: Some(peer), why } => return self.get_in_time(tx, ticket, paths, peer, why),
+            AnyCommand::List { kind, record, from, page } => match (from, record) {
                 (Some(peer), record) => {
                     let relationship = Relationship::named(tx, &peer)?;
                     let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
                     let kind = kind.as_ref().or(record.as_ref().map(|record| &record.kind));
-                    Answer::Records(reading::list(tx, &relationship, kind, record.as_ref(), None, heard, &page)?)
+                    command::List::output(reading::list(tx, &relationship, kind, record.as_ref(), None, heard, &page)?)
                 }
                 (None, Some(record)) => {
                     let items = vec![record::one(tx, &record)?];
-                    Answer::Records(Listing { items, next: None })
+                    command::List::output(Listing { items, next: None })
                 }
-                (None, None) => Answer::Records(record::list(tx, kind.as_ref(), &page)?),
+                (None, None) => command::List::output(record::list(tx, kind.as_ref(), &page)?),
             },
-            Command::History { path, page } => Answer::Versions(record::history(tx, &path, &page)?),
-            Command::Remove { path } => return self.remove(tx, ticket, &path),
-            Command::Export { kind, page } => {
+            AnyCommand::History { path, page } => command::History::output(record::history(tx, &path, &page)?),
+            AnyCommand::Remove { path } => return self.remove(tx, ticket, &path),
+            AnyCommand::Export { kind, page } => {
                 let mut listing = record::export(tx, kind.as_ref(), &page)?;
                 listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
-                Answer::Exported(listing)
+                command::Export::output(listing)
             }
-            Command::Invite { lifetime, account } => {
+            AnyCommand::Invite { lifetime, account } => {
                 if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
                     return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
                 }
                 let (id, text, expires) = self.pairings.invite(tx, &self.reachable(), lifetime, account)?;
                 self.next_pairing = Some(tx.now.running + lifetime);
-                Answer::Invited { id, text, expires }
+                command::Invite::output((id, text, expires))
             }
-            Command::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
-            Command::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
-            Command::AwaitPairing { id, seen } => return self.pairings.watch(tx, id, seen, ticket),
-            Command::Confirm { id, words } => return self.confirm(tx, ticket, id, words),
-            Command::Invitations => Answer::Invitations(self.pairings.invitations(tx)?),
-            Command::CancelInvitations => {
+            AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
+            AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
+            AnyCommand::AwaitPairing { id, seen } => return self.pairings.watch(tx, id, seen, ticket),
+            AnyCommand::Confirm { id, words } => return self.confirm(tx, ticket, id, words),
+            AnyCommand::Invitations {} => command::Invitations::output(self.pairings.invitations(tx)?),
+            AnyCommand::CancelInvitations {} => {
                 self.pairings.cancel_all(tx)?;
-                Answer::Invitations(self.pairings.invitations(tx)?)
+                command::CancelInvitations::output(self.pairings.invitations(tx)?)
             }
-            Command::Peers => {
+            AnyCommand::Peers {} => {
                 let mut peers = Vec::new();
                 for relationship in Relationship::all(tx)? {
                     peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
                 }
                 peers.sort_by(|one, other| one.peer.cmp(&other.peer));
-                Answer::Peers(peers)
+                command::Peers::output(peers)
             }
-            Command::Peer { name } => {
+            AnyCommand::Peer { name } => {
                 let relationship = Relationship::named(tx, &name)?;
-                Answer::Peer(Box::new(view::peer(tx, &relationship, &self.sessions, &self.dialler)?))
+                command::Peer::output(view::peer(tx, &relationship, &self.sessions, &self.dialler)?)
             }
-            Command::Rename { old, new } => {
+            AnyCommand::Rename { old, new } => {
                 naming::rename(tx, &old, &new)?;
-                Answer::Done
+                command::Rename::output(())
             }
-            Command::Sync { peer } => self.sync_now(tx, peer.as_deref())?,
-            Command::Forget { peer } => return self.forget(tx, ticket, &peer),
-            Command::Resume { peer } => self.resume(tx, &peer)?,
-            Command::AcceptBackup { peer } => {
+            AnyCommand::Sync { peer } => command::Sync::output(self.sync_now(tx, peer.as_deref())?),
+            AnyCommand::Forget { peer } => return self.forget(tx, ticket, &peer),
+            AnyCommand::Resume { peer } => command::Resume::output(self.resume(tx, &peer)?),
+            AnyCommand::AcceptBackup { peer } => {
                 restore::claim::accept(tx, &mut Relationship::named(tx, &peer)?)?;
                 self.sync_now(tx, Some(&peer))?;
-                Answer::Done
+                command::AcceptBackup::output(())
             }
-            Command::Ask { lending, optional, reason, benefit } => {
+            AnyCommand::Ask { lending, optional, reason, benefit } => {
                 let relationship = Relationship::paired(tx, &lending.peer)?;
                 let (ask, sequence) =
                     ask::ask(tx, &relationship, &lending, &optional, reason.as_deref(), benefit.as_deref())?;
-                let answer = Answer::Asked { ask: ask.shown.to_string(), state: Delivery::Queued };
+                let answer = command::Ask::output(ask.shown.to_string());
                 let telling = vec![self.telling(&relationship, sequence)];
                 self.waits.tell(tx, ticket, answer, telling);
                 return Ok(());
             }
-            Command::WithdrawAsk { ask } => {
+            AnyCommand::WithdrawAsk { ask } => {
                 let mut ask = ask::open_of_ours(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Withdrawn, None);
             }
-            Command::Asks { direction, page } => Answer::Asks(view::asks(tx, direction, &page)?),
-            Command::AskDetail { ask } => {
+            AnyCommand::Asks { direction, page } => command::Asks::output(view::asks(tx, direction, &page)?),
+            AnyCommand::AskDetail { ask } => {
                 let ask = Ask::named(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
                 let ask = ask.shown_in(relationship.state);
@@ -164,9 +169,9 @@ impl Live {
                 } else {
                     Vec::new()
                 };
-                Answer::Ask { ask: Box::new(ask.view(&relationship.petname)), values }
+                command::AskDetail::output((ask.view(&relationship.petname), values))
             }
-            Command::AnswerAsk { ask, only, until, mode, terms } => {
+            AnyCommand::AnswerAsk { ask, only, until, mode, terms } => {
                 let ask = ask::open_to_us(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
                 let relationship = Relationship::paired(tx, &relationship.petname)?;
@@ -187,53 +192,53 @@ impl Live {
                 };
                 return self.grant(tx, ticket, &relationship, terms);
             }
-            Command::DeclineAsk { ask, reason } => {
+            AnyCommand::DeclineAsk { ask, reason } => {
                 let mut ask = ask::open_to_us(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Declined, reason.as_deref());
             }
-            Command::Grant { lending, lease } => {
+            AnyCommand::Grant { lending, lease } => {
                 let Lending { peer, selectors, purpose, until, mode, terms } = lending;
                 let relationship = Relationship::paired(tx, &peer)?;
                 let agreement = Some(agreement_for(tx, &relationship, &purpose, None, terms.as_deref())?);
                 let terms = Terms { selectors, purpose, mode, until, lease, ask: None, agreement };
                 return self.grant(tx, ticket, &relationship, terms);
             }
-            Command::Preview { peer, selectors, missing } => {
+            AnyCommand::Preview { peer, selectors, missing } => {
                 grant::check_terms(&selectors, None, None, tx.wall())?;
                 let peer = peer.map(|peer| Relationship::named(tx, &peer)).transpose()?;
-                Answer::Preview(view::preview(tx, peer.map(|peer| peer.id), &selectors, missing)?)
+                command::Preview::output(view::preview(tx, peer.map(|peer| peer.id), &selectors, missing)?)
             }
-            Command::Grants { direction, peer, page } => {
+            AnyCommand::Grants { direction, peer, page } => {
                 let relationship = peer.map(|peer| Relationship::named(tx, &peer)).transpose()?.map(|peer| peer.id);
                 let wanted = |grant: &Grant| direction.is_none_or(|wanted| wanted == grant.direction);
-                Answer::Grants(view::grants(tx, relationship, wanted, &page)?)
+                command::Grants::output(view::grants(tx, relationship, wanted, &page)?)
             }
-            Command::GrantDetail { grant } => grant_detail(tx, &grant)?,
-            Command::Used { peer, page } => used(tx, peer.as_deref(), &page)?,
-            Command::RevokeGrant { grant } => {
+            AnyCommand::GrantDetail { grant } => command::GrantDetail::output(grant_detail(tx, &grant)?),
+            AnyCommand::Used { peer, page } => command::Used::output(used(tx, peer.as_deref(), &page)?),
+            AnyCommand::RevokeGrant { grant } => {
                 let grant = Grant::named_among(tx, &grant, Grant::is_ours)?;
                 return self.revoke_grant(tx, ticket, grant);
             }
-            Command::RevokePeer { peer, selectors } => return self.revoke_peer(tx, ticket, &peer, &selectors),
-            Command::GiveBack { grant } => return self.give_back(tx, ticket, &grant),
-            Command::RemoveGift { grant, after } => {
+            AnyCommand::RevokePeer { peer, selectors } => return self.revoke_peer(tx, ticket, &peer, &selectors),
+            AnyCommand::GiveBack { grant } => return self.give_back(tx, ticket, &grant),
+            AnyCommand::RemoveGift { grant, after } => {
                 let (gone, next) = gift::remove(tx, &give_back::held(tx, &grant)?, after.as_ref())?;
                 let removed = gone.iter().map(|gone| gone.fields.len() as u64).sum();
                 self.withdraw(tx, gone)?;
-                Answer::GiftRemoved { removed, next }
+                command::RemoveGift::output((removed, next))
             }
-            Command::AccessField { path } => Answer::Access(view::access(tx, &path)?),
-            Command::AccessPeer { peer } => {
+            AnyCommand::AccessField { path } => command::AccessField::output(view::access(tx, &path)?),
+            AnyCommand::AccessPeer { peer } => {
                 let relationship = Relationship::named(tx, &peer)?;
-                Answer::Access(view::grants(tx, Some(relationship.id), |_| true, &Page::ALL)?.items)
+                command::AccessPeer::output(view::grants(tx, Some(relationship.id), |_| true, &Page::ALL)?.items)
             }
-            Command::Latest { peer, skip, limit } => {
-                Answer::Log(Listing { items: view::latest(tx, peer.as_deref(), skip, limit)?, next: None })
+            AnyCommand::Latest { peer, skip, limit } => {
+                command::Latest::output(Listing { items: view::latest(tx, peer.as_deref(), skip, limit)?, next: None })
             }
-            Command::Log(query) => Answer::Log(view::entries(tx, &query)?),
-            Command::Verify { peer } => Answer::Verified(check::verify(tx, peer.as_deref())?),
+            AnyCommand::Log { query } => command::Log::output(view::entries(tx, &query)?),
+            AnyCommand::Verify { peer } => command::Verify::output(check::verify(tx, peer.as_deref())?),
         };
-        tx.reply(ticket, Ok(answer));
+        tx.reply(ticket, Ok(output));
         Ok(())
     }
 
@@ -253,7 +258,7 @@ impl Live {
             self.wait_for(tx, &peer)?;
             tx.touch(id);
         }
-        self.waits.tell(tx, ticket, Answer::Task { output, told: Vec::new() }, telling);
+        self.waits.tell(tx, ticket, output, telling);
         Ok(())
     }
 
@@ -274,12 +279,12 @@ impl Live {
         if self.sessions.is_live(id) { Hindrance::Unanswered } else { Hindrance::Offline }
     }
 
-    fn status(&self, tx: &Tx<'_>) -> Result<Answer, StepError> {
+    fn status(&self, tx: &Tx<'_>) -> Result<StatusView, StepError> {
         let counts = record::counts(tx)?;
         let grants = Grant::all_open(tx)?;
         let active = |way| grants.iter().filter(|one| one.direction == way && one.is_active(tx.wall())).count() as u64;
         let (peers_paired, older_than) = view::paired(tx)?;
-        Ok(Answer::Status(Box::new(StatusView {
+        Ok(StatusView {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
             peers_paired,
@@ -291,7 +296,7 @@ impl Live {
             due: delivery::count_due(tx, &grants, 10_000)?,
             older_than,
             addresses: self.reachable(),
-        })))
+        })
     }
 
     fn accept(
@@ -346,11 +351,11 @@ impl Live {
                 }
             }
         }
-        tx.reply(ticket, Ok(Answer::Pairing(self.pairings.view(id)?)));
+        tx.reply(ticket, Ok(command::Confirm::output(self.pairings.view(id)?)));
         Ok(())
     }
 
-    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Answer, StepError> {
+    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Vec<PeerView>, StepError> {
         let relationships = Relationship::named_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
@@ -362,11 +367,11 @@ impl Live {
             peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
         }
         self.dial(tx)?;
-        Ok(Answer::Peers(peers))
+        Ok(peers)
     }
 
     /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its meaning.
-    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Answer, StepError> {
+    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Vec<GrantView>, StepError> {
         let mut relationship = Relationship::named(tx, peer)?;
         let restored = relationship.state == PeerState::Restored;
         if restored && incarnation::waits(tx, &relationship)? {
@@ -395,7 +400,7 @@ impl Live {
             rekey::start_if_due(tx, &mut Relationship::load(tx, relationship.id)?)?;
         }
         tx.touch(relationship.id);
-        Ok(Answer::Resumed(views))
+        Ok(views)
     }
 
     fn end_ask(
@@ -408,9 +413,8 @@ impl Live {
     ) -> Result<(), StepError> {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let sequence = ask::end(tx, &relationship, ask, end, reason)?;
-        let answer = Answer::Asked { ask: ask.shown.to_string(), state: Delivery::Queued };
         let telling = vec![self.telling(&relationship, sequence)];
-        self.waits.tell(tx, ticket, answer, telling);
+        self.waits.tell(tx, ticket, command::DeclineAsk::output(()), telling);
         Ok(())
     }
 
@@ -433,10 +437,9 @@ impl Live {
             selectors: row.selectors.iter().map(|lent| lent.selector.clone()).collect(),
             until: row.not_after,
             lease_until,
-            told: Vec::new(),
         };
         let telling = vec![self.telling(relationship, sequence)];
-        self.waits.tell(tx, ticket, Answer::Granted(Box::new(view)), telling);
+        self.waits.tell(tx, ticket, command::Grant::output(view), telling);
         Ok(())
     }
 
@@ -493,16 +496,16 @@ fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     }
 }
 
-fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<Answer, StepError> {
+fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<(GrantView, Vec<EntryView>, Vec<UsedView>), StepError> {
     let grant = Grant::named(tx, id)?;
     let relationship = Relationship::load(tx, grant.relationship)?;
     let shown = view::grant(tx, &grant)?.ok_or_else(|| Refusal::NoSuchGrant { id: id.to_owned() })?;
     let entries = view::entries_of(tx, &relationship, &grant)?;
     let used = usage::list(tx, &relationship, Some(grant.id))?;
-    Ok(Answer::Grant { grant: Box::new(shown), entries, used })
+    Ok((shown, entries, used))
 }
 
-fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Answer, StepError> {
+fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Listing<UsedView>, StepError> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let mut items = Vec::new();
     for relationship in &relationships {
@@ -514,5 +517,5 @@ fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Answer, StepErro
     let items: Vec<_> = items.into_iter().skip(start).take(page.limit).collect();
     let reached = start + items.len();
     let next = (reached < total).then(|| reached.to_string());
-    Ok(Answer::Used(Listing { items, next }))
+    Ok(Listing { items, next })
 }

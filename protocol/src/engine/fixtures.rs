@@ -23,7 +23,7 @@ use crate::{
         relationship::{NewRelationship, Relationship, Side},
     },
     step::{
-        command::{Answer, Command, NodeKind, PeerState, Ticket},
+        command::{Command, NodeKind, PeerState, Ticket},
         effect::{Channel, Effect, Message},
         event::Event,
         store::{Batch, Row, StoreFault, View},
@@ -164,7 +164,7 @@ pub struct Ours {
     /// How much later it is here than when all began.
     pub late: Duration,
     /// What commands of our person came to.
-    pub replies: Vec<Result<Answer, Refusal>>,
+    pub replies: Vec<crate::step::command::Outcome>,
     /// What watchers were told: the event, and of whom.
     pub happened: Vec<(&'static str, String)>,
     /// The links that are up, and whether the network was told that their peer is no stranger.
@@ -288,11 +288,16 @@ impl Ours {
         outbound_ids
     }
 
-    /// A command of our person, answered at once.
-    pub fn does(&mut self, command: Command) -> Result<Answer, Refusal> {
+    /// A command of our person. Its output is `None` while the answer waits for a peer.
+    pub fn does<C: Command>(&mut self, command: C) -> Result<Option<C::Output>, Refusal> {
         self.replies.clear();
-        self.takes(Event::Command { ticket: Ticket(1), command });
-        self.replies.pop().unwrap_or(Ok(Answer::Done))
+        self.takes(Event::Command { ticket: Ticket(1), command: command.erase() });
+        self.reply::<C>()
+    }
+
+    /// Takes the newest answer. Its output is `None` unless it answers such a command.
+    pub fn reply<C: Command>(&mut self) -> Result<Option<C::Output>, Refusal> {
+        Ok(self.replies.pop().transpose()?.and_then(crate::step::command::downcast).map(|(output, _)| output))
     }
 
     /// Our node is started again: what was in memory only is gone, and so are the links.

@@ -23,9 +23,9 @@ use crate::{
         time::Now,
     },
     peer::relationship::Relationship,
-    sharing::agent::{Agent, AgentCommand, AgentId, Change, PERSON, VaultRow},
+    sharing::agent::{Agent, AgentId, Change, PERSON, VaultRow},
     step::{
-        command::{Answer, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre},
+        command::{self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre, downcast},
         effect::{Effect, Message},
         event::Event,
         store::{Overlay, Row, StoreFault, View},
@@ -104,7 +104,7 @@ impl Host {
         for agent in agents {
             turn.connect(AgentId::of(&agent.name))?;
             if !is_protected || turn.state(agent.relationship)? == PeerState::Restored {
-                turn.tell(Command::Forget { peer: agent.relationship.long() })?;
+                turn.tell(command::Forget { peer: agent.relationship.long() })?;
             }
         }
         let step = turn.finish()?;
@@ -119,13 +119,14 @@ impl Host {
         rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> Result<Step, StoreFault> {
-        let is_ours = matches!(event, Event::Command { command: Command::Agent(_), .. });
+        let is_ours =
+            matches!(event, Event::Command { command: AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..), .. });
         if self.holders.is_empty() && !self.sweeps && !is_ours {
             return self.person.handle(event, now, rng, view);
         }
         let mut turn = Turn::new(self, view, rng, now);
         match event {
-            Event::Command { ticket, command: Command::Agent(command) } => turn.command(ticket, command)?,
+            Event::Command { ticket, command } => turn.command(ticket, command)?,
             Event::Tick => turn.tick()?,
             event => turn.run(Side::Person, event)?,
         }
@@ -176,25 +177,26 @@ impl<'a> Turn<'a> {
         }
     }
 
-    fn command(&mut self, ticket: Ticket, command: AgentCommand) -> Result<(), StoreFault> {
+    fn command(&mut self, ticket: Ticket, command: AnyCommand) -> Result<(), StoreFault> {
         let outcome = match command {
-            AgentCommand::As(id, command) if self.host.holders.contains_key(&id) => {
+            AnyCommand::AsAgent(id, command) if self.host.holders.contains_key(&id) => {
                 self.connect(id)?;
                 return self.run(Side::Agent(id), Event::Command { ticket, command: *command });
             }
-            AgentCommand::As(id, _) => Err(Refusal::NoAgent { name: id.to_string() }),
-            AgentCommand::Add { name, company } => match self.add(name, company) {
-                Ok(()) => Ok(Answer::Done),
+            AnyCommand::AsAgent(id, _) => Err(Refusal::NoAgent { name: id.to_string() }),
+            AnyCommand::AddAgent { name, company } => match self.add(name, company) {
+                Ok(()) => Ok((command::AddAgent::output(()), Vec::new())),
                 Err(StepError::Refused(refusal)) => Err(refusal),
                 Err(stop) => return Err(stop.into_fault()),
             },
+            command => return self.run(Side::Person, Event::Command { ticket, command }),
         };
         self.step.effects.push(Effect::Reply { ticket, outcome });
         Ok(())
     }
 
     fn add(&mut self, name: String, company: Option<String>) -> Result<(), StepError> {
-        self.ask(Side::Person, Command::Task(Box::new(Change::MakeRoom(name.clone()))))?;
+        self.ask(Side::Person, Change::MakeRoom(name.clone()))?;
         let (id, mut space) = (AgentId::of(&name), [0; 16]);
         self.rng.fill_bytes(&mut space);
         let (vault, _) = Vault::create(Protection::None, self.rng);
@@ -202,22 +204,20 @@ impl<'a> Turn<'a> {
         let relationship = self.pair(id, &name)?;
         self.host.holder(id).relationship = Some(relationship);
         self.save_vault(id);
-        Ok(self.tell(Command::Task(Box::new(Change::Add(Agent { name, company, relationship, space }))))?)
+        Ok(self.tell(Change::Add(Agent { name, company, relationship, space }))?)
     }
 
     /// Nobody compares words: the invitation never leaves this step.
     fn pair(&mut self, id: AgentId, name: &str) -> Result<RelationshipId, StepError> {
         let (agent, failed) = (Side::Agent(id), || StepError::from(Refusal::PairingFailed {}));
-        let confirm = |id| Command::Confirm { id, words: WordsAre::TheSame };
-        let invite = Command::Invite { lifetime: INVITATION_LIFETIME, account: None };
-        let Answer::Invited { id: invitation, text, .. } = self.ask(agent, invite)? else { return Err(failed()) };
-        let Answer::Pairing(ours) = self.ask(Side::Person, Command::Accept { text, petname: None })? else {
-            return Err(failed());
-        };
-        let Answer::Pairing(theirs) = self.ask(agent, confirm(invitation))? else { return Err(failed()) };
+        let confirm = |id| command::Confirm { id, words: WordsAre::TheSame };
+        let invite = command::Invite { lifetime: INVITATION_LIFETIME, account: None };
+        let (invitation, text, _) = self.ask(agent, invite)?;
+        let ours = self.ask(Side::Person, command::Accept { text, petname: None })?;
+        let theirs = self.ask(agent, confirm(invitation))?;
         self.ask(Side::Person, confirm(ours.id))?;
-        self.ask(agent, Command::Rename { old: theirs.peer.ok_or_else(failed)?, new: PERSON.to_owned() })?;
-        self.ask(Side::Person, Command::Rename { old: ours.peer.ok_or_else(failed)?, new: name.to_owned() })?;
+        self.ask(agent, command::Rename { old: theirs.peer.ok_or_else(failed)?, new: PERSON.to_owned() })?;
+        self.ask(Side::Person, command::Rename { old: ours.peer.ok_or_else(failed)?, new: name.to_owned() })?;
         Ok(self.read(|tx| Relationship::paired(tx, name))?.id)
     }
 
@@ -239,7 +239,7 @@ impl<'a> Turn<'a> {
 
     fn connect(&mut self, id: AgentId) -> Result<(), StoreFault> {
         match *self.host.holder(id) {
-            Holder { link: None, relationship: Some(peer), .. } => self.tell(Command::Sync { peer: Some(peer.long()) }),
+            Holder { link: None, relationship: Some(peer), .. } => self.tell(command::Sync { peer: Some(peer.long()) }),
             _ => Ok(()),
         }
     }
@@ -286,7 +286,7 @@ impl<'a> Turn<'a> {
                 }
             }
             self.cut(id);
-            self.tell(Command::Task(Box::new(Change::Remove(id))))?;
+            self.tell(Change::Remove(id))?;
             self.host.holders.remove(&id);
             self.host.sweeps = true;
         }
@@ -301,13 +301,13 @@ impl<'a> Turn<'a> {
         Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
     }
 
-    fn ask(&mut self, side: Side, command: Command) -> Result<Answer, StepError> {
-        self.run(side, Event::Command { ticket: AWAITED, command })?;
-        Ok(self.reply.take().ok_or(Refusal::PairingFailed {})??)
+    fn ask<C: Command>(&mut self, side: Side, command: C) -> Result<C::Output, StepError> {
+        self.run(side, Event::Command { ticket: AWAITED, command: command.erase() })?;
+        Ok(self.reply.take().transpose()?.and_then(downcast).ok_or(Refusal::PairingFailed {})?.0)
     }
 
-    fn tell(&mut self, command: Command) -> Result<(), StoreFault> {
-        self.run(Side::Person, Event::Command { ticket: IGNORED, command })
+    fn tell(&mut self, command: impl Command) -> Result<(), StoreFault> {
+        self.run(Side::Person, Event::Command { ticket: IGNORED, command: command.erase() })
     }
 
     /// Handles an event and all that follows from it between the engines.
@@ -420,7 +420,7 @@ impl<'a> Turn<'a> {
 
     fn save_vault(&mut self, id: AgentId) {
         let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.rng).to_vec());
-        let command = Command::Task(Box::new(Change::Vault(id, vault)));
+        let command = Change::Vault(id, vault).erase();
         self.queue.push_back((Side::Person, Event::Command { ticket: IGNORED, command }));
     }
 }

@@ -36,7 +36,7 @@ use crate::{
         grant::Grant,
     },
     step::{
-        command::{Answer, Command, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
+        command::{self, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
         event::Event,
         secret::StoredKey,
         table::{Key, Table},
@@ -116,8 +116,8 @@ fn gone(version: u64) -> (CellRef, Vec<u8>) {
 
 fn reads(ours: &mut Ours, peer: &Peer) -> Result<String, Code> {
     let paths = vec![Path::Field(CITY.parse().unwrap())];
-    match ours.does(Command::get(paths, Some(peer.name().to_owned()))) {
-        Ok(Answer::Fields(views)) => Ok(views[0].value.to_string()),
+    match ours.does(command::Get::new(paths, Some(peer.name().to_owned()))) {
+        Ok(Some(views)) => Ok(views[0].value.to_string()),
         Ok(other) => panic!("{other:?}"),
         Err(refusal) => Err(refusal.code()),
     }
@@ -127,7 +127,7 @@ pub(super) fn sets(ours: &mut Ours, path: &str, text: &str) {
     let path: FieldPath = path.parse().unwrap();
     let items = vec![SetItem { path, explicit: None, schema: None, input: Input::Typed(Value::text(text)) }];
     let about = items.iter().map(|item| (item.path.record.clone(), EVERYBODY.to_owned())).collect();
-    ours.does(Command::Set { items, about }).unwrap();
+    ours.does(command::Set { items, about }).unwrap();
 }
 
 pub(super) fn lends(ours: &mut Ours, peer: &Peer, selector: &str) -> GrantId {
@@ -143,7 +143,7 @@ fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId
         mode,
         terms: None,
     };
-    ours.does(Command::Grant { lending, lease: None }).unwrap();
+    ours.does(command::Grant { lending, lease: None }).unwrap();
     let id = peer.ours;
     let lent = |grant: &Grant| grant.selectors[0].selector == selector.parse().unwrap();
     ours.sees(|tx| Grant::open_with(tx, id).unwrap().into_iter().find(lent).unwrap().id)
@@ -169,7 +169,7 @@ fn reads_live(ours: &mut Ours, peer: &mut Peer, selector: &str, path: &str) -> [
     let live = Granted { selectors, mode: Mode::Reference, lease_ms: None, reads_per_hour: 60, ..granted };
     peer.claims(ours, &Body::Granted(live), None).unwrap();
     let paths = vec![Path::Field(path.parse().unwrap())];
-    ours.does(Command::get(paths, Some(peer.name().to_owned()))).unwrap();
+    ours.does(command::Get::new(paths, Some(peer.name().to_owned()))).unwrap();
     last_read(ours, peer)
 }
 
@@ -280,7 +280,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     ours.wrote(&peer, &asked(AskId::from_bytes([9; 16]), &"x".repeat(TEXT_MAX_BYTES + 1)));
     peer.claims(&mut ours, &Body::Unknown { kind: 4_242, bytes: vec![1] }, None).unwrap();
     let page = Page { limit: 100, after: None };
-    let Ok(Answer::Log(entries)) = ours.does(Command::Log(LogQuery { peer: None, since: None, page })) else {
+    let Ok(Some(entries)) = ours.does(command::Log { query: LogQuery { peer: None, since: None, page } }) else {
         panic!("a log")
     };
     let kinds: Vec<&str> = entries.items.iter().map(|entry| entry.kind.as_str()).collect();
@@ -291,8 +291,8 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
         let line = entry.summary.0;
         assert!(view::lines().any(|(known, _)| *known == line), "{line} may be missing in a catalogue");
     }
-    assert!(matches!(ours.does(Command::GrantDetail { grant: id().long() }), Ok(Answer::Grant { .. })));
-    let Ok(Answer::Verified(verified)) = ours.does(Command::Verify { peer: None }) else { panic!("it is verified") };
+    assert!(matches!(ours.does(command::GrantDetail { grant: id().long() }), Ok(Some((_, _, _)))));
+    let Ok(Some(verified)) = ours.does(command::Verify { peer: None }) else { panic!("it is verified") };
     assert!(verified.ok, "{:?}", verified.gaps);
 }
 
@@ -354,7 +354,7 @@ fn a_change_of_keys_that_comes_too_early_waits_for_its_time_and_keeps_nothing_up
     assert_eq!(change(&mut ours, peer.ours), (written, most, true), "it is noted, and no word is said");
     peer.claims(&mut ours, &asked(AskId::from_bytes([9; 16]), "to deliver"), None).unwrap();
     let page = Page { limit: 100, after: None };
-    let Ok(Answer::Asks(asks)) = ours.does(Command::Asks { direction: None, page }) else { panic!("asks") };
+    let Ok(Some(asks)) = ours.does(command::Asks { direction: None, page }) else { panic!("asks") };
     assert_eq!(asks.items.len(), 1, "what follows is heard");
 
     ours.late = REKEY_EVERY - Duration::from_secs(7_200);
@@ -410,7 +410,7 @@ fn the_id_of_a_record_that_is_made_again_is_lent_again() {
     let grant = lends(&mut ours, &peer, "contact/*/id");
     let due = |ours: &mut Ours| ours.sees(|tx| tx.scan_raw(&Key::due_of(grant), None, 10).unwrap().len());
     assert_eq!(due(&mut ours), 0, "it went at once");
-    ours.does(Command::Remove { path: "contact/me".parse().unwrap() }).unwrap();
+    ours.does(command::Remove { path: "contact/me".parse().unwrap() }).unwrap();
     assert_eq!(due(&mut ours), 0, "so did the order to drop it");
     sets(&mut ours, CITY, "Lyon");
     assert_eq!(due(&mut ours), 1, "the record is there again, and its id is due");
@@ -452,11 +452,11 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
     let counted = ours.sees(|tx| tx.scan_raw(&Key::asks_of(id), None, usize::MAX).unwrap().len());
     assert_eq!(counted, 1);
     let page = Page { limit: 100, after: None };
-    let Ok(Answer::Asks(asks)) = ours.does(Command::Asks { direction: None, page }) else { panic!("asks") };
+    let Ok(Some(asks)) = ours.does(command::Asks { direction: None, page }) else { panic!("asks") };
     assert_eq!(asks.items.len(), 41, "they are shown");
     let ask = AskId::from_bytes([39; 16]).long();
     let over =
-        ours.does(Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).map(|_| ());
+        ours.does(command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).map(|_| ());
     assert_eq!(over.map_err(|refusal| refusal.code()), Err(Code::Conflict));
 }
 
@@ -501,7 +501,7 @@ fn the_answer_to_a_live_read_does_not_outlive_a_removal() {
         })
     };
     assert_eq!(ready(&mut ours), 2);
-    ours.does(Command::Remove { path: CITY.parse().unwrap() }).unwrap();
+    ours.does(command::Remove { path: CITY.parse().unwrap() }).unwrap();
     assert_eq!(ready(&mut ours), 1);
 }
 
@@ -527,7 +527,7 @@ fn a_live_read_is_answered_by_the_record_that_was_asked_for_alone() {
         let outcome = ServedOutcome::Value { version: 1 };
         let served = Body::Served(Served { grant: id(), selector: 0, record: Some(record), nonce, outcome });
         let answered = peer.claims(&mut ours, &served, Some(&payload)).is_some();
-        let read = matches!(ours.replies.pop(), Some(Ok(Answer::Fields(_))));
+        let read = matches!(ours.reply::<command::Get>(), Ok(Some(_)));
         assert_eq!((answered, read), (record == wanted, record == wanted));
     }
 }
@@ -539,9 +539,9 @@ fn a_record_reads_back_however_long_the_name_of_its_file_is() {
     let field = |number: usize| (FieldName::parse(&format!("f{number}")).unwrap(), Value::text("x".repeat(1_000)));
     let fields = (0..FIELDS_PER_RECORD_MAX).map(field).collect();
     let source = format!("import:{}", "é".repeat(10_000));
-    ours.does(Command::import(vec![ImportItem::new(record, fields)], &source)).unwrap();
+    ours.does(command::Import::new(vec![ImportItem::new(record, fields)], &source)).unwrap();
     let page = Page { limit: 10, after: None };
-    let Ok(Answer::Exported(exported)) = ours.does(Command::Export { kind: None, page }) else { panic!("an export") };
+    let Ok(Some(exported)) = ours.does(command::Export { kind: None, page }) else { panic!("an export") };
     assert_eq!(exported.items[0].fields.len(), FIELDS_PER_RECORD_MAX);
 }
 
@@ -568,7 +568,7 @@ fn an_ask_for_many_columns_costs_one_look_through_the_records() {
     let required = (0..100).map(|number| format!("contact/*/f{number}").parse().unwrap()).collect();
     peer.claims(&mut ours, &Body::Asked(Asked { required, ..wanted }), None).unwrap();
     let before = ours.memory.1.get();
-    assert!(matches!(ours.does(Command::AskDetail { ask: id.long() }), Ok(Answer::Ask { .. })));
+    assert!(matches!(ours.does(command::AskDetail { ask: id.long() }), Ok(Some((_, _)))));
     let read = ours.memory.1.get() - before;
     assert!(read < 500, "{read} rows");
 }

@@ -17,7 +17,7 @@ use crate::{
     operations::{restore, view},
     peer::{domain, log, pairing::invitation::read_invitation, relationship::Relationship},
     step::{
-        command::{Answer, PeerState, Ticket},
+        command::{self, Command, PeerState, Ticket},
         effect::Effect,
         tx::{StepError, Tx},
     },
@@ -99,7 +99,7 @@ impl Live {
             // The answer waits for what the peer has missed, so that it can say whether that arrived.
             let own = log::own(tx, &relationship)?;
             let telling = (own.acknowledged + 1 < own.next).then(|| self.telling(&relationship, own.next - 1));
-            let answer = Answer::Moved { peer: relationship.petname, addresses: search.addresses, told: Vec::new() };
+            let answer = command::Moved::output((relationship.petname, search.addresses));
             self.waits.tell(tx, search.ticket, answer, telling.into_iter().collect());
             return Ok(());
         }

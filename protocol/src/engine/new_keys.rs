@@ -20,7 +20,7 @@ use crate::{
     },
     sharing::grant::Grant,
     step::{
-        command::{Command, Lending, Mode, NodeKind, PeerState, Ticket},
+        command::{self, Command, Lending, Mode, NodeKind, PeerState, Ticket},
         effect::Effect,
         event::Event,
         table::{Key, Table},
@@ -107,8 +107,8 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
         mode: Mode::Follow,
         terms: None,
     };
-    let ask = Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None };
-    let effects = ours.takes(Event::Command { ticket: Ticket(1), command: ask }).effects;
+    let ask = command::Ask { lending, optional: Vec::new(), reason: None, benefit: None };
+    let effects = ours.takes(Event::Command { ticket: Ticket(1), command: ask.erase() }).effects;
     let hinted = effects.iter().find_map(|effect| match effect {
         Effect::Publish { bytes, .. } => Some(bytes.clone()),
         _ => None,

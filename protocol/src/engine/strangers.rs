@@ -22,7 +22,7 @@ use crate::{
         relationship::{Relationship, Side},
     },
     step::{
-        command::{Answer, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
+        command::{self, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
         effect::{Channel, Effect, Message},
         event::Event,
         table::Table,
@@ -104,8 +104,8 @@ fn nobody() -> Ours {
 
 fn invites(ours: &mut Ours) -> (InvitationId, Invitation) {
     ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-    match ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None }) {
-        Ok(Answer::Invited { id, text, .. }) => (id, Invitation::parse(&text).unwrap()),
+    match ours.does(command::Invite { lifetime: Duration::from_secs(120), account: None }) {
+        Ok(Some((id, text, _))) => (id, Invitation::parse(&text).unwrap()),
         other => panic!("an invitation: {other:?}"),
     }
 }
@@ -121,8 +121,8 @@ fn asks(ours: &mut Ours, link: Link, request: &PairRequest) -> Option<PairAnswer
 }
 
 fn stage(ours: &mut Ours, id: InvitationId) -> PairingStage {
-    match ours.does(Command::AwaitPairing { id, seen: PairingStage::Open }) {
-        Ok(Answer::Pairing(view)) => view.stage,
+    match ours.does(command::AwaitPairing { id, seen: PairingStage::Open }) {
+        Ok(Some(view)) => view.stage,
         _ => PairingStage::Open,
     }
 }
@@ -174,7 +174,7 @@ fn a_pairing_that_failed_is_not_finished_behind_its_persons_back() {
         let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
         assert!(matches!(asks(&mut ours, Link(77), &last.fifth), Some(PairAnswer::Done { .. })));
         if confirmed {
-            ours.does(Command::Confirm { id, words: WordsAre::TheSame }).unwrap();
+            ours.does(command::Confirm { id, words: WordsAre::TheSame }).unwrap();
         }
         assert_eq!(asks(&mut ours, Link(77), &last.fifth), Some(PairAnswer::Failed));
         assert_eq!((stage(&mut ours, id), peers(&mut ours)), (PairingStage::Ended, 0), "confirmed: {confirmed}");
@@ -192,8 +192,8 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let address = dial_address("/ip4/192.0.2.9/tcp/4001").unwrap();
         let expires = ours.now().wall.as_millis() / 1_000 + 60;
         let invitation = Invitation::new(secrets.bundle().hash(), vec![address], expires, &mut rng).unwrap();
-        let accept = Command::Accept { text: invitation.to_text().to_string(), petname: None };
-        let dialled = ours.takes(Event::Command { ticket: Ticket(1), command: accept }).effects;
+        let accept = command::Accept { text: invitation.to_text().to_string(), petname: None };
+        let dialled = ours.takes(Event::Command { ticket: Ticket(1), command: accept.erase() }).effects;
         let outbound_id = dialled.iter().find_map(|effect| match effect {
             Effect::Dial { outbound_id, .. } => Some(*outbound_id),
             _ => None,
@@ -251,7 +251,7 @@ fn a_stranger_that_was_turned_away_leaves_nothing_behind() {
     let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
     asks(&mut ours, Link(77), &last.fifth);
     assert_eq!(peers(&mut ours), 1);
-    ours.does(Command::Confirm { id, words: WordsAre::Different }).unwrap();
+    ours.does(command::Confirm { id, words: WordsAre::Different }).unwrap();
     let left = ours.memory.0.keys().filter(|key| !before.contains(key)).map(|key| Table::of(key));
     // When to look whether it was confirmed: that goes by itself.
     assert_eq!(left.collect::<Vec<_>>(), [Some(Table::Ends)]);
@@ -268,7 +268,7 @@ fn what_a_stranger_said_of_itself_goes_when_it_is_forgotten() {
         tables.filter(|table| matches!(table, Some(Table::Entries | Table::EntryKeys))).count()
     };
     assert_ne!(kept(&ours), 0);
-    ours.does(Command::Forget { peer: "one".to_owned() }).unwrap();
+    ours.does(command::Forget { peer: "one".to_owned() }).unwrap();
     assert_eq!(kept(&ours), 0);
 }
 

@@ -22,7 +22,7 @@ use crate::{
     },
     sharing::{delivery, grant::Grant},
     step::{
-        command::{Answer, Command, NodeKind, Page, PeerState, PeerView, Purge},
+        command::{self, NodeKind, Page, PeerState, PeerView, Purge},
         effect::Effect,
         event::Event,
         table::{Key, Table},
@@ -48,8 +48,8 @@ fn can_be_dialled(ours: &mut Ours, peer: &mut Peer) {
 }
 
 fn view(ours: &mut Ours) -> PeerView {
-    match ours.does(Command::Peer { name: "one".to_owned() }) {
-        Ok(Answer::Peer(view)) => *view,
+    match ours.does(command::Peer { name: "one".to_owned() }) {
+        Ok(Some(view)) => view,
         other => panic!("a peer: {other:?}"),
     }
 }
@@ -60,8 +60,7 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     let mut named = |listening: &[&str]| -> Vec<String> {
         let addresses = listening.iter().map(|&address| address.to_owned()).collect();
         ours.takes(Event::Listening { addresses });
-        let Ok(Answer::Invited { text, .. }) =
-            ours.does(Command::Invite { lifetime: Duration::from_secs(60), account: None })
+        let Ok(Some((_, text, _))) = ours.does(command::Invite { lifetime: Duration::from_secs(60), account: None })
         else {
             panic!("an invitation");
         };
@@ -307,9 +306,9 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
     ours.is_cut_off();
     ours.late = 22 * DAY;
     assert_eq!(view(&mut ours).last_seen, Some(met.after(21 * DAY)));
-    ours.does(Command::RevokePeer { peer: "one".to_owned(), selectors: Vec::new() }).unwrap();
+    ours.does(command::RevokePeer { peer: "one".to_owned(), selectors: Vec::new() }).unwrap();
     let page = Page { limit: 9, after: None };
-    let Ok(Answer::Grants(grants)) = ours.does(Command::Grants { direction: None, peer: None, page }) else {
+    let Ok(Some(grants)) = ours.does(command::Grants { direction: None, peer: None, page }) else {
         panic!("grants");
     };
     assert_eq!(grants.items[0].lease_until, Some(met.after(28 * DAY)));
@@ -384,7 +383,7 @@ fn after_a_start_a_read_waits_until_all_is_there_that_its_owner_said_meanwhile()
 
     ours.starts_again();
     let paths = vec![Path::Field(CITY.parse().unwrap())];
-    ours.does(Command::get(paths, Some("one".to_owned()))).unwrap();
+    ours.does(command::Get::new(paths, Some("one".to_owned()))).unwrap();
     ours.greeted_by(&mut peer);
     let message = peer.message(Vec::new());
     peer.says(&mut ours, &message).unwrap();
@@ -403,7 +402,7 @@ fn who_forgets_a_peer_in_the_middle_of_a_change_of_keys_hears_that_it_dropped_wh
     ours.greeted_by(&mut peer);
     let start = begins_a_change(&mut peer);
     peer.says_entry(&mut ours, start);
-    ours.does(Command::Forget { peer: "one".to_owned() }).unwrap();
+    ours.does(command::Forget { peer: "one".to_owned() }).unwrap();
     peer.says_entry(&mut ours, start + 1);
     let purged = Purged::Selectors { grant, selectors: vec![0] };
     assert!(peer.claims(&mut ours, &Body::Purged(purged), None).is_some(), "it opens");
@@ -434,7 +433,7 @@ fn each_entry_says_how_far_its_writer_had_the_other_side() {
 #[test]
 fn a_value_that_came_and_went_between_a_new_key_and_its_first_row_is_gone_from_old_bytes() {
     let (mut ours, _) = with_one(Side::Inviter);
-    let removes = |ours: &mut Ours| ours.does(Command::Remove { path: CITY.parse().unwrap() }).unwrap();
+    let removes = |ours: &mut Ours| ours.does(command::Remove { path: CITY.parse().unwrap() }).unwrap();
     sets(&mut ours, CITY, "Paris");
     removes(&mut ours);
     let step = ours.works();

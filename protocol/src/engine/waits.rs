@@ -10,7 +10,8 @@ use crate::{
         refusal::Refusal,
     },
     step::{
-        command::{Answer, Delivery, DeliveryStatus, FieldView, Hindrance, Ticket},
+        command::{self, AnyOutput, Command, Delivery, DeliveryStatus, FieldView, Hindrance, Ticket},
+        effect::Effect,
         tx::Tx,
     },
 };
@@ -32,7 +33,7 @@ pub struct Telling {
 
 struct Wait {
     ticket: Ticket,
-    answer: Answer,
+    output: AnyOutput,
     told: Vec<(Telling, Delivery)>,
     deadline: Duration,
 }
@@ -74,9 +75,9 @@ pub struct Waits {
 
 impl Waits {
     /// Answers once all connected peers have acknowledged their entry, or at the deadline.
-    pub fn tell(&mut self, tx: &mut Tx<'_>, ticket: Ticket, answer: Answer, telling: Vec<Telling>) {
+    pub fn tell(&mut self, tx: &mut Tx<'_>, ticket: Ticket, output: AnyOutput, telling: Vec<Telling>) {
         let told: Vec<_> = telling.into_iter().map(|telling| (telling, Delivery::Queued)).collect();
-        let wait = Wait { ticket, answer, told, deadline: tx.now.running + TOLD_DEADLINE };
+        let wait = Wait { ticket, output, told, deadline: tx.now.running + TOLD_DEADLINE };
         if wait.is_over() {
             wait.reply(tx);
         } else {
@@ -161,7 +162,7 @@ impl Waits {
             return None;
         }
         let get = self.gets.remove(&read.get)?;
-        tx.reply(get.ticket, Ok(Answer::Fields(get.views.into_iter().flatten().collect())));
+        tx.reply(get.ticket, Ok(command::Get::output(get.views.into_iter().flatten().collect())));
         Some((read.relationship, get.copies))
     }
 
@@ -210,23 +211,7 @@ impl Wait {
             let because = (state == Delivery::Queued).then_some(telling.because);
             DeliveryStatus { peer: telling.peer, state, because }
         });
-        let told: Vec<DeliveryStatus> = told.collect();
-        let mut answer = self.answer;
-        match &mut answer {
-            Answer::Written { told: place, .. }
-            | Answer::Removed { told: place, .. }
-            | Answer::Task { told: place, .. }
-            | Answer::Moved { told: place, .. }
-            | Answer::GaveBack { told: place, .. }
-            | Answer::Forgotten { told: place, .. } => *place = told,
-            Answer::Granted(view) => view.told = told,
-            Answer::Revoked(view) => view.told = told,
-            Answer::Asked { state, .. } => {
-                *state = told.first().map_or(Delivery::Queued, |told| told.state);
-            }
-            _ => {}
-        }
-        tx.reply(self.ticket, Ok(answer));
+        tx.effect(Effect::Reply { ticket: self.ticket, outcome: Ok((self.output, told.collect())) });
     }
 }
 
@@ -247,7 +232,7 @@ mod tests {
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         let mut waits = Waits::default();
         ours.sees(|tx| {
-            let answer = Answer::Removed { removed: 1, told: Vec::new() };
+            let answer = command::Remove::output(1);
             waits.tell(tx, Ticket(1), answer, vec![telling(one, 5), telling(other, 3)]);
             waits.arrived(tx, one, 5);
         });

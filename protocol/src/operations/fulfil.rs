@@ -37,7 +37,7 @@ pub struct Correction {
 }
 
 /// What an answer does.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub struct Plan {
     pub outcome: Outcome,
     pub corrections: Vec<Correction>,
@@ -250,7 +250,7 @@ impl Task for Fulfil {
         let body = Answered { explanation: reply.explanation, ..request.step(step, tx.wall()) };
         log::append_with(tx, &peer, &body, &Extras::of(request.outcome.as_ref()), None)?;
         request.take(tx, body)?;
-        Ok(view(tx, request)?)
+        view(tx, request)
     }
 }
 

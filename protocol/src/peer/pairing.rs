@@ -41,7 +41,7 @@ use crate::{
         relationship::{NewRelationship, Relationship, Side},
     },
     step::{
-        command::{Answer, EmojiView, PairingStage, PairingView, PeerState, Ticket},
+        command::{self, Command, EmojiView, PairingStage, PairingView, PeerState, Ticket},
         effect::Effect,
         store::StoreFault,
         table::{Key, Table},
@@ -234,7 +234,7 @@ impl Pairings {
         }
         let view = pairing.view(id);
         for (ticket, _) in pairing.watchers.extract_if(.., |(_, seen)| over || view.stage > *seen) {
-            tx.reply(ticket, Ok(Answer::Pairing(view.clone())));
+            tx.reply(ticket, Ok(command::AwaitPairing::output(view.clone())));
         }
     }
 
@@ -289,7 +289,7 @@ impl Pairings {
         let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
             let view = pairing.view(id);
-            tx.reply(ticket, Ok(Answer::Pairing(view)));
+            tx.reply(ticket, Ok(command::AwaitPairing::output(view)));
         } else {
             pairing.watchers.push((ticket, seen));
         }
@@ -557,15 +557,14 @@ mod tests {
             engine::fixtures::{Ours, TestRng},
             model::id::Exchange,
             step::{
-                command::{Answer, Command},
+                command::{self},
                 effect::Channel,
                 event::Event,
             },
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        let Ok(Answer::Invited { id, text, .. }) =
-            ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None })
+        let Ok(Some((id, text, _))) = ours.does(command::Invite { lifetime: Duration::from_secs(120), account: None })
         else {
             panic!("an invitation")
         };
@@ -584,19 +583,16 @@ mod tests {
 
     #[test]
     fn the_keys_behind_an_invitation_go_when_it_is_taken_back() {
-        use crate::{
-            engine::fixtures::Ours,
-            step::{command::Command, event::Event},
-        };
+        use crate::{engine::fixtures::Ours, step::event::Event};
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        ours.does(Command::Invite { lifetime: Duration::from_secs(120), account: None }).unwrap();
+        ours.does(command::Invite { lifetime: Duration::from_secs(120), account: None }).unwrap();
         let has_keys = |ours: &mut Ours| {
             let rows = ours.sees(|tx| tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, 9).unwrap());
             rows.iter().any(|(_, row)| !row.secrets.is_empty())
         };
         assert!(has_keys(&mut ours));
-        ours.does(Command::CancelInvitations).unwrap();
+        ours.does(command::CancelInvitations {}).unwrap();
         assert!(!has_keys(&mut ours));
     }
 }

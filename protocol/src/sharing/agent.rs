@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroize;
 
-pub use crate::{model::id::AgentId, step::command::AgentCommand};
+pub use crate::model::id::AgentId;
 use crate::{
     model::{
         codec::Coded,

@@ -4,10 +4,10 @@ mod grants;
 mod peers;
 mod records;
 
-use std::any::Any;
+use std::{any::Any, fmt::Debug};
 
 pub use self::{grants::*, peers::*, records::*};
-use crate::model::{id::InvitationId, path::RecordPath, refusal::Refusal, time::Timestamp};
+use crate::model::{refusal::Refusal, time::Timestamp};
 pub use crate::wire::body::{Mode, NodeKind};
 
 /// Which answer belongs to which command.
@@ -21,47 +21,11 @@ pub struct Listing<T> {
     pub next: Option<String>,
 }
 
-/// The answer to a command that succeeded.
-#[derive(Debug)]
-pub enum Answer {
-    Task { output: AnyOutput, told: Vec<DeliveryStatus> },
-    Done,
-    Status(Box<StatusView>),
-    Written { written: Vec<WrittenView>, told: Vec<DeliveryStatus> },
-    Imported(ImportedView),
-    Imports(Listing<ImportView>),
-    Undone(UndoneView),
-    Fields(Vec<FieldView>),
-    Records(Listing<RecordView>),
-    Versions(Listing<FieldView>),
-    Removed { removed: u64, told: Vec<DeliveryStatus> },
-    Exported(Listing<ExportedRecord>),
-    Invited { id: InvitationId, text: String, expires: Timestamp },
-    Pairing(PairingView),
-    Moved { peer: String, addresses: Vec<String>, told: Vec<DeliveryStatus> },
-    Invitations(Vec<InvitationView>),
-    Peers(Vec<PeerView>),
-    Peer(Box<PeerView>),
-    Forgotten { peer: String, revoked: Vec<String>, told: Vec<DeliveryStatus> },
-    Resumed(Vec<GrantView>),
-    Asked { ask: String, state: Delivery },
-    Asks(Listing<AskView>),
-    Ask { ask: Box<AskView>, values: Vec<FieldView> },
-    Granted(Box<GrantedView>),
-    Preview(Vec<FieldView>),
-    Grants(Listing<GrantView>),
-    Grant { grant: Box<GrantView>, entries: Vec<EntryView>, used: Vec<UsedView> },
-    Used(Listing<UsedView>),
-    Revoked(RevokedView),
-    GaveBack { grant: String, told: Vec<DeliveryStatus> },
-    GiftRemoved { removed: u64, next: Option<RecordPath> },
-    Access(Vec<GrantView>),
-    Log(Listing<EntryView>),
-    Verified(VerifiedView),
-}
+/// The output of a command that succeeded, and who has received what it wrote.
+pub type Answer<T> = (T, Vec<DeliveryStatus>);
 
 /// A command's outcome.
-pub type Outcome = Result<Answer, Refusal>;
+pub type Outcome<T = AnyOutput> = Result<Answer<T>, Refusal>;
 
 /// What `status` shows of the engine.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -130,5 +94,16 @@ impl WatchEvent {
     }
 }
 
-/// A task's output on its way back. The caller knows its type.
-pub type AnyOutput = Box<dyn Any + Send + Sync>;
+/// What a command may return.
+pub trait Output: Any + Debug + Send + Sync {}
+
+impl<T: Any + Debug + Send + Sync> Output for T {}
+
+/// A command's output on its way back. The caller knows its type.
+pub type AnyOutput = Box<dyn Output>;
+
+/// Gives an answer its type back. `None` if it holds another type, which is a bug.
+pub fn downcast<T: Output>((output, told): Answer<AnyOutput>) -> Option<Answer<T>> {
+    let output: Box<dyn Any> = output;
+    Some((*output.downcast().ok()?, told))
+}

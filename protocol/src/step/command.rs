@@ -1,10 +1,13 @@
 //! The commands that the engine takes, and their answers.
 //!
+//! A [`Command`] is a struct that names the type of its output. Those of the engine stand in the table below. Those of
+//! an exchange are [`Task`]s, and stand in its module. All are given in the same way.
+//!
 //! A command comes with a ticket; its answer carries the same ticket, and comes after all that it depends on is durable. Peers are named
 //! by petname, ids by any unambiguous beginning: the engine resolves them, since it alone knows what exists. Values cross this door only
 //! where a person asked for them.
 
-use std::time::Duration;
+use std::{fmt::Debug, time::Duration};
 
 pub use crate::step::answer::*;
 use crate::{
@@ -15,7 +18,7 @@ use crate::{
         time::Timestamp,
         value::{Type, Value},
     },
-    step::task::AnyTask,
+    step::task::{AnyTask, Task},
 };
 
 /// A page of a listing: at most `limit` items, after the one whose cursor is `after`.
@@ -165,116 +168,118 @@ pub struct LogQuery {
 }
 
 /// A request from our own side to the engine.
+pub trait Command: Debug + Send + 'static {
+    /// What it returns if it is not refused.
+    type Output: Output;
+
+    /// The form in which it travels to the engine.
+    fn erase(self) -> AnyCommand;
+
+    /// The form in which its output travels back.
+    fn output(output: Self::Output) -> AnyOutput {
+        Box::new(output)
+    }
+}
+
+impl<T: Task> Command for T {
+    type Output = T::Output;
+
+    fn erase(self) -> AnyCommand {
+        AnyCommand::Task(Box::new(self))
+    }
+}
+
+/// Gives a command to an assistant's engine. Only a [`crate::engine::host::Host`] takes it.
 #[derive(Debug)]
-pub enum Command {
-    Task(Box<dyn AnyTask>),
-    Agent(AgentCommand),
-    Status,
+pub struct AsAgent<C>(pub AgentId, pub C);
+
+impl<C: Command> Command for AsAgent<C> {
+    type Output = C::Output;
+
+    fn erase(self) -> AnyCommand {
+        AnyCommand::AsAgent(self.0, Box::new(self.1.erase()))
+    }
+}
+
+/// Makes a struct that is a [`Command`], and a case of [`AnyCommand`], from each line.
+macro_rules! commands {
+    ($( $(#[$doc:meta])* $name:ident { $($(#[$note:meta])* $field:ident: $of:ty),* $(,)? } -> $output:ty; )*) => {
+        /// A command of any type, on its way to the engine. Only [`Command::erase`] makes one.
+        #[derive(Debug)]
+        pub enum AnyCommand {
+            #[non_exhaustive]
+            Task(Box<dyn AnyTask>),
+            #[non_exhaustive]
+            AsAgent(AgentId, Box<AnyCommand>),
+            $( #[non_exhaustive] $name { $($field: $of),* }, )*
+        }
+        $(
+            $(#[$doc])*
+            #[derive(Debug)]
+            pub struct $name { $($(#[$note])* pub $field: $of),* }
+
+            impl Command for $name {
+                type Output = $output;
+
+                fn erase(self) -> AnyCommand {
+                    AnyCommand::$name { $($field: self.$field),* }
+                }
+            }
+        )*
+    };
+}
+
+commands! {
+    /// Makes an engine for an assistant and pairs it with the person's. Only a [`crate::engine::host::Host`] takes it.
+    AddAgent { name: String, company: Option<String> } -> ();
+    Status {} -> StatusView;
+
     // Records.
     /// Writes fields, and says whom records are about, as [`crate::peer::about::read`] takes it. All of it or nothing.
-    Set {
-        items: Vec<SetItem>,
-        about: Vec<(RecordPath, String)>,
-    },
-    Import(ImportPage),
+    Set { items: Vec<SetItem>, about: Vec<(RecordPath, String)> } -> Vec<WrittenView>;
+    Import { page: ImportPage } -> ImportedView;
     /// What each import brought, newest first.
-    Imports {
-        page: Page,
-    },
-    /// Takes back one page of an import, the newest first; `after` is the one that came before. What was changed by hand since stays.
-    UndoImport {
-        import: String,
-        consent: Consent,
-        after: Option<u32>,
-    },
-    Get {
-        paths: Vec<Path>,
-        from: Option<String>,
-        why: Why,
-    },
-    List {
-        kind: Option<Kind>,
-        record: Option<RecordPath>,
-        from: Option<String>,
-        page: Page,
-    },
-    History {
-        path: FieldPath,
-        page: Page,
-    },
-    Remove {
-        path: Path,
-    },
+    Imports { page: Page } -> Listing<ImportView>;
+    /// Takes back one page of an import, the newest first; `after` is the one that came before. What was changed by
+    /// hand since stays.
+    UndoImport { import: String, consent: Consent, after: Option<u32> } -> UndoneView;
+    Get { paths: Vec<Path>, from: Option<String>, why: Why } -> Vec<FieldView>;
+    List { kind: Option<Kind>, record: Option<RecordPath>, from: Option<String>, page: Page } -> Listing<RecordView>;
+    History { path: FieldPath, page: Page } -> Listing<FieldView>;
+    /// Returns how many fields were removed.
+    Remove { path: Path } -> u64;
     /// Whole records with values, for `export`.
-    Export {
-        kind: Option<Kind>,
-        page: Page,
-    },
+    Export { kind: Option<Kind>, page: Page } -> Listing<ExportedRecord>;
+
     // Pairing.
-    Invite {
-        lifetime: Duration,
-        /// The label of the customer's account that the invitation is for.
-        account: Option<String>,
-    },
-    Accept {
-        text: String,
-        petname: Option<String>,
-    },
-    /// Our person says that this invitation comes from a peer that we know. It is looked for at the invitation's addresses.
-    Moved {
-        text: String,
-        peer: String,
-    },
+    /// Returns the invitation's id, its text and when it expires. `account` labels the customer's account.
+    Invite { lifetime: Duration, account: Option<String> } -> (InvitationId, String, Timestamp);
+    Accept { text: String, petname: Option<String> } -> PairingView;
+    /// Looks for a known peer at the addresses of an invitation. Returns its petname and these addresses.
+    Moved { text: String, peer: String } -> (String, Vec<String>);
     /// Answers once the pairing has gone past `seen`.
-    AwaitPairing {
-        id: InvitationId,
-        seen: PairingStage,
-    },
-    Confirm {
-        id: InvitationId,
-        words: WordsAre,
-    },
-    Invitations,
-    CancelInvitations,
-    Peers,
-    Peer {
-        name: String,
-    },
-    Rename {
-        old: String,
-        new: String,
-    },
-    Sync {
-        peer: Option<String>,
-    },
-    Forget {
-        peer: String,
-    },
+    AwaitPairing { id: InvitationId, seen: PairingStage } -> PairingView;
+    Confirm { id: InvitationId, words: WordsAre } -> PairingView;
+    Invitations {} -> Vec<InvitationView>;
+    CancelInvitations {} -> Vec<InvitationView>;
+    Peers {} -> Vec<PeerView>;
+    Peer { name: String } -> PeerView;
+    Rename { old: String, new: String } -> ();
+    Sync { peer: Option<String> } -> Vec<PeerView>;
+    /// Ends a relationship. Returns the ids of the grants that this revoked.
+    Forget { peer: String } -> Vec<String>;
     /// Resumes the suspended grants to this peer.
-    Resume {
-        peer: String,
-    },
+    Resume { peer: String } -> Vec<GrantView>;
     /// Lets in the restored backup of a peer that waits for our person's yes.
-    AcceptBackup {
-        peer: String,
-    },
+    AcceptBackup { peer: String } -> ();
+
     // Lending.
-    Ask {
-        lending: Lending,
-        optional: Vec<Selector>,
-        reason: Option<String>,
-        benefit: Option<String>,
-    },
-    WithdrawAsk {
-        ask: String,
-    },
-    Asks {
-        direction: Option<AskDirection>,
-        page: Page,
-    },
-    AskDetail {
-        ask: String,
-    },
+    /// Returns the ask's id.
+    Ask { lending: Lending, optional: Vec<Selector>, reason: Option<String>, benefit: Option<String> } -> String;
+    WithdrawAsk { ask: String } -> ();
+    Asks { direction: Option<AskDirection>, page: Page } -> Listing<AskView>;
+    /// Returns the ask, and the values that would leave.
+    AskDetail { ask: String } -> (AskView, Vec<FieldView>);
     AnswerAsk {
         ask: String,
         only: Vec<Selector>,
@@ -283,75 +288,28 @@ pub enum Command {
         mode: Option<Mode>,
         /// The person's default unless given.
         terms: Option<String>,
-    },
-    DeclineAsk {
-        ask: String,
-        reason: Option<String>,
-    },
-    Grant {
-        lending: Lending,
-        lease: Option<Duration>,
-    },
+    } -> GrantedView;
+    DeclineAsk { ask: String, reason: Option<String> } -> ();
+    Grant { lending: Lending, lease: Option<Duration> } -> GrantedView;
     /// The exact values that a peer would get under these selectors, or that anybody would if no peer is named.
-    Preview {
-        peer: Option<String>,
-        selectors: Vec<Selector>,
-        missing: Missing,
-    },
-    Grants {
-        direction: Option<Direction>,
-        peer: Option<String>,
-        page: Page,
-    },
-    GrantDetail {
-        grant: String,
-    },
-    Used {
-        peer: Option<String>,
-        page: Page,
-    },
-    RevokeGrant {
-        grant: String,
-    },
-    RevokePeer {
-        peer: String,
-        selectors: Vec<Selector>,
-    },
+    Preview { peer: Option<String>, selectors: Vec<Selector>, missing: Missing } -> Vec<FieldView>;
+    Grants { direction: Option<Direction>, peer: Option<String>, page: Page } -> Listing<GrantView>;
+    GrantDetail { grant: String } -> (GrantView, Vec<EntryView>, Vec<UsedView>);
+    Used { peer: Option<String>, page: Page } -> Listing<UsedView>;
+    RevokeGrant { grant: String } -> RevokedView;
+    RevokePeer { peer: String, selectors: Vec<Selector> } -> RevokedView;
     /// Ends a grant that we hold.
-    GiveBack {
-        grant: String,
-    },
-    /// Removes one page of what a grant in mode give brought, after this record.
-    RemoveGift {
-        grant: String,
-        after: Option<RecordPath>,
-    },
-    AccessField {
-        path: FieldPath,
-    },
-    AccessPeer {
-        peer: String,
-    },
-    Log(LogQuery),
+    GiveBack { grant: String } -> ();
+    /// Removes one page of what a grant in mode give brought, after this record. Returns how many fields were removed,
+    /// and the next cursor.
+    RemoveGift { grant: String, after: Option<RecordPath> } -> (u64, Option<RecordPath>);
+    AccessField { path: FieldPath } -> Vec<GrantView>;
+    AccessPeer { peer: String } -> Vec<GrantView>;
+    Log { query: LogQuery } -> Listing<EntryView>;
     /// The newest entries first, without routine ones.
-    Latest {
-        peer: Option<String>,
-        skip: usize,
-        limit: usize,
-    },
+    Latest { peer: Option<String>, skip: usize, limit: usize } -> Listing<EntryView>;
     /// Checks the chains and signatures of all logs, or of one peer's, and the store's counts.
-    Verify {
-        peer: Option<String>,
-    },
-}
-
-/// What only a [`crate::engine::host::Host`] can do.
-#[derive(Debug)]
-pub enum AgentCommand {
-    /// Makes an engine for an assistant and pairs it with the person's.
-    Add { name: String, company: Option<String> },
-    /// A command for that assistant's engine.
-    As(AgentId, Box<Command>),
+    Verify { peer: Option<String> } -> VerifiedView;
 }
 
 /// What two people say after comparing.
@@ -361,17 +319,19 @@ pub enum WordsAre {
     Different,
 }
 
-impl Command {
+impl Get {
     /// A read that names no purpose.
     #[must_use]
-    pub fn get(paths: Vec<Path>, from: Option<String>) -> Self {
-        Self::Get { paths, from, why: Why::default() }
+    pub fn new(paths: Vec<Path>, from: Option<String>) -> Self {
+        Self { paths, from, why: Why::default() }
     }
+}
 
+impl Import {
     /// An import of one page that may change whatever others hold.
     #[must_use]
-    pub fn import(items: Vec<ImportItem>, source: &str) -> Self {
-        Self::Import(ImportPage { items, source: source.to_owned(), consent: Consent::Given, ..ImportPage::default() })
+    pub fn new(items: Vec<ImportItem>, source: &str) -> Self {
+        Self { page: ImportPage { items, source: source.to_owned(), consent: Consent::Given, ..ImportPage::default() } }
     }
 }
 

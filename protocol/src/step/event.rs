@@ -3,7 +3,7 @@
 use crate::{
     model::id::{Exchange, Link, OutboundId},
     step::{
-        command::{Command, Ticket},
+        command::{AnyCommand, Ticket},
         effect::Channel,
     },
 };
@@ -12,7 +12,7 @@ use crate::{
 #[derive(Debug)]
 pub enum Event {
     /// Our side wants something.
-    Command { ticket: Ticket, command: Command },
+    Command { ticket: Ticket, command: AnyCommand },
     /// The time that the engine asked to be woken at has come, or something else passed.
     Tick,
     /// All addresses that this node listens on, or those that it announces in their place.

@@ -1,18 +1,19 @@
 //! Tasks: commands that need only the store, and so can live in the module of their exchange.
 //!
-//! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them and reports who has
-//! received them. Commands that need the engine's memory, such as sessions or pairings, are cases of [`crate::step::command::Command`] instead.
+//! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them
+//! and reports who has received them. Every task is a [`crate::step::command::Command`]. Commands that need the
+//! engine's memory, such as sessions or pairings, stand in the table of [`crate::step::command`] instead.
 
 use std::fmt::Debug;
 
 use crate::step::{
-    answer::AnyOutput,
+    answer::{AnyOutput, Output},
     tx::{StepError, Tx},
 };
 
 /// Something that our side wants. A task that is refused writes nothing.
 pub trait Task: Debug + Send + Sync + 'static {
-    type Output: Send + Sync + 'static;
+    type Output: Output;
 
     /// Whether it may write on a full disk, because taking back depends on it.
     const MAY_USE_RESERVE: bool = false;

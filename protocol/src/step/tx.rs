@@ -22,7 +22,7 @@ use crate::{
         value::Value,
     },
     step::{
-        answer::{FieldView, Gone, Outcome, Ticket, WatchEvent, Written},
+        answer::{AnyOutput, FieldView, Gone, Ticket, WatchEvent, Written},
         effect::Effect,
         store::{Batch, Overlay, StoreFault, View},
         table::{Key, Sealing, Table},
@@ -254,8 +254,8 @@ impl<'a> Tx<'a> {
     }
 
     /// Answers a command after the commit.
-    pub fn reply(&mut self, ticket: Ticket, outcome: Outcome) {
-        self.effect(Effect::Reply { ticket, outcome });
+    pub fn reply(&mut self, ticket: Ticket, output: Result<AnyOutput, Refusal>) {
+        self.effect(Effect::Reply { ticket, outcome: output.map(|output| (output, Vec::new())) });
     }
 
     /// Tells whoever watches, after the commit.

@@ -15,14 +15,13 @@ use allod_protocol::{
     model::{
         path::{FieldPath, Path, RecordPath, Selector},
         purpose::Purpose,
-        refusal::Refusal,
         time::Timestamp,
         value::Value,
     },
     peer::petname::{EVERYBODY, NOBODY},
     step::command::{
-        Answer, AskDirection, AskState, Command, Consent, Direction, FieldView, ImportItem, ImportPage, Lending, Mode,
-        NodeKind, PairingStage, PeerState, Ticket, WordsAre,
+        self, AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction, FieldView, GrantedView,
+        ImportItem, ImportPage, Lending, Mode, NodeKind, Outcome, PairingStage, PeerState, RevokedView, WordsAre,
     },
 };
 
@@ -33,7 +32,7 @@ use crate::{
     node::BEGINNING_MS,
     rng::TestRng,
     story::{all, set, text_of},
-    world::{Came, World},
+    world::{Came, World, typed},
 };
 
 /// Fields that people keep, and lend one by one.
@@ -133,12 +132,18 @@ pub struct Actors<'a> {
 }
 
 /// What came of a command, and from when to when.
-struct Done {
-    answer: Option<Result<Answer, Refusal>>,
+struct Done<T> {
+    answer: Option<Outcome<T>>,
     span: Span,
 }
 
-impl Done {
+impl Done<AnyOutput> {
+    fn of<C: Command>(self) -> Done<C::Output> {
+        Done { answer: self.answer.map(|outcome| outcome.map(typed)), span: self.span }
+    }
+}
+
+impl<T> Done<T> {
     fn acknowledged(&self) -> Acknowledged {
         if matches!(self.answer, Some(Ok(_))) { Acknowledged::Yes } else { Acknowledged::Perhaps }
     }
@@ -172,7 +177,7 @@ impl Actors<'_> {
     }
 
     /// Something long is begun, and the node may lose power in the middle of it.
-    fn long_job(&mut self, kind: &'static str, node: NodeId, command: Command) -> Done {
+    fn long_job<C: Command>(&mut self, kind: &'static str, node: NodeId, command: C) -> Done<C::Output> {
         if !self.rng.happens(self.cut_off) {
             return self.command(node, command);
         }
@@ -186,28 +191,30 @@ impl Actors<'_> {
         done
     }
 
-    fn command(&mut self, node: NodeId, command: Command) -> Done {
-        self.commands(node, vec![command]).remove(0)
+    fn command<C: Command>(&mut self, node: NodeId, command: C) -> Done<C::Output> {
+        let [done] = self.commands(node, [command.erase()]);
+        done.of::<C>()
     }
 
     /// Gives commands one after the other without waiting: a node may take all of them in one turn, and commit once.
-    fn commands(&mut self, node: NodeId, commands: Vec<Command>) -> Vec<Done> {
+    fn commands<const N: usize>(&mut self, node: NodeId, commands: [AnyCommand; N]) -> [Done<AnyOutput>; N] {
         let begun_us = self.world.now_us;
-        let tickets: Vec<Ticket> = commands.into_iter().map(|command| self.world.give(node, command)).collect();
-        let mut answers = Vec::with_capacity(tickets.len());
-        for ticket in tickets {
+        let given =
+            commands.map(|command| (matches!(command, AnyCommand::Get { .. }), self.world.give_any(node, command)));
+        let answers = given.map(|(is_read, ticket)| {
             let answer = match self.world.awaited(ticket) {
                 Came::Answer(outcome) => Some(outcome),
                 Came::NodeStopped => None,
                 Came::Nothing => panic!("{} did not answer in a minute", self.world.name(node)),
             };
-            if let Some(Ok(answer)) = &answer {
-                self.model.answered(node, answer);
+            if is_read && let Some(Ok((output, _))) = &answer {
+                let output: &dyn std::any::Any = &**output;
+                self.model.answered(node, output.downcast_ref::<Vec<FieldView>>().expect("a read returns fields"));
             }
-            answers.push(answer);
-        }
+            answer
+        });
         let span = Span { begun_us, done_us: self.world.now_us };
-        answers.into_iter().map(|answer| Done { answer, span }).collect()
+        answers.map(|answer| Done { answer, span })
     }
 
     fn say(&mut self, words: impl FnOnce(&World) -> String) {
@@ -268,7 +275,7 @@ impl Actors<'_> {
         let done = self.command(node, set(path, &text));
         let path: FieldPath = path.parse().expect("a field path");
         self.model.wrote(self.world, node, &path, &text, done.span, wall, done.acknowledged());
-        if let Some(Ok(Answer::Written { told, .. })) = &done.answer {
+        if let Some(Ok((_, told))) = &done.answer {
             self.check_copies(node, &path, told, Some(&text));
         }
     }
@@ -304,7 +311,7 @@ impl Actors<'_> {
         };
         self.say(|world| format!("{} says that {} records are about {whom}", world.name(vendor), records.len()));
         let about = records.iter().map(|record| (record.clone(), self.world.id_of(vendor, &whom))).collect();
-        let done = self.command(vendor, Command::Set { items: Vec::new(), about });
+        let done = self.command(vendor, command::Set { items: Vec::new(), about });
         for record in &records {
             self.model.abouts.look(self.world, vendor, record, done.span);
         }
@@ -327,10 +334,10 @@ impl Actors<'_> {
         // Now and then nobody said yes: what others have stays as it was.
         let consent = if count.is_multiple_of(3) { Consent::Missing } else { Consent::Given };
         let source = "bank.csv".to_owned();
-        let command = Command::Import(ImportPage { items, source, consent, ..ImportPage::default() });
+        let command = command::Import { page: ImportPage { items, source, consent, ..ImportPage::default() } };
         let done = self.long_job("import cut off", node, command);
         let held_back: Vec<FieldPath> = match &done.answer {
-            Some(Ok(Answer::Imported(view))) => view.held_back.iter().map(|held| held.path.clone()).collect(),
+            Some(Ok((view, _))) => view.held_back.iter().map(|held| held.path.clone()).collect(),
             _ => Vec::new(),
         };
         assert!(consent == Consent::Missing || held_back.is_empty(), "a yes is not enough: {held_back:?}");
@@ -348,10 +355,10 @@ impl Actors<'_> {
             format!("{} removes {}", world.name(node), if whole { path.record.to_string() } else { path.to_string() })
         });
         let command = if whole { Path::Record(path.record.clone()) } else { Path::Field(path.clone()) };
-        let done = self.long_job("removal and rotation cut off", node, Command::Remove { path: command });
+        let done = self.long_job("removal and rotation cut off", node, command::Remove { path: command });
         for other in there.iter().filter(|other| **other == path || (whole && other.record == path.record)) {
             self.model.removed(self.world, node, other, done.acknowledged());
-            if let Some(Ok(Answer::Removed { told, .. })) = &done.answer {
+            if let Some(Ok((_, told))) = &done.answer {
                 self.check_copies(node, other, told, None);
             }
         }
@@ -376,7 +383,7 @@ impl Actors<'_> {
             format!("{} lends {} to {} as {}", world.name(owner), named(&selectors), world.name(peer), mode.as_str())
         });
         let lending = Lending { peer: petname, selectors, purpose: purpose(), until, mode, terms: None };
-        let command = Command::Grant { lending, lease };
+        let command = command::Grant { lending, lease };
         let done = if columns {
             self.long_job("lending of a column cut off", owner, command)
         } else {
@@ -385,9 +392,9 @@ impl Actors<'_> {
         self.gave(owner, &done);
     }
 
-    fn gave(&mut self, owner: NodeId, done: &Done) {
+    fn gave(&mut self, owner: NodeId, done: &Done<GrantedView>) {
         self.model.look_at_grants(self.world, owner, done.span);
-        if let Some(Ok(Answer::Granted(view))) = &done.answer {
+        if let Some(Ok((view, _))) = &done.answer {
             let known = self.model.grants.keys().any(|id| id.to_string() == view.grant);
             assert!(known || self.model.is_tampered(owner), "I5: {} was acknowledged and is not there", view.grant);
         }
@@ -399,7 +406,7 @@ impl Actors<'_> {
         let Some(grant) = self.rng.pick(&active) else { return };
         let id = grant.id;
         self.say(|world| format!("{} takes back {id}", world.name(owner)));
-        let done = self.command(owner, Command::RevokeGrant { grant: id.long() });
+        let done = self.command(owner, command::RevokeGrant { grant: id.long() });
         self.took_back(owner, &done);
         if matches!(done.answer, Some(Ok(_))) && !self.model.is_tampered(owner) {
             let stands = self.model.grants[&id].taken.iter().all(Option::is_some);
@@ -407,10 +414,10 @@ impl Actors<'_> {
         }
     }
 
-    fn took_back(&mut self, owner: NodeId, done: &Done) {
+    fn took_back(&mut self, owner: NodeId, done: &Done<RevokedView>) {
         self.model.look_at_grants(self.world, owner, done.span);
-        if let Some(Ok(Answer::Revoked(view))) = &done.answer {
-            self.check_taken_back(owner, view);
+        if let Some(Ok((view, told))) = &done.answer {
+            self.check_taken_back(owner, view, told);
             self.check_said_beside(owner, view, done.span);
         }
     }
@@ -420,7 +427,7 @@ impl Actors<'_> {
         let columns = self.rng.below(4) == 0;
         let selectors = self.selectors(columns);
         self.say(|world| format!("{} takes back {} from {}", world.name(owner), named(&selectors), world.name(peer)));
-        let done = self.command(owner, Command::RevokePeer { peer: petname, selectors });
+        let done = self.command(owner, command::RevokePeer { peer: petname, selectors });
         self.took_back(owner, &done);
     }
 
@@ -430,18 +437,18 @@ impl Actors<'_> {
         self.say(|world| format!("{} asks {} for {}", world.name(vendor), world.name(peer), named(&selectors)));
         let lending =
             Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
-        self.command(vendor, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+        self.command(vendor, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
     }
 
     fn answer_ask(&mut self, person: NodeId) {
-        let done = self.command(person, Command::Asks { direction: Some(AskDirection::Incoming), page: all() });
-        let Some(Ok(Answer::Asks(asks))) = done.answer else { return };
+        let done = self.command(person, command::Asks { direction: Some(AskDirection::Incoming), page: all() });
+        let Some(Ok((asks, _))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
         let Some(ask) = self.rng.pick(&open).cloned() else { return };
         self.say(|world| format!("{} answers the ask {}", world.name(person), ask.ask));
         if self.rng.below(3) == 0 {
             let reason = (self.rng.below(2) == 0).then(|| "not this year".to_owned());
-            self.command(person, Command::DeclineAsk { ask: ask.ask, reason });
+            self.command(person, command::DeclineAsk { ask: ask.ask, reason });
             return;
         }
         let asked: Vec<Selector> = ask.selectors.into_iter().map(|(selector, _)| selector).collect();
@@ -452,18 +459,18 @@ impl Actors<'_> {
         }
         let until = (self.rng.below(3) == 0)
             .then(|| self.world.wall(person).after(self.pace * Duration::from_secs(self.rng.between(30, 20_000))));
-        let answer = Command::AnswerAsk { ask: ask.ask.clone(), only: only.clone(), until, mode: None, terms: None };
+        let answer = command::AnswerAsk { ask: ask.ask.clone(), only: only.clone(), until, mode: None, terms: None };
         let done = self.command(person, answer);
         self.gave(person, &done);
-        let Some(Ok(Answer::Granted(given))) = done.answer else { return };
+        let Some(Ok((given, _))) = done.answer else { return };
         if self.model.is_tampered(person) {
             return;
         }
         let (all, lent) = (asked.len(), if only.is_empty() { asked } else { only });
         let state = if lent.len() < all { AskState::Partly } else { AskState::Granted };
         assert_eq!((given.selectors, given.until), (lent, until.or(ask.until)), "{} is answered otherwise", ask.ask);
-        let shown = self.command(person, Command::AskDetail { ask: ask.ask.clone() }).answer;
-        if let Some(Ok(Answer::Ask { ask: shown, .. })) = shown {
+        let shown = self.command(person, command::AskDetail { ask: ask.ask.clone() }).answer;
+        if let Some(Ok(((shown, _), _))) = shown {
             assert_eq!((shown.state, shown.grant), (state, Some(given.grant)), "{} ended otherwise", ask.ask);
         }
     }
@@ -480,8 +487,8 @@ impl Actors<'_> {
             Selector::Field(path) => (path.to_string(), path),
             Selector::Column { kind, field } => {
                 let from = Some(petname.clone());
-                let list = Command::List { kind: Some(kind.clone()), record: None, from, page: all() };
-                let Some(Ok(Answer::Records(listing))) = self.command(reader, list).answer else { return };
+                let list = command::List { kind: Some(kind.clone()), record: None, from, page: all() };
+                let Some(Ok((listing, _))) = self.command(reader, list).answer else { return };
                 let Some(record) = self.rng.pick(&listing.items).map(|item| item.id.clone()) else { return };
                 let pseudonym = record.split('/').nth(1).unwrap_or_default().to_owned();
                 invariant::check_commits(self.world, self.model);
@@ -490,9 +497,9 @@ impl Actors<'_> {
             }
         };
         self.say(|world| format!("{} reads {of} of {}", world.name(reader), world.name(facts.owner)));
-        let get = Command::get(vec![path.parse().expect("a path")], Some(petname.clone()));
+        let get = command::Get::new(vec![path.parse().expect("a path")], Some(petname.clone()));
         let done = self.command(reader, get);
-        if let Some(Ok(Answer::Fields(fields))) = &done.answer {
+        if let Some(Ok((fields, _))) = &done.answer {
             self.check_read((reader, facts.owner), &petname, &of, &fields[0], done.span);
         }
     }
@@ -587,23 +594,23 @@ impl Actors<'_> {
         let reachable = |node: NodeId, world: &World| !world.nodes[node.0].addresses().is_empty();
         let (inviter, scanner) = if reachable(one, self.world) { (one, other) } else { (other, one) };
         self.say(|world| format!("{} pairs with {}", world.name(inviter), world.name(scanner)));
-        let done = self.command(inviter, Command::Invite { lifetime: Duration::from_secs(120), account: None });
-        let Some(Ok(Answer::Invited { id: invited, text, .. })) = done.answer else { return };
-        let done = self.command(scanner, Command::Accept { text, petname: None });
-        let Some(Ok(Answer::Pairing(view))) = done.answer else { return };
+        let done = self.command(inviter, command::Invite { lifetime: Duration::from_secs(120), account: None });
+        let Some(Ok(((invited, text, _), _))) = done.answer else { return };
+        let done = self.command(scanner, command::Accept { text, petname: None });
+        let Some(Ok((view, _))) = done.answer else { return };
         if view.stage != PairingStage::Comparing {
             return;
         }
         for (node, id) in [(inviter, invited), (scanner, view.id)] {
-            self.command(node, Command::Confirm { id, words: WordsAre::TheSame });
+            self.command(node, command::Confirm { id, words: WordsAre::TheSame });
         }
     }
 
     fn forget(&mut self, node: NodeId) {
         let Some((peer, petname)) = self.peer(node) else { return };
         self.say(|world| format!("{} forgets {}", world.name(node), world.name(peer)));
-        let done = self.long_job("forgetting cut off", node, Command::Forget { peer: petname });
-        self.took_back(node, &done);
+        let done = self.long_job("forgetting cut off", node, command::Forget { peer: petname });
+        self.model.look_at_grants(self.world, node, done.span);
     }
 }
 

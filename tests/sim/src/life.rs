@@ -15,7 +15,7 @@ use allod_protocol::{
     },
     sharing::grant::Ended,
     step::{
-        command::{Answer, Command, Direction, Mode, NodeKind, PeerState, Purge},
+        command::{self, Direction, Mode, NodeKind, PeerState, Purge},
         table::{Key, Table},
     },
     wire::header::Hash,
@@ -328,10 +328,10 @@ impl Life {
         for known in self.world.known_peers(node) {
             let doubts = self.world.side_of(node, &known.tag).map(|side| side.shown.doubts).unwrap_or_default();
             if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node) {
-                self.world.command(node, Command::AcceptBackup { peer: known.petname.clone() });
+                self.world.command(node, command::AcceptBackup { peer: known.petname.clone() });
             }
             if (known.state == PeerState::Restored || known.paused) && self.world.runs(node) {
-                self.world.command(node, Command::Resume { peer: known.petname });
+                self.world.command(node, command::Resume { peer: known.petname });
                 self.world.note_fault("what a restore suspended goes on");
             }
         }
@@ -442,7 +442,7 @@ impl Life {
             for known in self.world.known_peers(id) {
                 let other = self.world.named(&known.calls_itself);
                 if is_vendor(&self.world, id) && other.is_some_and(|other| is_vendor(&self.world, other)) {
-                    self.world.command(id, Command::Sync { peer: Some(known.petname) });
+                    self.world.command(id, command::Sync { peer: Some(known.petname) });
                 }
             }
         }
@@ -452,15 +452,10 @@ impl Life {
         let mut honest = self.ids();
         honest.retain(|id| !self.model.is_tampered(*id));
         for id in &honest {
-            match self.world.done(*id, Command::Verify { peer: None }) {
-                Answer::Verified(view) => {
-                    let known = self.world.known_peers(*id);
-                    let bad: Vec<_> =
-                        view.gaps.iter().filter(|(_, facts)| !self.is_of_tampered(facts, &known)).collect();
-                    assert!(bad.is_empty(), "the logs of {} do not verify: {bad:?}", self.world.name(*id));
-                }
-                other => panic!("a check: {other:?}"),
-            }
+            let view = self.world.done(*id, command::Verify { peer: None });
+            let known = self.world.known_peers(*id);
+            let bad: Vec<_> = view.gaps.iter().filter(|(_, facts)| !self.is_of_tampered(facts, &known)).collect();
+            assert!(bad.is_empty(), "the logs of {} do not verify: {bad:?}", self.world.name(*id));
             check_listings(&self.world, &self.model, *id);
             for known in self.world.known_peers(*id) {
                 let other = self.world.named(&known.calls_itself).expect("all peers are in this world");

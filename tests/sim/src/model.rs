@@ -15,7 +15,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::relationship::Relationship,
-    step::command::{Answer, Direction, Mode, PeerState},
+    step::command::{Direction, FieldView, Mode, PeerState},
     wire::header::Hash,
 };
 
@@ -145,8 +145,7 @@ impl Model {
     }
 
     /// A node answered its own side: values of others are used by that.
-    pub fn answered(&mut self, node: NodeId, answer: &Answer) {
-        let Answer::Fields(fields) = answer else { return };
+    pub fn answered(&mut self, node: NodeId, fields: &[FieldView]) {
         for grant in fields.iter().filter_map(|field| field.grant.clone()) {
             *self.handed.entry((node, grant)).or_default() += 1;
         }

@@ -15,12 +15,9 @@ use allod_protocol::{
         value::{Scalar, Value},
     },
     sharing::grant::hex,
-    step::{
-        command::{
-            Answer, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode, NodeKind,
-            Page, PairingStage, PairingView, PeerView, RevokedView, SetItem, UsedView, WordsAre,
-        },
-        task::Task,
+    step::command::{
+        self, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode, NodeKind, Outcome,
+        Page, PairingStage, PairingView, PeerView, RevokedView, SetItem, UsedView, WordsAre,
     },
 };
 
@@ -68,11 +65,11 @@ impl World {
         (person, vendor)
     }
 
-    /// What came of a command that must be answered.
+    /// What came of a command that must be answered, with who has received what it wrote.
     ///
     /// # Panics
     /// If the node stopped or said nothing.
-    pub fn outcome(&mut self, node: NodeId, command: Command) -> Result<Answer, Refusal> {
+    pub fn told<C: Command>(&mut self, node: NodeId, command: C) -> Outcome<C::Output> {
         let words = format!("{command:?}");
         match self.command(node, command) {
             Came::Answer(outcome) => outcome,
@@ -80,11 +77,11 @@ impl World {
         }
     }
 
-    /// The answer to a command that must be done.
+    /// The output of a command that must be done.
     ///
     /// # Panics
     /// If it was refused.
-    pub fn done(&mut self, node: NodeId, command: Command) -> Answer {
+    pub fn done<C: Command>(&mut self, node: NodeId, command: C) -> C::Output {
         let words = format!("{command:?}");
         match self.outcome(node, command) {
             Ok(answer) => answer,
@@ -92,12 +89,9 @@ impl World {
         }
     }
 
-    /// What came of a task.
-    pub fn task<T: Task>(&mut self, node: NodeId, task: T) -> Result<T::Output, Refusal> {
-        let Answer::Task { output, .. } = self.outcome(node, Command::Task(Box::new(task)))? else {
-            panic!("the answer to a task")
-        };
-        Ok(*output.downcast().expect("the output of this task"))
+    /// The output of a command, or why it was refused.
+    pub fn outcome<C: Command>(&mut self, node: NodeId, command: C) -> Result<C::Output, Refusal> {
+        Ok(self.told(node, command)?.0)
     }
 
     // Pairing.
@@ -114,7 +108,7 @@ impl World {
         assert_eq!(shown.stage, PairingStage::Comparing, "{:?}", shown.ended);
         assert_eq!(shown.words, scanned.words);
         for (node, id) in [(inviter, invited), (scanner, scanned.id)] {
-            self.done(node, Command::Confirm { id, words: WordsAre::TheSame });
+            self.done(node, command::Confirm { id, words: WordsAre::TheSame });
         }
         for (node, id) in [(inviter, invited), (scanner, scanned.id)] {
             let view = self.pairing(node, id, PairingStage::Waiting);
@@ -124,50 +118,36 @@ impl World {
 
     /// An open invitation: its id and text.
     pub fn invitation(&mut self, inviter: NodeId) -> (InvitationId, String) {
-        match self.done(inviter, Command::Invite { lifetime: Duration::from_secs(120), account: None }) {
-            Answer::Invited { id, text, .. } => (id, text),
-            other => panic!("an invitation: {other:?}"),
-        }
+        let (id, text, _) = self.done(inviter, command::Invite { lifetime: Duration::from_secs(120), account: None });
+        (id, text)
     }
 
     /// Accepts an invitation, and waits for the words.
     pub fn accepted(&mut self, scanner: NodeId, text: &str) -> PairingView {
-        match self.done(scanner, Command::Accept { text: text.to_owned(), petname: None }) {
-            Answer::Pairing(view) => view,
-            other => panic!("a pairing: {other:?}"),
-        }
+        self.done(scanner, command::Accept { text: text.to_owned(), petname: None })
     }
 
     /// Where a pairing stands once it is past `seen`.
     pub fn pairing(&mut self, node: NodeId, id: InvitationId, seen: PairingStage) -> PairingView {
-        match self.done(node, Command::AwaitPairing { id, seen }) {
-            Answer::Pairing(view) => view,
-            other => panic!("a pairing: {other:?}"),
-        }
+        self.done(node, command::AwaitPairing { id, seen })
     }
 
     /// What one node knows of another.
     pub fn peer(&mut self, node: NodeId, other: NodeId) -> PeerView {
         let name = self.name(other).to_owned();
-        match self.done(node, Command::Peer { name }) {
-            Answer::Peer(view) => *view,
-            answer => panic!("a peer: {answer:?}"),
-        }
+        self.done(node, command::Peer { name })
     }
 
     /// Ends a relationship.
     pub fn forget(&mut self, node: NodeId, other: NodeId) {
         let peer = self.name(other).to_owned();
-        self.done(node, Command::Forget { peer });
+        self.done(node, command::Forget { peer });
     }
 
     /// Says after a restore that what is lent to a peer goes on. Returns the grants.
     pub fn resume(&mut self, node: NodeId, other: NodeId) -> Vec<GrantView> {
         let peer = self.name(other).to_owned();
-        match self.done(node, Command::Resume { peer }) {
-            Answer::Resumed(grants) => grants,
-            other => panic!("a list of grants, not {other:?}"),
-        }
+        self.done(node, command::Resume { peer })
     }
 
     /// Stops a node, and starts it as the backup has it.
@@ -181,42 +161,37 @@ impl World {
 
     /// Writes a text. Returns its version.
     pub fn set(&mut self, node: NodeId, path: &str, text: &str) -> u64 {
-        match self.done(node, set(path, text)) {
-            Answer::Written { written, .. } => written[0].version,
-            other => panic!("a version: {other:?}"),
-        }
+        self.done(node, set(path, text))[0].version
     }
 
     /// Writes a text of a company's record, and says whom the record is about: a peer's name, `everybody` or `nobody`.
     pub fn set_about(&mut self, node: NodeId, path: &str, text: &str, whom: &str) {
-        let Command::Set { items, .. } = set(path, text) else { panic!("a command that writes") };
+        let items = set(path, text).items;
         let about = vec![(items[0].path.record.clone(), self.id_of(node, whom))];
-        self.done(node, Command::Set { items, about });
+        self.done(node, command::Set { items, about });
     }
 
     /// Types a peer's present name, so that records can be about that name.
     pub fn confirm_name(&mut self, node: NodeId, name: &str) {
-        self.done(node, Command::Rename { old: name.to_owned(), new: name.to_owned() });
+        self.done(node, command::Rename { old: name.to_owned(), new: name.to_owned() });
     }
 
     /// Says whom a company's record is about, and writes nothing else of it.
     pub fn is_about(&mut self, node: NodeId, record: &str, whom: &str) {
         let about = vec![(record.parse().expect("a record"), self.id_of(node, whom))];
-        self.done(node, Command::Set { items: Vec::new(), about });
+        self.done(node, command::Set { items: Vec::new(), about });
     }
 
     /// Removes a field or a record.
     pub fn remove(&mut self, node: NodeId, path: &str) {
-        self.done(node, Command::Remove { path: path.parse().expect("a path") });
+        self.done(node, command::Remove { path: path.parse().expect("a path") });
     }
 
     /// What a node reads of its own.
     pub fn own(&mut self, node: NodeId, path: &str) -> String {
-        let command = Command::get(vec![parsed(path)], None);
-        match self.done(node, command) {
-            Answer::Fields(fields) => text_of(&fields[0].value),
-            other => panic!("a value: {other:?}"),
-        }
+        let command = command::Get::new(vec![parsed(path)], None);
+        let fields = self.done(node, command);
+        text_of(&fields[0].value)
     }
 
     // Lending.
@@ -240,17 +215,14 @@ impl World {
     /// Lends on terms, and returns all that the command answers.
     pub fn granted(&mut self, owner: NodeId, vendor: NodeId, selectors: &[&str], terms: Terms) -> GrantedView {
         let command = self.grant_command(owner, vendor, selectors, &terms);
-        match self.done(owner, command) {
-            Answer::Granted(view) => *view,
-            other => panic!("a grant: {other:?}"),
-        }
+        self.done(owner, command)
     }
 
     /// The command that lends.
     #[must_use]
-    pub fn grant_command(&self, owner: NodeId, vendor: NodeId, selectors: &[&str], terms: &Terms) -> Command {
+    pub fn grant_command(&self, owner: NodeId, vendor: NodeId, selectors: &[&str], terms: &Terms) -> command::Grant {
         let lending = self.lending(owner, vendor, selectors, terms.mode, terms.until);
-        Command::Grant { lending, lease: terms.lease }
+        command::Grant { lending, lease: terms.lease }
     }
 
     fn lending(
@@ -285,56 +257,41 @@ impl World {
 
     /// Takes back a whole grant.
     pub fn revoke(&mut self, owner: NodeId, grant: &str) -> RevokedView {
-        match self.done(owner, Command::RevokeGrant { grant: grant.to_owned() }) {
-            Answer::Revoked(view) => view,
-            other => panic!("a revocation: {other:?}"),
-        }
+        self.done(owner, command::RevokeGrant { grant: grant.to_owned() })
     }
 
     /// Ends a grant that a node holds.
     pub fn give_back(&mut self, holder: NodeId, grant: &str) {
-        self.done(holder, Command::GiveBack { grant: grant.to_owned() });
+        self.done(holder, command::GiveBack { grant: grant.to_owned() });
     }
 
     /// Takes back some selectors, whatever grants they stand in.
     pub fn revoke_fields(&mut self, owner: NodeId, vendor: NodeId, selectors: &[&str]) -> RevokedView {
         let selectors = selectors.iter().map(|selector| selector.parse().expect("a selector")).collect();
         let peer = self.name(vendor).to_owned();
-        match self.done(owner, Command::RevokePeer { peer, selectors }) {
-            Answer::Revoked(view) => view,
-            other => panic!("a revocation: {other:?}"),
-        }
+        self.done(owner, command::RevokePeer { peer, selectors })
     }
 
     /// One grant, as a node sees it.
     pub fn grant_of(&mut self, node: NodeId, grant: &str) -> GrantView {
-        match self.done(node, Command::GrantDetail { grant: grant.to_owned() }) {
-            Answer::Grant { grant, .. } => *grant,
-            other => panic!("a grant: {other:?}"),
-        }
+        self.done(node, command::GrantDetail { grant: grant.to_owned() }).0
     }
 
     /// All grants of a node in a direction.
     pub fn grants(&mut self, node: NodeId, direction: Direction) -> Vec<GrantView> {
-        match self.done(node, Command::Grants { direction: Some(direction), peer: None, page: all() }) {
-            Answer::Grants(listing) => listing.items,
-            other => panic!("grants: {other:?}"),
-        }
+        self.done(node, command::Grants { direction: Some(direction), peer: None, page: all() }).items
     }
 
     /// What a node reads of what another lends it.
     pub fn read(&mut self, reader: NodeId, owner: NodeId, path: &str) -> Result<FieldView, Refusal> {
         let command = self.get_command(owner, path);
-        self.outcome(reader, command).map(|answer| match answer {
-            Answer::Fields(mut fields) => fields.remove(0),
-            other => panic!("a value: {other:?}"),
-        })
+        self.outcome(reader, command).map(|mut fields| fields.remove(0))
     }
 
     /// The command that reads what another lends.
     #[must_use]
-    pub fn get_command(&self, owner: NodeId, path: &str) -> Command {
-        Command::get(vec![parsed(path)], Some(self.name(owner).to_owned()))
+    pub fn get_command(&self, owner: NodeId, path: &str) -> command::Get {
+        command::Get::new(vec![parsed(path)], Some(self.name(owner).to_owned()))
     }
 
     /// The text that a node reads of what another lends it.
@@ -363,10 +320,11 @@ impl World {
     pub fn listed(&mut self, reader: NodeId, owner: NodeId, kind: &str) -> Vec<(String, Vec<String>)> {
         let from = Some(self.name(owner).to_owned());
         let kind = Some(allod_protocol::model::path::Kind::parse(kind).expect("a kind"));
-        match self.done(reader, Command::List { kind, record: None, from, page: all() }) {
-            Answer::Records(listing) => listing.items.into_iter().map(|view| (view.id, view.fields)).collect(),
-            other => panic!("records: {other:?}"),
-        }
+        self.done(reader, command::List { kind, record: None, from, page: all() })
+            .items
+            .into_iter()
+            .map(|view| (view.id, view.fields))
+            .collect()
     }
 
     /// The values of a whole column that a node reads of another, sorted.
@@ -384,39 +342,26 @@ impl World {
     /// Uses that a node knows of with another.
     pub fn used(&mut self, node: NodeId, other: NodeId) -> Vec<UsedView> {
         let peer = Some(self.name(other).to_owned());
-        match self.done(node, Command::Used { peer, page: all() }) {
-            Answer::Used(listing) => listing.items,
-            answer => panic!("uses: {answer:?}"),
-        }
+        self.done(node, command::Used { peer, page: all() }).items
     }
 
     /// Asks another for fields. Returns the ask's id.
     pub fn ask(&mut self, vendor: NodeId, person: NodeId, required: &[&str], optional: &[&str]) -> String {
         let lending = self.lending(vendor, person, required, Mode::Follow, None);
         let optional = optional.iter().map(|selector| selector.parse().expect("a selector")).collect();
-        let command = Command::Ask { lending, optional, reason: Some("to deliver order 7".to_owned()), benefit: None };
-        match self.done(vendor, command) {
-            Answer::Asked { ask, .. } => ask,
-            other => panic!("an ask: {other:?}"),
-        }
+        let command = command::Ask { lending, optional, reason: Some("to deliver order 7".to_owned()), benefit: None };
+        self.done(vendor, command)
     }
 
     /// Lends what was asked for: all of it, or only some.
     pub fn answer_ask(&mut self, person: NodeId, ask: &str, only: &[&str]) -> String {
         let only: Vec<Selector> = only.iter().map(|selector| selector.parse().expect("a selector")).collect();
-        match self.done(person, Command::AnswerAsk { ask: ask.to_owned(), only, until: None, mode: None, terms: None })
-        {
-            Answer::Granted(view) => view.grant,
-            other => panic!("a grant: {other:?}"),
-        }
+        self.done(person, command::AnswerAsk { ask: ask.to_owned(), only, until: None, mode: None, terms: None }).grant
     }
 
     /// All asks that a node knows.
     pub fn asks(&mut self, node: NodeId) -> Vec<AskView> {
-        match self.done(node, Command::Asks { direction: None, page: all() }) {
-            Answer::Asks(listing) => listing.items,
-            other => panic!("asks: {other:?}"),
-        }
+        self.done(node, command::Asks { direction: None, page: all() }).items
     }
 
     /// Checks that the logs of a node hold together.
@@ -424,23 +369,21 @@ impl World {
     /// # Panics
     /// If they do not.
     pub fn verify(&mut self, node: NodeId) {
-        match self.done(node, Command::Verify { peer: None }) {
-            Answer::Verified(view) => assert!(view.ok, "{}: {:?}", self.name(node), view.gaps),
-            other => panic!("a check: {other:?}"),
-        }
+        let view = self.done(node, command::Verify { peer: None });
+        assert!(view.ok, "{}: {:?}", self.name(node), view.gaps);
     }
 }
 
 /// The command that writes a text.
 #[must_use]
-pub fn set(path: &str, text: &str) -> Command {
+pub fn set(path: &str, text: &str) -> command::Set {
     let item = SetItem {
         path: path.parse().expect("a field path"),
         explicit: None,
         schema: None,
         input: Input::Typed(Value::text(text)),
     };
-    Command::Set { items: vec![item], about: Vec::new() }
+    command::Set { items: vec![item], about: Vec::new() }
 }
 
 /// A page that holds everything.

@@ -17,7 +17,7 @@ use allod_protocol::{
     model::id::{Exchange, Link, OutboundId},
     operations::restore,
     step::{
-        command::{Command, NodeKind, Outcome, Ticket, WatchEvent},
+        command::{Answer, AnyCommand, AnyOutput, Command, NodeKind, Outcome, Output, Ticket, WatchEvent, downcast},
         effect::Channel,
         event::Event,
         store::StoreFault,
@@ -96,11 +96,29 @@ pub enum Stopped {
     Fault(StoreFault),
 }
 
+/// A command that was given, with the way to read its answer.
+pub struct Given<T> {
+    ticket: Ticket,
+    read: fn(Answer<AnyOutput>) -> Answer<T>,
+}
+
+impl<T> Copy for Given<T> {}
+
+impl<T> Clone for Given<T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+/// Gives an answer its type back.
+pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Answer<T> {
+    downcast(answer).expect("a command is answered with its own type")
+}
+
 /// What came of a command.
 #[derive(Debug)]
-#[allow(clippy::large_enum_variant, reason = "nearly every one is an answer, and none is stored")]
-pub enum Came {
-    Answer(Outcome),
+pub enum Came<T> {
+    Answer(Outcome<T>),
     /// The node stopped before it answered: nobody knows whether it was done.
     NodeStopped,
     /// No answer in the time that callers wait.
@@ -488,7 +506,12 @@ impl World {
     // Commands.
 
     /// Gives a command and does not wait.
-    pub fn give(&mut self, id: NodeId, command: Command) -> Ticket {
+    pub fn give<C: Command>(&mut self, id: NodeId, command: C) -> Given<C::Output> {
+        Given { ticket: self.give_any(id, command.erase()).ticket, read: typed }
+    }
+
+    /// Gives one of several commands of different types.
+    pub fn give_any(&mut self, id: NodeId, command: AnyCommand) -> Given<AnyOutput> {
         self.sequence += 1;
         let ticket = Ticket(self.sequence);
         let process = self.nodes[id.0].process();
@@ -500,14 +523,14 @@ impl World {
             self.asked.insert(ticket.0, process);
             self.receive(id, Event::Command { ticket, command });
         }
-        ticket
+        Given { ticket, read: |answer| answer }
     }
 
     /// What came of a command so far.
-    pub fn came_of(&mut self, ticket: Ticket) -> Came {
+    pub fn came_of<T>(&mut self, Given { ticket, read }: Given<T>) -> Came<T> {
         if let Some(outcome) = self.answers.remove(&ticket.0) {
             self.asked.remove(&ticket.0);
-            return Came::Answer(outcome);
+            return Came::Answer(outcome.map(read));
         }
         match self.asked.get(&ticket.0) {
             Some(process) if self.is_there(*process) => Came::Nothing,
@@ -519,13 +542,13 @@ impl World {
     }
 
     /// Gives a command and waits for what comes of it, a minute at most.
-    pub fn command(&mut self, id: NodeId, command: Command) -> Came {
+    pub fn command<C: Command>(&mut self, id: NodeId, command: C) -> Came<C::Output> {
         let ticket = self.give(id, command);
         self.awaited(ticket)
     }
 
     /// Waits for what comes of a command that was given, a minute at most.
-    pub fn awaited(&mut self, ticket: Ticket) -> Came {
+    pub fn awaited<T>(&mut self, ticket: Given<T>) -> Came<T> {
         let end = self.now_us + 60_000_000;
         loop {
             match self.came_of(ticket) {

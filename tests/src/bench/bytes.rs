@@ -3,7 +3,7 @@
 //! On the wire: all that both nodes hand to the transport for one change of a 20-byte field, both ways, with the acknowledgement; TCP, IP
 //! and libp2p's encryption come on top. On the disk: the store's directory after an import of 10,000 records of ten fields of 100 bytes.
 
-use allod_protocol::step::command::Command;
+use allod_protocol::step::command::{self};
 
 use super::{
     ENGINES,
@@ -41,7 +41,7 @@ pub fn of_one_change(pair: &mut Pair) -> Wire {
     let change = |number| {
         pair.take_wire();
         let items = vec![item(path(FIELD), &prepared::text(number, 20))];
-        pair.command(Who::Person, Command::Set { items, about: Vec::new() }).expect("it is set");
+        pair.command(Who::Person, command::Set { items, about: Vec::new() }).expect("it is set");
         pair.take_wire()
     };
     (0..CHANGES).map(change).max_by_key(|wire| wire.size_bytes).expect("there are changes")

@@ -10,7 +10,7 @@ use allod_protocol::{
         path::{Path, Selector},
         value::Value,
     },
-    step::command::{Answer, Command, Delivery, Mode},
+    step::command::{self, Delivery, Mode},
 };
 use allod_store::EngineName;
 
@@ -41,7 +41,7 @@ pub fn run() {
 pub fn lent() -> Pair {
     let mut pair = prepared::with_records(1_000, VALUE_BYTES);
     let selector = Selector::Field(path(FIELD));
-    pair.command(Who::Person, Command::Set { items: vec![item(path(FIELD), "Lyon")], about: Vec::new() })
+    pair.command(Who::Person, command::Set { items: vec![item(path(FIELD), "Lyon")], about: Vec::new() })
         .expect("it is set");
     pair.command(Who::Person, grant(&petname(0), vec![selector], Mode::Follow)).expect("it is lent");
     pair
@@ -66,18 +66,16 @@ fn measure(prepared: &Pair, engine: EngineName) {
         far.forget();
         let text = prepared::text(number, VALUE_BYTES);
         let start = Instant::now();
-        let outcome = near.command(Command::Set { items: vec![item(path(FIELD), &text)], about: Vec::new() });
+        let outcome = near.command(command::Set { items: vec![item(path(FIELD), &text)], about: Vec::new() });
         told.push(start.elapsed().as_secs_f64());
         let figure = far.stamp().at - start;
-        let Ok(Answer::Written { told, .. }) = outcome else { panic!("it is set") };
+        let Ok((_, told)) = outcome else { panic!("it is set") };
         assert!(told.iter().all(|told| told.state == Delivery::Delivered), "the vendor has it");
         series.push(floor, figure, 1);
     }
     let mut vendor = far.stop(&mut near);
     let paths = vec![Path::Field(path(FIELD))];
-    let Answer::Fields(fields) = vendor.ask(Command::get(paths, Some(prepared::owner()))) else {
-        panic!("a read yields fields")
-    };
+    let fields = vendor.ask(command::Get::new(paths, Some(prepared::owner())));
     assert_eq!(fields[0].value, Value::text(prepared::text(ITERATIONS - 1, VALUE_BYTES)), "the newest arrived");
     let reached = verdict(&[(series.ratio().median, 1.5)]);
     print("W2 set until the vendor has it", engine.as_str(), &series, format_args!("goal 1.5: {reached}"));

@@ -9,7 +9,7 @@ use allod_crypto::{Domain, Padding, SecretKey, open, seal};
 use allod_protocol::{
     model::path::{Path, Selector},
     step::{
-        command::{Command, Mode},
+        command::{self, Mode},
         store::{Batch, Store},
     },
 };
@@ -78,13 +78,11 @@ fn check(vendor: &mut Node) {
     let selector: Selector = column(prepared::COLUMN);
     let page = allod_protocol::step::command::Page { limit: ROWS + 1, after: None };
     let command =
-        Command::List { kind: Some(selector.kind().clone()), record: None, from: Some(prepared::owner()), page };
-    let allod_protocol::step::command::Answer::Records(listed) = vendor.ask(command) else {
-        panic!("records are listed")
-    };
+        command::List { kind: Some(selector.kind().clone()), record: None, from: Some(prepared::owner()), page };
+    let listed = vendor.ask(command);
     assert_eq!(listed.items.len(), ROWS, "the vendor holds the column");
     let path: Path = format!("{}/amount", listed.items[0].id).parse().expect("what is listed is a path");
-    vendor.ask(Command::get(vec![path], Some(prepared::owner())));
+    vendor.ask(command::Get::new(vec![path], Some(prepared::owner())));
 }
 
 fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {

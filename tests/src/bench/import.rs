@@ -5,10 +5,7 @@
 
 use std::time::{Duration, Instant};
 
-use allod_protocol::step::{
-    command::{Answer, NodeKind},
-    effect::Effect,
-};
+use allod_protocol::step::{command::NodeKind, effect::Effect};
 use allod_store::EngineName;
 
 use super::{
@@ -43,7 +40,7 @@ fn measure(engine: EngineName) {
         sealing += start.elapsed();
         node.commit(&writes);
         let figure = start.elapsed();
-        let is_taken = |effect: &Effect| matches!(effect, Effect::Reply { outcome: Ok(Answer::Imported(_)), .. });
+        let is_taken = |effect: &Effect| matches!(effect, Effect::Reply { outcome: Ok(_), .. });
         assert!(effects.iter().any(is_taken), "{effects:?}");
         let start = Instant::now();
         raw.commit(&writes).expect("the disk takes it");

@@ -15,7 +15,7 @@ use allod_protocol::{
     engine::{Engine, Settings},
     model::time::{Now, Timestamp},
     step::{
-        command::{Answer, Command, NodeKind, Outcome, Ticket},
+        command::{Command, NodeKind, Outcome, Ticket},
         effect::{Effect, Message},
         event::Event,
         store::{Batch, Overlay, Store, View},
@@ -192,10 +192,10 @@ impl Node {
     }
 
     /// A command, as an event.
-    pub fn event_of(&mut self, command: Command) -> (Ticket, Event) {
+    pub fn event_of(&mut self, command: impl Command) -> (Ticket, Event) {
         self.next_ticket += 1;
         let ticket = Ticket(self.next_ticket);
-        (ticket, Event::Command { ticket, command })
+        (ticket, Event::Command { ticket, command: command.erase() })
     }
 
     /// Keeps what a command came to.
@@ -204,20 +204,20 @@ impl Node {
     }
 
     /// What a command came to, once it is there.
-    pub fn take_reply(&mut self, ticket: Ticket) -> Option<Outcome> {
+    pub fn take_reply<C: Command>(&mut self, ticket: Ticket) -> Option<Outcome<C::Output>> {
         let place = self.replies.iter().position(|(of, _)| *of == ticket)?;
-        Some(self.replies.swap_remove(place).1)
+        Some(self.replies.swap_remove(place).1.map(allod_sim::world::typed))
     }
 
     /// A command that needs nobody else, from the event to the answer.
-    pub fn ask(&mut self, command: Command) -> Answer {
+    pub fn ask<C: Command>(&mut self, command: C) -> C::Output {
         let (ticket, event) = self.event_of(command);
         for effect in self.step(event) {
             if let Effect::Reply { ticket, outcome } = effect {
                 self.keep_reply(ticket, outcome);
             }
         }
-        self.take_reply(ticket).expect("it needs nobody else").expect("it is allowed")
+        self.take_reply::<C>(ticket).expect("it needs nobody else").expect("it is allowed").0
     }
 
     /// Whether it has work of its own to do at once.

@@ -8,7 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_protocol::step::command::{Command, Lending, Mode};
+use allod_protocol::step::command::{self, Lending, Mode};
 use allod_store::EngineName;
 use serde_json::json;
 
@@ -40,7 +40,7 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
     let mut pair = Pair::in_memory();
     let own = [("name", "Ana Martin"), ("street", "8 rue des Glycines"), ("postcode", "69003"), ("city", "Lyon")];
     let own = own.map(|(field, value)| (format!("contact/me/{field}"), value));
-    pair.person.ask(Command::Set {
+    pair.person.ask(command::Set {
         items: own.iter().map(|(field, value)| item(path(field), value)).collect(),
         about: Vec::new(),
     });
@@ -58,9 +58,9 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
             terms: None,
         };
         let reason = Some(format!("</p><img src=x> شركة {}", "W".repeat(300)));
-        pair.command(Who::Vendor, Command::Ask { lending, optional: Vec::new(), reason, benefit: None })
+        pair.command(Who::Vendor, command::Ask { lending, optional: Vec::new(), reason, benefit: None })
             .expect("it is asked");
-        pair.person.ask(Command::Rename { old: petname(number), new: hostile_name(number) });
+        pair.person.ask(command::Rename { old: petname(number), new: hostile_name(number) });
     }
     let mut node = pair.person.moved_to(engine, &home.join("store"));
     for page in prepared::pages(records, 10, 40) {

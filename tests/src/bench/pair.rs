@@ -13,7 +13,7 @@ use allod_protocol::{
         value::Value,
     },
     step::{
-        command::{Answer, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre},
+        command::{self, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre},
         effect::{Channel, Effect},
         event::Event,
     },
@@ -87,9 +87,9 @@ pub fn purpose() -> Purpose {
 }
 
 /// `grant`, as a command.
-pub fn grant(peer: &str, selectors: Vec<Selector>, mode: Mode) -> Command {
+pub fn grant(peer: &str, selectors: Vec<Selector>, mode: Mode) -> command::Grant {
     let lending = Lending { peer: peer.to_owned(), selectors, purpose: purpose(), until: None, mode, terms: None };
-    Command::Grant { lending, lease: None }
+    command::Grant { lending, lease: None }
 }
 
 impl Pair {
@@ -128,36 +128,36 @@ impl Pair {
         // First messages are rationed by the second.
         self.let_pass(Duration::from_millis(20));
         let (ticket, event) =
-            self.vendor.event_of(Command::Invite { lifetime: Duration::from_secs(60), account: None });
+            self.vendor.event_of(command::Invite { lifetime: Duration::from_secs(60), account: None });
         self.run(Who::Vendor, event);
-        let Some(Ok(Answer::Invited { id: invited, text, .. })) = self.vendor.take_reply(ticket) else {
+        let Some(Ok(((invited, text, _), _))) = self.vendor.take_reply::<command::Invite>(ticket) else {
             panic!("an invitation is made")
         };
-        let (ticket, event) = self.person.event_of(Command::Accept { text, petname: Some(petname(n)) });
+        let (ticket, event) = self.person.event_of(command::Accept { text, petname: Some(petname(n)) });
         self.run(Who::Person, event);
-        let Some(Ok(Answer::Pairing(accepted))) = self.person.take_reply(ticket) else {
+        let Some(Ok((accepted, _))) = self.person.take_reply::<command::Accept>(ticket) else {
             panic!("an invitation is accepted")
         };
         assert_eq!(accepted.stage, PairingStage::Comparing, "the words are there to compare");
-        self.command(Who::Vendor, Command::Confirm { id: invited, words: WordsAre::TheSame }).expect("confirmed");
-        self.command(Who::Person, Command::Confirm { id: accepted.id, words: WordsAre::TheSame }).expect("confirmed");
-        let Answer::Peer(peer) = self.person.ask(Command::Peer { name: petname(n) }) else { panic!("a peer is shown") };
+        self.command(Who::Vendor, command::Confirm { id: invited, words: WordsAre::TheSame }).expect("confirmed");
+        self.command(Who::Person, command::Confirm { id: accepted.id, words: WordsAre::TheSame }).expect("confirmed");
+        let peer = self.person.ask(command::Peer { name: petname(n) });
         assert_eq!(peer.state.as_str(), "paired");
         let known_as = self.newest_customer();
         if known_as != customer(n) {
-            self.vendor.ask(Command::Rename { old: known_as, new: customer(n) });
+            self.vendor.ask(command::Rename { old: known_as, new: customer(n) });
         }
     }
 
     /// What the vendor calls whoever it met last: that peer has no name of our choosing yet.
     fn newest_customer(&mut self) -> String {
-        let Ok(Answer::Peer(peer)) = self.try_ask_vendor(Command::Peer { name: "alice".to_owned() }) else {
+        let Ok((peer, _)) = self.try_ask_vendor(command::Peer { name: "alice".to_owned() }) else {
             panic!("the vendor calls a new customer by the name that it gives itself")
         };
         peer.peer
     }
 
-    fn try_ask_vendor(&mut self, command: Command) -> Outcome {
+    fn try_ask_vendor<C: Command>(&mut self, command: C) -> Outcome<C::Output> {
         self.command(Who::Vendor, command)
     }
 
@@ -173,10 +173,10 @@ impl Pair {
     ///
     /// # Errors
     /// What it was refused for.
-    pub fn command(&mut self, who: Who, command: Command) -> Outcome {
+    pub fn command<C: Command>(&mut self, who: Who, command: C) -> Outcome<C::Output> {
         let (ticket, event) = self.node(who).event_of(command);
         self.run(who, event);
-        self.node(who).take_reply(ticket).expect("all that it can wait for has happened")
+        self.node(who).take_reply::<C>(ticket).expect("all that it can wait for has happened")
     }
 
     /// One event, and all that follows.

@@ -11,7 +11,7 @@ use allod_protocol::{
     },
     peer::relationship::{NewRelationship, Relationship, Side},
     step::{
-        command::{Command, ImportItem, Mode, NodeKind, PeerState},
+        command::{self, ImportItem, Mode, NodeKind, PeerState},
         store::Batch,
         tx::Tx,
     },
@@ -69,8 +69,8 @@ fn field_names(fields: usize) -> Vec<FieldName> {
 }
 
 /// An import, as a command.
-pub fn import(items: Vec<ImportItem>) -> Command {
-    Command::import(items, "import")
+pub fn import(items: Vec<ImportItem>) -> command::Import {
+    command::Import::new(items, "import")
 }
 
 /// A person with so many records of one field, and a vendor that met her.

@@ -16,7 +16,7 @@ use allod_protocol::{
         path::{FieldPath, Path, Selector},
     },
     step::{
-        command::{Answer, Command, Mode},
+        command::{self, Mode},
         effect::Effect,
         event::Event,
         store::Batch,
@@ -101,16 +101,18 @@ fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
     let mut events: Vec<Event> = picks
         .iter()
         .map(|pick| {
-            let command = Command::get(vec![Path::Field(paths[*pick].clone())], Some(from.clone()));
+            let command = command::Get::new(vec![Path::Field(paths[*pick].clone())], Some(from.clone()));
             vendor.event_of(command).1
         })
         .collect();
     let start = Instant::now();
     for event in events.drain(..) {
         let effects = vendor.step(event);
-        let [Effect::Reply { outcome: Ok(Answer::Fields(fields)), .. }] = effects.as_slice() else {
+        let [Effect::Reply { outcome: Ok((output, _)), .. }] = effects.as_slice() else {
             panic!("a read is answered at once with its value")
         };
+        let output: &dyn std::any::Any = &**output;
+        let fields: &Vec<command::FieldView> = output.downcast_ref().expect("a read returns fields");
         assert_eq!(fields.len(), 1);
         black_box(fields);
     }

@@ -10,7 +10,7 @@ use allod_protocol::{
     model::path::Selector,
     peer::{case::Case as _, relationship::Relationship},
     step::{
-        command::{Answer, Command, Delivery, Mode},
+        command::{self, Delivery, Mode},
         effect::Effect,
         store::Batch,
         tx::Tx,
@@ -95,9 +95,8 @@ impl Crowd {
 
 /// Lends, until the vendor holds all of it.
 fn lend(pair: &mut Pair, selectors: Vec<Selector>) -> String {
-    let answer = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)).expect("it is lent");
-    let Answer::Granted(view) = answer else { panic!("a grant is answered with what it is") };
-    assert!(view.told.iter().all(|told| told.state == Delivery::Delivered), "the vendor is there");
+    let (view, told) = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)).expect("it is lent");
+    assert!(told.iter().all(|told| told.state == Delivery::Delivered), "the vendor is there");
     view.grant
 }
 
@@ -141,12 +140,12 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
 
 fn one(person: &mut Node, number: usize, grant: &str, case: &mut Case) {
     let floor = floor(person, number);
-    let (_, event) = person.event_of(Command::RevokeGrant { grant: grant.to_owned() });
+    let (_, event) = person.event_of(command::RevokeGrant { grant: grant.to_owned() });
     let start = Instant::now();
     let (writes, effects) = person.handle(event);
     person.commit(&writes);
     let figure = start.elapsed();
-    let answered = effects.iter().any(|effect| matches!(effect, Effect::Reply { outcome: Ok(Answer::Revoked(_)), .. }));
+    let answered = effects.iter().any(|effect| matches!(effect, Effect::Reply { outcome: Ok(_), .. }));
     assert!(answered, "it is acknowledged by this commit");
     case.series.push(floor, figure, 1);
     case.rows.push(person.last_commit().count as f64);

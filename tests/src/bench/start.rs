@@ -18,7 +18,7 @@ use allod_protocol::{
     engine::Settings,
     model::path::Path as FieldOrRecord,
     step::{
-        command::{Answer, Command, NodeKind},
+        command::{self, NodeKind},
         store::Counted,
     },
 };
@@ -166,8 +166,8 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     }
     let mut node = opened(engine, home.as_ref(), vault.as_ref());
     let wanted = path(&format!("{}/field3", prepared::record(RECORDS / 2)));
-    let get = Command::get(vec![FieldOrRecord::Field(wanted)], None);
-    let Answer::Fields(fields) = node.ask(get) else { return Err("a read yields fields".to_owned()) };
+    let get = command::Get::new(vec![FieldOrRecord::Field(wanted)], None);
+    let fields = node.ask(get);
     assert_eq!(fields.len(), 1);
     println!("read");
     if then == STOP {
@@ -177,7 +177,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     loop {
         for number in 0..RECORDS {
             let field = path(&format!("{}/field4", prepared::record(number)));
-            node.ask(Command::Set { items: vec![item(field, "changed")], about: Vec::new() });
+            node.ask(command::Set { items: vec![item(field, "changed")], about: Vec::new() });
             println!("written");
         }
     }

@@ -150,20 +150,20 @@ impl End {
     }
 
     /// A command, and all messages until its answer is there and nothing of ours waits for the other side.
-    pub fn command(&mut self, command: Command) -> Outcome {
+    pub fn command<C: Command>(&mut self, command: C) -> Outcome<C::Output> {
         let (ticket, event) = self.node.event_of(command);
         self.step(event);
-        self.answer_to(ticket)
+        self.answer_to::<C>(ticket)
     }
 
-    fn answer_to(&mut self, ticket: Ticket) -> Outcome {
+    fn answer_to<C: Command>(&mut self, ticket: Ticket) -> Outcome<C::Output> {
         loop {
             if self.waiting.is_empty() {
                 if self.node.is_restless() {
                     self.step(Event::Tick);
                     continue;
                 }
-                if let Some(outcome) = self.node.take_reply(ticket) {
+                if let Some(outcome) = self.node.take_reply::<C>(ticket) {
                     return outcome;
                 }
             }

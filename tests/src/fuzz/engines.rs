@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use allod_protocol::step::{
-    command::{Answer, Command, Mode},
+    command::{self, Mode},
     effect::Channel,
 };
 use allod_sim::{
@@ -84,7 +84,7 @@ impl Play {
         let command = self.world.grant_command(self.person, self.vendor, &[LENT], &terms);
         self.last = None;
         match self.world.command(self.person, command) {
-            Came::Answer(Ok(Answer::Granted(view))) => self.grant = Some(view.grant),
+            Came::Answer(Ok((view, _))) => self.grant = Some(view.grant),
             Came::Answer(_) => {}
             Came::NodeStopped | Came::Nothing => self.unsure = true,
         }
@@ -92,13 +92,15 @@ impl Play {
 
     fn take_back(&mut self, what: u8) {
         let peer = self.world.name(self.vendor).to_owned();
-        let all = Command::RevokePeer { peer, selectors: vec![LENT.parse().expect("a selector")] };
-        let command = match self.grant.take() {
-            Some(grant) if what & 0x10 == 0 && !self.unsure => Command::RevokeGrant { grant },
+        let all = command::RevokePeer { peer, selectors: vec![LENT.parse().expect("a selector")] };
+        let came = match self.grant.take() {
+            Some(grant) if what & 0x10 == 0 && !self.unsure => {
+                self.world.command(self.person, command::RevokeGrant { grant })
+            }
             None if !self.unsure => return,
-            _ => all,
+            _ => self.world.command(self.person, all),
         };
-        match self.world.command(self.person, command) {
+        match came {
             Came::Answer(Ok(_)) => {
                 self.unsure = false;
                 self.last = Some(self.changes);
@@ -110,7 +112,7 @@ impl Play {
     fn read(&mut self) {
         for path in [LENT, KEPT] {
             let command = self.world.get_command(self.person, path);
-            let Came::Answer(Ok(Answer::Fields(fields))) = self.world.command(self.vendor, command) else { continue };
+            let Came::Answer(Ok((fields, _))) = self.world.command(self.vendor, command) else { continue };
             for field in fields {
                 let text = text_of(&field.value);
                 assert_ne!(path, KEPT, "what was never lent is read: {text}");
@@ -121,7 +123,7 @@ impl Play {
     }
 
     fn verify(&mut self, node: NodeId) {
-        if let Came::Answer(Ok(Answer::Verified(view))) = self.world.command(node, Command::Verify { peer: None }) {
+        if let Came::Answer(Ok((view, _))) = self.world.command(node, command::Verify { peer: None }) {
             assert!(view.ok, "the logs of {} do not hold together: {:?}", self.world.name(node), view.gaps);
         }
     }
@@ -132,7 +134,7 @@ impl Play {
             0 => self.lend(what),
             1 => self.take_back(what),
             2 if what & 0x10 != 0 => {
-                let command = Command::Remove { path: LENT.parse().expect("a path") };
+                let command = command::Remove { path: LENT.parse().expect("a path") };
                 let _ = self.world.command(self.person, command);
             }
             2 => {

@@ -4,7 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_protocol::{
     peer::relationship::Relationship,
-    step::{command::Command, table::Key, tx::Tx},
+    step::{
+        command::{self},
+        table::Key,
+        tx::Tx,
+    },
 };
 use allod_sim::{World, network::NodeId};
 
@@ -56,7 +60,7 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
         let owner_before = world.nodes[alice.0].disk.rows().clone();
         let vendors_before: Vec<Rows> = all.iter().map(|vendor| world.nodes[vendor.0].disk.rows().clone()).collect();
 
-        world.done(alice, Command::RevokeGrant { grant: grant.clone() });
+        world.done(alice, command::RevokeGrant { grant: grant.clone() });
         let at_the_answer = changed(&owner_before, world.nodes[alice.0].disk.rows());
         let bytes: usize = at_the_answer.iter().map(|(key, value)| key.len() + value.len()).sum();
         for (vendor, before) in all.iter().zip(&vendors_before) {

@@ -7,7 +7,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::Code,
     step::{
-        command::{Answer, Command, GrantState, Purge},
+        command::{self, GrantState, Purge},
         table::Table,
     },
 };
@@ -35,8 +35,8 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
     let (mut world, alice, shop, grant) = lent(6_000);
     let victim = if victim_is_owner { alice } else { shop };
     world.crash_after(victim, boundary);
-    let came = world.command(alice, Command::RevokeGrant { grant: grant.clone() });
-    let acknowledged = matches!(came, Came::Answer(Ok(Answer::Revoked(_))));
+    let came = world.command(alice, command::RevokeGrant { grant: grant.clone() });
+    let acknowledged = matches!(came, Came::Answer(Ok(_)));
     assert!(acknowledged || victim_is_owner, "boundary {boundary}: {came:?}");
     world.run_for(Duration::from_secs(30));
     let crashed = world.stops.contains(&(victim, Stopped::Crashed));
@@ -99,7 +99,7 @@ fn a_disk_that_refuses_the_revocation_leaves_it_unanswered() {
     for refused in [Refused::Full, Refused::FailedAndLost, Refused::FailedAndKept] {
         let (mut world, alice, shop, grant) = lent(6_100);
         world.nodes[alice.0].disk.refuse_next(refused);
-        let came = world.command(alice, Command::RevokeGrant { grant: grant.clone() });
+        let came = world.command(alice, command::RevokeGrant { grant: grant.clone() });
         assert!(matches!(came, Came::NodeStopped), "{refused:?}: {came:?}");
         world.start(alice);
         world.run_for(Duration::from_secs(400));

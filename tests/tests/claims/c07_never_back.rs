@@ -11,7 +11,7 @@ use allod_protocol::{
         relationship::Relationship,
     },
     step::{
-        command::{Command, GrantState, PeerState},
+        command::{self, GrantState, PeerState},
         table::{Key, Table},
         tx::{Misbehaviour, StepError, Tx},
     },
@@ -221,7 +221,7 @@ fn an_owner_set_back_to_before_a_revocation_brings_nothing_back() {
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     // Taking back works all the same.
-    world.done(alice, Command::RevokeGrant { grant });
+    world.done(alice, command::RevokeGrant { grant });
 }
 
 #[test]

@@ -112,9 +112,9 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
         }
     }
     for vendor in vendors {
-        world.task(vendor, Sets::Accept(vec![TERMS.to_owned()])).expect("it is a company");
+        world.outcome(vendor, Sets::Accept(vec![TERMS.to_owned()])).expect("it is a company");
         let peer = world.name(vendor).to_owned();
-        world.task(person, Propose { peer, terms: TERMS.to_owned(), until: None }).expect("they are paired");
+        world.outcome(person, Propose { peer, terms: TERMS.to_owned(), until: None }).expect("they are paired");
         world.run_for(Duration::from_millis(20_700));
     }
     // Values' times travel in whole seconds: the same ones in both worlds.

@@ -14,7 +14,7 @@ use allod_platform::{
 use allod_protocol::{
     model::refusal::{Code, Fact},
     step::{
-        command::{Answer, Command, Concern, PeerState, PeerView},
+        command::{self, Concern, PeerState, PeerView},
         store::StoreFault,
     },
 };
@@ -62,10 +62,7 @@ impl Check {
 
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
-    let peers = match node.engine().ask(Command::Peers).await {
-        Ok(Answer::Peers(peers)) => Some(peers),
-        _ => None,
-    };
+    let peers = node.engine().run(command::Peers {}).await.ok().map(|(peers, _)| peers);
     let known = peers.as_deref().unwrap_or_default();
     let (bound, kind) = (node.listening(), node.settings().kind);
     // A company is never advised to take a port other than the one that it has, or had.
@@ -199,16 +196,13 @@ fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
 
 async fn logs(node: &Node) -> Check {
     const NAME: &str = "logs";
-    match node.engine().ask(Command::Verify { peer: None }).await {
-        Ok(Answer::Verified(verified)) if verified.ok => {
-            Check::ok(NAME, "doctor-logs-ok").number("entries", verified.entries)
-        }
-        Ok(Answer::Verified(verified)) => Check::bad(NAME, "doctor-logs-gaps")
+    match node.engine().run(command::Verify { peer: None }).await {
+        Ok((verified, _)) if verified.ok => Check::ok(NAME, "doctor-logs-ok").number("entries", verified.entries),
+        Ok((verified, _)) => Check::bad(NAME, "doctor-logs-gaps")
             .number("entries", verified.entries)
             .number("gaps", verified.gaps.len() as u64),
         Err(failure) if failure.code == Code::Locked => Check::bad(NAME, "doctor-logs-locked"),
         Err(failure) => Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
-        Ok(_) => Check::bad(NAME, "doctor-logs-failed").text("detail", "node-internal"),
     }
 }
 

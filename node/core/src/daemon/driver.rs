@@ -30,7 +30,7 @@ use allod_protocol::{
     engine::Step,
     model::refusal::Refusal,
     step::{
-        command::{Answer, Command, Ticket},
+        command::{Answer, AnyCommand, AnyOutput, Ticket},
         effect::{Effect, Message},
         event::Event,
         store::{Batch, Counted, Overlay, Store, StoreFault, View},
@@ -171,7 +171,7 @@ struct Running {
     driver: Driver,
     orders: mpsc::Receiver<Order>,
     runtime: Handle,
-    tickets: HashMap<Ticket, Reply<Answer>>,
+    tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,
     /// Alternates between orders and network events, so that neither starves the other.
     orders_first: bool,
@@ -279,7 +279,7 @@ impl Running {
         Ok(())
     }
 
-    fn ticketed(&mut self, command: Command, told: Reply<Answer>) -> Option<Event> {
+    fn ticketed(&mut self, command: AnyCommand, told: Reply<Answer<AnyOutput>>) -> Option<Event> {
         // Callers that disconnected, such as expired long polls, are dropped before a new one is refused.
         if self.tickets.len() >= TICKETS_MAX {
             self.tickets.retain(|_, told| !told.is_closed());

@@ -27,8 +27,8 @@ use allod_protocol::{
     },
     step::{
         command::{
-            Answer, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView, Ticket,
-            VerifiedView, WatchEvent, WrittenView,
+            self, AnyCommand, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView,
+            Ticket, VerifiedView, WatchEvent, WrittenView,
         },
         effect::{Effect, Message},
         event::Event,
@@ -60,7 +60,7 @@ impl Script {
     }
 }
 
-/// Plays the engine: `Set` writes a row a field and tells watchers, a few others answer, the rest is `Done`.
+/// Plays the engine: `Set` writes a row a field and tells watchers, a few others answer, the rest return `()`.
 pub struct Puppet {
     script: Arc<Script>,
     vault: Vault,
@@ -81,9 +81,9 @@ impl Puppet {
         Self { script, vault, writes: 0, waiting: Vec::new() }
     }
 
-    fn command(&mut self, ticket: Ticket, command: Command, now: Now, step: &mut Step) {
+    fn command(&mut self, ticket: Ticket, command: AnyCommand, now: Now, step: &mut Step) {
         let outcome = match command {
-            Command::Set { items, .. } => {
+            AnyCommand::Set { items, .. } => {
                 let mut written = Vec::new();
                 for item in items {
                     self.writes += 1;
@@ -103,9 +103,9 @@ impl Puppet {
                     step.changed.push(RecordChange::Record(item.path.record.clone()));
                     written.push(WrittenView { path: item.path, version: self.writes });
                 }
-                Ok(Answer::Written { written, told: Vec::new() })
+                Ok(command::Set::output(written))
             }
-            Command::Status => Ok(Answer::Status(Box::new(StatusView {
+            AnyCommand::Status { .. } => Ok(command::Status::output(StatusView {
                 name: "alice".to_owned(),
                 kind: NodeKind::Person,
                 peers_paired: self.script.peers.lock().unwrap().len() as u64,
@@ -117,39 +117,40 @@ impl Puppet {
                 due: 0,
                 older_than: Vec::new(),
                 addresses: Vec::new(),
-            }))),
-            Command::Import(page) => {
+            })),
+            AnyCommand::Import { page, .. } => {
                 let records = page.items.len() as u64;
                 let counts = ImportCounts { records, new: records, ..ImportCounts::default() };
-                Ok(Answer::Imported(ImportedView { counts, ..ImportedView::default() }))
+                Ok(command::Import::output(ImportedView { counts, ..ImportedView::default() }))
             }
-            Command::Verify { .. } => {
+            AnyCommand::Verify { .. } => {
                 let gaps: Vec<_> = self.script.gap.lock().unwrap().iter().map(|gap| (*gap, Vec::new())).collect();
-                Ok(Answer::Verified(VerifiedView { ok: gaps.is_empty(), entries: 0, gaps, heads: Vec::new() }))
+                Ok(command::Verify::output(VerifiedView { ok: gaps.is_empty(), entries: 0, gaps, heads: Vec::new() }))
             }
-            Command::Peers => Ok(Answer::Peers(self.script.peers.lock().unwrap().clone())),
-            Command::List { .. } => Ok(Answer::Records(Listing { items: Vec::new(), next: None })),
-            Command::Peer { name } => Err(Refusal::NoPeer { name, nearest: String::new() }),
-            Command::Sync { .. } => {
+            AnyCommand::Get { .. } => Ok(command::Get::output(Vec::new())),
+            AnyCommand::Peers { .. } => Ok(command::Peers::output(self.script.peers.lock().unwrap().clone())),
+            AnyCommand::List { .. } => Ok(command::List::output(Listing { items: Vec::new(), next: None })),
+            AnyCommand::Peer { name, .. } => Err(Refusal::NoPeer { name, nearest: String::new() }),
+            AnyCommand::Sync { .. } => {
                 step.effects.push(Effect::Dial {
                     outbound_id: OutboundId(5),
                     addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()],
                 });
-                Ok(Answer::Done)
+                Ok(command::Sync::output(Vec::new()))
             }
-            Command::Remove { .. } => {
+            AnyCommand::Remove { .. } => {
                 self.vault.begin_rotation(1, &mut rng()).expect("one rotation a test");
                 step.effects.push(Effect::ReplaceVault);
-                Ok(Answer::Removed { removed: 1, told: Vec::new() })
+                Ok(command::Remove::output(1))
             }
-            Command::AwaitPairing { .. } => {
+            AnyCommand::AwaitPairing { .. } => {
                 self.waiting.push(ticket);
                 return;
             }
-            Command::CancelInvitations => panic!("a step that fails"),
-            _ => Ok(Answer::Done),
+            AnyCommand::CancelInvitations { .. } => panic!("a step that fails"),
+            _ => Ok(command::Rename::output(())),
         };
-        step.effects.push(Effect::Reply { ticket, outcome });
+        step.effects.push(Effect::Reply { ticket, outcome: outcome.map(|output| (output, Vec::new())) });
     }
 }
 

@@ -5,7 +5,7 @@ use std::fs::File;
 use allod_protocol::{
     model::refusal::Refusal,
     step::{
-        command::{Answer, Command},
+        command::{Answer, AnyCommand, AnyOutput, Command, downcast},
         store::StoreFault,
     },
 };
@@ -27,7 +27,7 @@ pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
 /// A request to the engine's thread.
 pub enum Order {
     /// Hands a command to the engine.
-    Command { command: Command, told: Reply<Answer> },
+    Command { command: AnyCommand, told: Reply<Answer<AnyOutput>> },
     /// Drops the engine with its keys and closes all links.
     Lock { done: Reply<()> },
     /// Starts an engine, unless one runs.
@@ -58,13 +58,14 @@ pub struct EngineHandle(pub(super) mpsc::Sender<Order>);
 
 impl EngineHandle {
     /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
-    pub async fn ask(&self, command: Command) -> Result<Answer, Failure> {
+    pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         let (told, answer) = oneshot::channel();
-        self.0.try_send(Order::Command { command, told }).map_err(|error| match error {
+        self.0.try_send(Order::Command { command: command.erase(), told }).map_err(|error| match error {
             TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
             TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
         })?;
-        answer.await.unwrap_or_else(|_| Err(NodeRefusal::Stopping {}.into()))
+        let answer = answer.await.map_err(|_| NodeRefusal::Stopping {})??;
+        Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
     }
 
     /// Locks the node, and returns when the keys are wiped.

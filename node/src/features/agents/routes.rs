@@ -9,11 +9,8 @@ use allod_core::{
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, refusal::Refusal},
-    sharing::{
-        agent,
-        agent::{AgentCommand, AgentId},
-    },
-    step::command::{Answer, AskView, Command},
+    sharing::{agent, agent::AgentId},
+    step::command::{self, AskView},
 };
 use axum::{Extension, Json};
 use serde::{Deserialize, Serialize};
@@ -131,7 +128,7 @@ pub async fn asking(api: &Api, ask: &AskView) -> Result<Option<AgentAskJson>, Fa
 pub async fn check_answer(api: &Api, ask: &str, proved: Option<Extension<Proved>>) -> Result<(), Failure> {
     if proved.is_none()
         && api.node().gate().is_closed()
-        && let Answer::Ask { ask, .. } = api.ask(Command::AskDetail { ask: ask.to_owned() }).await?
+        && let ((ask, _), _) = api.run(command::AskDetail { ask: ask.to_owned() }).await?
         && asking(api, &ask).await?.is_some()
     {
         return Err(NodeRefusal::AgentGate {}.into());
@@ -163,7 +160,7 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, Body(request): B
         return Err(NodeRefusal::AgentGate {}.into());
     }
     let company = Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
-    api.ask(Command::Agent(AgentCommand::Add { name: name.clone(), company })).await?;
+    api.run(command::AddAgent { name: name.clone(), company }).await?;
     api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).remove(&AgentId::of(&name));
     sockets::update(&api)?;
     Ok(Json(named(&api, &name).await?))
@@ -172,7 +169,7 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, Body(request): B
 /// Ends all that an assistant has, and disconnects it. The list of what it read stays.
 #[utoipa::path(post, path = "/v1/agents/{name}/remove", responses((status = 200, body = DoneJson)))]
 async fn agent_remove(api: Api, PathPart(name): PathPart) -> Reply<DoneJson> {
-    api.ask(Command::Forget { peer: named(&api, &name).await?.id }).await?;
+    api.run(command::Forget { peer: named(&api, &name).await?.id }).await?;
     sockets::update(&api)?;
     Ok(Json(DoneJson::done()))
 }

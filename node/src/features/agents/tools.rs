@@ -18,8 +18,8 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::Code,
     },
-    sharing::agent::{AgentCommand, AgentId, Borrowed, Loan, PERSON},
-    step::command::{Answer, AskState, AskView, Command, Lending, Mode, Why},
+    sharing::agent::{AgentId, Borrowed, Loan, PERSON},
+    step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
 };
 use axum::{
     Extension, Json, Router,
@@ -162,15 +162,8 @@ async fn call(
 }
 
 impl Caller {
-    async fn run(&self, command: Command) -> Result<Answer, Failure> {
-        self.api.ask(Command::Agent(AgentCommand::As(self.id, Box::new(command)))).await
-    }
-
-    async fn borrowed(&self) -> Result<(Vec<AskView>, Vec<Loan>), Denied> {
-        let Answer::Task { output, .. } = self.run(Command::Task(Box::new(Borrowed))).await? else {
-            return Err(FAILED);
-        };
-        Ok(*output.downcast().map_err(|_| FAILED)?)
+    async fn run<C: Command>(&self, command: C) -> Result<C::Output, Failure> {
+        Ok(self.api.run(command::AsAgent(self.id, command)).await?.0)
     }
 
     async fn ask(&self, ask: Ask) -> Result<Value, Denied> {
@@ -187,19 +180,19 @@ impl Caller {
             mode: Mode::Reference,
             terms: None,
         };
-        let (asks, _) = self.borrowed().await?;
+        let (asks, _) = self.run(Borrowed).await?;
         if asks.get(ASKS_PER_HOUR - 1).is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
             return Err(TOO_MANY);
         }
-        let command = Command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
-        let Answer::Asked { ask, .. } = self.run(command).await? else { return Err(FAILED) };
+        let command = command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
+        let ask = self.run(command).await?;
         Ok(
             json!({ "ask": ask, "next": "Tell the person that a question waits in Allod. They answer there, not in this chat. Then call lent." }),
         )
     }
 
     async fn lent(&self) -> Result<Value, Denied> {
-        let (asks, loans) = self.borrowed().await?;
+        let (asks, loans) = self.run(Borrowed).await?;
         let asks = asks.iter().enumerate().filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
         let asks = asks.map(|(_, ask)| json!({ "ask": ask.ask, "state": ask.state.as_str() }));
         let fields = loans.iter().map(|loan| json!({ "field": loan.field, "purpose": loan.purpose.as_str(), "until": loan.until.map(known_time) }));
@@ -207,7 +200,7 @@ impl Caller {
     }
 
     async fn read(&self, read: Read) -> Result<Value, Denied> {
-        let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.borrowed().await?);
+        let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
         // The engine refuses what is not lent before any other field counts as read.
         paths.sort_by_key(|path| loan(path).is_some());
@@ -220,11 +213,11 @@ impl Caller {
                 Why { purpose: Some(loan.purpose.clone()), reason }
             });
             let paths = vec![Path::Field(path)];
-            let get = Command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
-            let Answer::Fields(fields) = self.run(get).await? else { return Err(FAILED) };
+            let get = command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
+            let fields = self.run(get).await?;
             // The source itself names a file or a company, which was not lent.
-            let own = self.api.ask(Command::get(paths, None)).await?;
-            let is_typed = matches!(own, Answer::Fields(own) if own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED));
+            let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
+            let is_typed = own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED);
             values.extend(fields.iter().map(|field| {
                 let (value, source) =
                     (handed(&allod_formats::json::to_json(&field.value)), if is_typed { "typed" } else { "imported" });
@@ -235,7 +228,7 @@ impl Caller {
     }
 
     async fn give_back(&self, give_back: GiveBack) -> Result<Value, Denied> {
-        let (mut asks, loans) = self.borrowed().await?;
+        let (mut asks, loans) = self.run(Borrowed).await?;
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
             asks.retain(|ask| ask.ask.starts_with(&id));
             if asks.len() > 1 {
@@ -247,8 +240,10 @@ impl Caller {
         let mut fields = BTreeSet::new();
         for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
             fields.extend(loans.iter().filter(|loan| ask.grant.as_ref() == Some(&loan.grant)).map(|loan| &loan.field));
-            self.run(ask.grant.map_or(Command::WithdrawAsk { ask: ask.ask }, |grant| Command::GiveBack { grant }))
-                .await?;
+            match ask.grant {
+                Some(grant) => self.run(command::GiveBack { grant }).await?,
+                None => self.run(command::WithdrawAsk { ask: ask.ask }).await?,
+            }
         }
         Ok(json!({ "given_back": fields }))
     }

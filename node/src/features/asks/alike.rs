@@ -10,12 +10,12 @@ use allod_protocol::{
         schema::Schema,
     },
     record::SOURCE_TYPED,
-    step::command::{Answer, AskDirection, AskState, AskView, Command, FieldView, Page},
+    step::command::{self, AskDirection, AskState, AskView, FieldView, Page},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Api, answered};
+use crate::api::Api;
 
 /// Records that are looked through at once, and how often.
 const PAGE: usize = 500;
@@ -57,7 +57,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
         if candidates.is_empty() {
             continue;
         }
-        answered!(Answer::Fields(fields) = api.ask(Command::get(candidates, None)).await?);
+        let (fields, _) = api.run(command::Get::new(candidates, None)).await?;
         let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
         let typed = fields.iter().filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
         let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
@@ -83,8 +83,8 @@ async fn candidates(api: &Api, wanted: &FieldPath) -> Result<Vec<Path>, Failure>
     let mut after = None;
     for _ in 0..PAGES_MAX {
         let page = Page { limit: PAGE, after };
-        let list = Command::List { kind: Some(kind.clone()), record: None, from: None, page };
-        answered!(Answer::Records(listing) = api.ask(list).await?);
+        let list = command::List { kind: Some(kind.clone()), record: None, from: None, page };
+        let (listing, _) = api.run(list).await?;
         for record in listing.items.iter().filter(|record| !record.fields.iter().any(|field| field == CARD)) {
             let paths =
                 record.fields.iter().filter_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>().ok());

@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     sharing::terms::choice::Loan,
-    step::command::{Answer, AskDirection, AskState, AskView, Command, Delivery, Lending},
+    step::command::{self, AskDirection, AskState, AskView, Delivery, Lending},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use super::alike::{self, AlikeJson};
 use crate::{
     api::{
-        Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
+        Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter,
         input::{read_mode, read_purpose, selectors},
         known_time, read_time, routes, time,
     },
@@ -171,9 +171,10 @@ async fn ask(api: Api, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
         terms: request.terms,
     };
     let optional = selectors(&request.optional)?;
-    let command = Command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
-    answered!(Answer::Asked { ask, state } = api.ask(command).await?);
-    Ok(Json(AskedJson { ask, state: if state == Delivery::Delivered { "sent" } else { "queued" }.into() }))
+    let command = command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
+    let (ask, told) = api.run(command).await?;
+    let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
+    Ok(Json(AskedJson { ask, state: if is_sent { "sent" } else { "queued" }.into() }))
 }
 
 /// Asks both ways.
@@ -182,14 +183,14 @@ async fn ask(api: Api, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
 async fn asks(api: Api, parameters: Parameters) -> Reply<Items<AskJson>> {
     let direction = parameters.word("direction", &[("in", AskDirection::Incoming), ("out", AskDirection::Outgoing)])?;
     let page = parameters.page()?;
-    answered!(Answer::Asks(listing) = api.ask(Command::Asks { direction, page }).await?);
+    let (listing, _) = api.run(command::Asks { direction, page }).await?;
     Ok(Json(Items::of(listing)))
 }
 
 /// One ask, with the exact values that would leave.
 #[utoipa::path(get, path = "/v1/asks/{id}", operation_id = "ask_detail", responses((status = 200, body = AskDetailJson)))]
 async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
-    answered!(Answer::Ask { ask, values } = api.ask(Command::AskDetail { ask: id }).await?);
+    let ((ask, values), _) = api.run(command::AskDetail { ask: id }).await?;
     let flags = AskFlagJson::of(api.run(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?.0);
     let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
     let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
@@ -199,7 +200,7 @@ async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
     if agent.is_some() {
         values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
     }
-    Ok(Json(AskDetailJson { ask: (*ask).into(), values, flags, under, alike, agent }))
+    Ok(Json(AskDetailJson { ask: ask.into(), values, flags, under, alike, agent }))
 }
 
 /// Lends what was asked, or a part of it.
@@ -216,7 +217,7 @@ async fn answer(
     let only = match request.only {
         Some(only) => selectors(&only)?,
         None => {
-            answered!(Answer::Ask { ask, .. } = api.ask(Command::AskDetail { ask: id.clone() }).await?);
+            let ((ask, _), _) = api.run(command::AskDetail { ask: id.clone() }).await?;
             ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
         }
     };
@@ -225,20 +226,20 @@ async fn answer(
         return Err(bad_parameter("only", "names nothing").into());
     }
     let command =
-        || Command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
+        || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
     granted(terms::routes::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?)
 }
 
 /// Does not lend.
 #[utoipa::path(post, path = "/v1/asks/{id}/decline", request_body = DeclineRequest, responses((status = 200, body = DoneJson)))]
 async fn decline(api: Api, PathPart(id): PathPart, Body(request): Body<DeclineRequest>) -> Reply<DoneJson> {
-    api.ask(Command::DeclineAsk { ask: id, reason: request.reason }).await?;
+    api.run(command::DeclineAsk { ask: id, reason: request.reason }).await?;
     Ok(Json(DoneJson::done()))
 }
 
 /// Takes our own ask back.
 #[utoipa::path(post, path = "/v1/asks/{id}/withdraw", responses((status = 200, body = DoneJson)))]
 async fn withdraw(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
-    api.ask(Command::WithdrawAsk { ask: id }).await?;
+    api.run(command::WithdrawAsk { ask: id }).await?;
     Ok(Json(DoneJson::done()))
 }

@@ -6,7 +6,7 @@ use allod_core::{
     daemon::{limits::PAGE_MAX, node::blocking},
     failure::NodeRefusal,
 };
-use allod_protocol::step::command::{Answer, Command, Page};
+use allod_protocol::step::command::{self, Page};
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -16,7 +16,7 @@ use super::{
     given_up::{GivenUp, Note},
     watcher,
 };
-use crate::api::{Api, Body, Items, Reply, Routes, answered, known_time, routes};
+use crate::api::{Api, Body, Items, Reply, Routes, known_time, routes};
 
 pub fn routes() -> Routes {
     routes!("records", [collect_list, collect_add, collect_remove, collect_retry])
@@ -70,7 +70,7 @@ async fn collect_list(api: Api) -> Reply<Items<CollectedJson>> {
     }
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
         let page = Page { limit: PAGE_MAX, after: None };
-        answered!(Answer::Imports(imports) = api.ask(Command::Imports { page }).await?);
+        let (imports, _) = api.run(command::Imports { page }).await?;
         let is_imported = |waiting: &Waiting| {
             let mut later =
                 imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);

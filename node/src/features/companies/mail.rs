@@ -9,7 +9,7 @@ use allod_protocol::{
         path::{FieldName, RecordId, RecordPath},
         value::{Scalar, Value},
     },
-    step::command::{Answer, Command, ImportItem},
+    step::command::{self, ImportItem},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
@@ -56,8 +56,8 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
     let removed: HashSet<&str> = stored.iter().flat_map(Stored::removed).collect();
     let known: HashMap<_, _> =
         stored.iter().filter_map(Stored::sender).map(|known| (known.sender.clone(), known)).collect();
-    let own = match api.ask(Command::get(vec![path("contact/me/email")?], None)).await {
-        Ok(Answer::Fields(fields)) => fields.first().map(|field| field.value.to_string().to_lowercase()),
+    let own = match api.run(command::Get::new(vec![path("contact/me/email")?], None)).await {
+        Ok((fields, _)) => fields.first().map(|field| field.value.to_string().to_lowercase()),
         _ => None,
     };
     let (mut items, mut unchanged) = (Vec::new(), 0);

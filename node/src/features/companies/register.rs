@@ -15,12 +15,12 @@ use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::import::mail::{Sender, is_filler, key, label};
 use allod_protocol::{
     model::path::RecordPath,
-    step::command::{Answer, Command, NodeKind, PeerState, PeerView},
+    step::command::{self, NodeKind, PeerState, PeerView},
 };
 
 pub use self::entry::{Entry, ID_PREFIX, Merge};
 use super::{paid::PaidJson, stored::Stored};
-use crate::api::{Api, answered};
+use crate::api::Api;
 
 /// All that the register is made of.
 #[derive(Clone)]
@@ -45,7 +45,7 @@ impl Sources {
     }
 
     async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
-        answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+        let (peers, _) = api.run(command::Peers {}).await?;
         Ok(Self { peers, ..self })
     }
 
@@ -79,9 +79,9 @@ impl Register {
     pub async fn find(api: &Api, who: &str) -> Result<Entry, Failure> {
         let sources = Sources::without_peers(api).await?;
         if sources.is_empty()
-            && let Ok(Answer::Peer(peer)) = api.ask(Command::Peer { name: who.to_owned() }).await
+            && let Ok((peer, _)) = api.run(command::Peer { name: who.to_owned() }).await
         {
-            return Self::join(Sources { peers: vec![*peer], ..sources }).take(who);
+            return Self::join(Sources { peers: vec![peer], ..sources }).take(who);
         }
         Self::join(sources.with_peers(api).await?).take(who)
     }

@@ -17,12 +17,12 @@ use allod_protocol::{
         path::{Path, RecordPath},
         value::{Scalar, Value},
     },
-    step::command::{Answer, Command, Input, Page, SetItem},
+    step::command::{self, Input, Page, SetItem},
 };
 use serde_json::{Map, Value as Json};
 
 use crate::api::{
-    Api, answered,
+    Api,
     input::{field_path, read_kind},
 };
 
@@ -37,8 +37,8 @@ impl Stored {
     pub async fn all(api: &Api, kind: &str) -> Result<Vec<Self>, Failure> {
         let (mut all, mut after) = (Vec::new(), None);
         loop {
-            let command = Command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
-            answered!(Answer::Exported(listing) = api.ask(command).await?);
+            let command = command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
+            let (listing, _) = api.run(command).await?;
             all.extend(listing.items.into_iter().map(|record| Self {
                 fields:
                     record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
@@ -100,13 +100,13 @@ pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> 
         items.push(SetItem { path, explicit: Some(value.kind_of()), schema: None, input: Input::Typed(value) });
     }
     if !items.is_empty() {
-        api.ask(Command::Set { items, about: Vec::new() }).await?;
+        api.run(command::Set { items, about: Vec::new() }).await?;
     }
     Ok(())
 }
 
 pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
-    api.ask(Command::Remove { path: Path::Record(record) }).await?;
+    api.run(command::Remove { path: Path::Record(record) }).await?;
     Ok(())
 }
 

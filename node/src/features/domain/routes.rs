@@ -3,7 +3,7 @@
 use allod_protocol::{
     model::refusal::Refusal,
     peer::domain::{Due, Found, Lost, Ours, usable},
-    step::command::{Answer, Command},
+    step::command::{self},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use super::check;
 use crate::{
-    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, answered, routes},
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, routes},
     features::peers::{
         domain::{DomainJson, key_text},
         routes::PeerJson,
@@ -54,7 +54,7 @@ pub struct LostDomainJson {
 
 async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
     let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
-    answered!(Answer::Status(status) = api.ask(Command::Status).await?);
+    let (status, _) = api.run(command::Status {}).await?;
     let (addresses, (found, listed)) = (usable(&status.addresses), check::fetch(&claim).await);
     let listed = usable(&listed);
     let is_outdated = found == Found::Named && !addresses.iter().all(|address| listed.contains(address));
@@ -101,6 +101,6 @@ async fn check_domain(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
     if let (Some(due), _) = api.run(Due(Some(name.clone()))).await? {
         check::run(&api, due).await?;
     }
-    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name }).await?);
-    Ok(Json((*peer).into()))
+    let (peer, _) = api.run(command::Peer { name }).await?;
+    Ok(Json(peer.into()))
 }

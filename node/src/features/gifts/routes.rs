@@ -6,14 +6,14 @@ use allod_core::failure::Failure;
 use allod_protocol::{
     model::path::Kind,
     sharing::gift::acceptance::{Decide, Decided, Decision, Decisions},
-    step::command::{Answer, Command},
+    step::command::{self},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Items, Parameters, PathPart, Reply, Routes, ToldJson, answered, input::read_kind, routes, told},
+    api::{Api, Items, Parameters, PathPart, Reply, Routes, ToldJson, input::read_kind, routes, told},
     features::records::search::with_index,
 };
 
@@ -117,7 +117,7 @@ async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
         let records = with_index(&own, move |index| index.given(giver, &kind)).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);
         for grant in unwanted {
-            answered!(Answer::GaveBack { told: peers, .. } = own.ask(Command::GiveBack { grant: grant.long() }).await?);
+            let (_, peers) = own.run(command::GiveBack { grant: grant.long() }).await?;
             gift.told = told(peers);
         }
         Ok(gift)

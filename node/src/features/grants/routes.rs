@@ -6,7 +6,8 @@ use allod_protocol::{
     model::path::Selector,
     sharing::terms::choice::Loan,
     step::command::{
-        Answer, Command, Direction, GrantState, GrantView, Lending, Missing, Mode, RevokedGrant, UsedView,
+        self, Answer, Direction, GrantState, GrantView, GrantedView, Lending, Missing, Mode, RevokedGrant, RevokedView,
+        UsedView,
     },
 };
 use axum::Json;
@@ -15,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{
-        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, answered, bad_parameter,
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
         input::{field_path, read_mode, read_purpose, selectors},
         known_time, read_time, routes, time, told,
     },
@@ -253,8 +254,7 @@ const fn direction_word(direction: Direction) -> &'static str {
 }
 
 /// The answer to all that lends.
-pub fn granted(answer: Answer) -> Reply<GrantedJson> {
-    answered!(Answer::Granted(granted) = answer);
+pub fn granted((granted, who): Answer<GrantedView>) -> Reply<GrantedJson> {
     Ok(Json(GrantedJson {
         grant: granted.grant,
         signed: granted.signed,
@@ -263,18 +263,17 @@ pub fn granted(answer: Answer) -> Reply<GrantedJson> {
         selectors: texts(&granted.selectors),
         until: granted.until.and_then(time),
         lease_until: granted.lease_until.and_then(time),
-        told: told(granted.told),
+        told: told(who),
     }))
 }
 
 /// The answer to all that takes back.
-pub fn revoked(answer: Answer) -> Reply<RevokedJson> {
-    answered!(Answer::Revoked(view) = answer);
+pub fn revoked((view, who): Answer<RevokedView>) -> Reply<RevokedJson> {
     let still = |(grant, selector): (String, Selector)| StillLentJson { grant, selector: selector.to_string() };
     Ok(Json(RevokedJson {
         revoked: view.revoked.into_iter().map(RevokedGrantJson::from).collect(),
         still_lent: view.still_lent.into_iter().map(still).collect(),
-        told: told(view.told),
+        told: told(who),
         purge: view.purge.as_str().into(),
         lease_until: view.lease_until.and_then(time),
     }))
@@ -292,7 +291,7 @@ async fn grant(api: Api, Body(request): Body<GrantRequest>) -> Reply<GrantedJson
         terms: request.terms,
     };
     let loan = Loan::Unasked { peer: lending.peer.clone(), purpose: lending.purpose.clone() };
-    let command = || Command::Grant { lending: lending.clone(), lease: request.lease_s.map(Duration::from_secs) };
+    let command = || command::Grant { lending: lending.clone(), lease: request.lease_s.map(Duration::from_secs) };
     granted(crate::features::terms::routes::lend(&api, loan, lending.terms.clone(), command).await?)
 }
 
@@ -301,9 +300,7 @@ async fn grant(api: Api, Body(request): Body<GrantRequest>) -> Reply<GrantedJson
 async fn preview(api: Api, Body(request): Body<PreviewRequest>) -> Reply<Items<FieldJson>> {
     let PreviewRequest { peer, selectors: texts, skip_missing } = request;
     let missing = if skip_missing { Missing::Skipped } else { Missing::Refused };
-    answered!(
-        Answer::Preview(fields) = api.ask(Command::Preview { peer, selectors: selectors(&texts)?, missing }).await?
-    );
+    let (fields, _) = api.run(command::Preview { peer, selectors: selectors(&texts)?, missing }).await?;
     Ok(Json(Items::all(fields)))
 }
 
@@ -314,16 +311,16 @@ async fn grants(api: Api, parameters: Parameters) -> Reply<Items<GrantJson>> {
     let direction = parameters.word("direction", &[("given", Direction::Given), ("held", Direction::Held)])?;
     let peer = parameters.one("peer")?;
     let page = parameters.page()?;
-    answered!(Answer::Grants(listing) = api.ask(Command::Grants { direction, peer, page }).await?);
+    let (listing, _) = api.run(command::Grants { direction, peer, page }).await?;
     Ok(Json(Items::of(listing)))
 }
 
 /// One grant with its entries and uses.
 #[utoipa::path(get, path = "/v1/grants/{id}", operation_id = "grant_detail", responses((status = 200, body = GrantDetailJson)))]
 async fn detail(api: Api, PathPart(id): PathPart) -> Reply<GrantDetailJson> {
-    answered!(Answer::Grant { grant, entries, used } = api.ask(Command::GrantDetail { grant: id }).await?);
+    let ((grant, entries, used), _) = api.run(command::GrantDetail { grant: id }).await?;
     Ok(Json(GrantDetailJson {
-        grant: (*grant).into(),
+        grant: grant.into(),
         entries: entries.into_iter().map(EntryJson::from).collect(),
         used: used.into_iter().map(UsedJson::from).collect(),
     }))
@@ -352,18 +349,16 @@ pub struct GaveBackJson {
 #[utoipa::path(post, path = "/v1/grants/{id}/give-back", request_body = GiveBackRequest,
     responses((status = 200, body = GaveBackJson)))]
 async fn give_back(api: Api, PathPart(id): PathPart, Body(request): Body<GiveBackRequest>) -> Reply<GaveBackJson> {
-    answered!(Answer::Grant { grant, .. } = api.ask(Command::GrantDetail { grant: id.clone() }).await?);
+    let ((grant, _, _), _) = api.run(command::GrantDetail { grant: id.clone() }).await?;
     let removes = request.remove && grant.mode == Mode::Give;
     let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
     if !removes || grant.state == GrantState::Active {
-        answered!(Answer::GaveBack { told: peers, .. } = api.ask(Command::GiveBack { grant: id.clone() }).await?);
+        let (_, peers) = api.run(command::GiveBack { grant: id.clone() }).await?;
         answer.told = told(peers);
     }
     let mut after = None;
     while let Some(sum) = &mut answer.removed {
-        answered!(
-            Answer::GiftRemoved { removed, next } = api.ask(Command::RemoveGift { grant: id.clone(), after }).await?
-        );
+        let ((removed, next), _) = api.run(command::RemoveGift { grant: id.clone(), after }).await?;
         *sum += removed;
         after = next;
         if after.is_none() {
@@ -376,7 +371,7 @@ async fn give_back(api: Api, PathPart(id): PathPart, Body(request): Body<GiveBac
 /// Takes a grant back, durably, before it answers.
 #[utoipa::path(post, path = "/v1/grants/{id}/revoke", responses((status = 200, body = RevokedJson)))]
 async fn revoke(api: Api, PathPart(id): PathPart) -> Reply<RevokedJson> {
-    revoked(api.ask(Command::RevokeGrant { grant: id }).await?)
+    revoked(api.run(command::RevokeGrant { grant: id }).await?)
 }
 
 /// How what is lent was used.
@@ -389,10 +384,10 @@ async fn used(api: Api, parameters: Parameters) -> Reply<Items<UsedJson>> {
     if let Some(since) = since.filter(|_| page.after.is_none()) {
         // The list is in order of time, and its cursor counts the lines to skip.
         let all = allod_protocol::step::command::Page { limit: usize::MAX, after: None };
-        answered!(Answer::Used(all) = api.ask(Command::Used { peer: peer.clone(), page: all }).await?);
+        let (all, _) = api.run(command::Used { peer: peer.clone(), page: all }).await?;
         page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
     }
-    answered!(Answer::Used(listing) = api.ask(Command::Used { peer, page }).await?);
+    let (listing, _) = api.run(command::Used { peer, page }).await?;
     Ok(Json(Items::of(listing)))
 }
 
@@ -402,11 +397,10 @@ async fn used(api: Api, parameters: Parameters) -> Reply<Items<UsedJson>> {
         ("path" = Option<String>, Query, description = "A field. This or `peer`, and not both"),
         ("peer" = Option<String>, Query, description = "A peer's name here")))]
 async fn access(api: Api, parameters: Parameters) -> Reply<Items<GrantJson>> {
-    let command = match (parameters.one("path")?, parameters.one("peer")?) {
-        (Some(path), None) => Command::AccessField { path: field_path(&path)? },
-        (None, Some(peer)) => Command::AccessPeer { peer },
+    let (grants, _) = match (parameters.one("path")?, parameters.one("peer")?) {
+        (Some(path), None) => api.run(command::AccessField { path: field_path(&path)? }).await?,
+        (None, Some(peer)) => api.run(command::AccessPeer { peer }).await?,
         _ => return Err(bad_parameter("path", "or else \"peer\" is needed, and not both").into()),
     };
-    answered!(Answer::Access(grants) = api.ask(command).await?);
     Ok(Json(Items::all(grants)))
 }

@@ -25,8 +25,8 @@ use allod_platform::process;
 use allod_protocol::{
     model::{codec::Coded, id::ImportId, path::Selector, refusal::Refusal, value::Value as Kept},
     step::command::{
-        AboutOtherView, Answer, BroughtView, Command, Consent, GrantState, HeldBackView, ImportCounts, ImportItem,
-        ImportPage, ImportSoFar, ImportView, ImportedView, Mode,
+        self, AboutOtherView, BroughtView, Consent, GrantState, HeldBackView, ImportCounts, ImportItem, ImportPage,
+        ImportSoFar, ImportView, ImportedView, Mode,
     },
 };
 use axum::Json;
@@ -36,7 +36,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{
-        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, answered, bad_parameter,
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter,
         errors::facts,
         input::{Whole, path, read_kind},
         known_time, routes, time,
@@ -385,12 +385,12 @@ impl Writing {
             let consent = if yes { Consent::Given } else { Consent::Missing };
             let so_far = std::mem::take(&mut all.so_far);
             let command =
-                Command::Import(ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far });
+                command::Import { page: ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far } };
             let cut_short = |failure: Failure| match failure.id {
                 "disk-full" if place > 0 => NodeRefusal::ImportCutShort {}.into(),
                 _ => failure,
             };
-            answered!(Answer::Imported(page) = api.ask(command).await.map_err(cut_short)?);
+            let (page, _) = api.run(command).await.map_err(cut_short)?;
             add(&mut all, page);
         }
         let _ = tokio::task::spawn_blocking(process::give_back_memory).await;
@@ -432,9 +432,8 @@ fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView
 
 /// What is known of our person; nothing at first.
 async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::FieldView>, Failure> {
-    match api.ask(Command::get(vec![path("contact/me")?], None)).await {
-        Ok(Answer::Fields(fields)) => Ok(fields),
-        Ok(_) => Ok(Vec::new()),
+    match api.run(command::Get::new(vec![path("contact/me")?], None)).await {
+        Ok((fields, _)) => Ok(fields),
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
         Err(failure) => Err(failure),
     }
@@ -462,7 +461,7 @@ fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
 #[utoipa::path(get, path = "/v1/imports", responses((status = 200, body = Items<ImportJson>)), params(Paged))]
 async fn imports(api: Api, parameters: Parameters) -> Reply<Items<ImportJson>> {
     let page = parameters.page()?;
-    answered!(Answer::Imports(listing) = api.ask(Command::Imports { page }).await?);
+    let (listing, _) = api.run(command::Imports { page }).await?;
     Ok(Json(Items::of(listing)))
 }
 
@@ -478,8 +477,8 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
     let (mut held_back, mut held_back_more) = (Vec::new(), 0);
     let (mut import, mut after) = (id, None);
     loop {
-        let command = Command::UndoImport { import: import.clone(), consent, after };
-        answered!(Answer::Undone(page) = api.ask(command).await?);
+        let command = command::UndoImport { import: import.clone(), consent, after };
+        let (page, _) = api.run(command).await?;
         removed += page.removed;
         restored += page.restored;
         kept += page.kept;

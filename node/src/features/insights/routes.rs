@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, routes, unexpected},
+    api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, internal, routes},
     features::records::search::with_index,
 };
 
@@ -58,7 +58,7 @@ async fn run_query(api: Api, Body(request): Body<QueryRequest>) -> Reply<Items<Q
     let run = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_WITHIN, must_end));
     let refuse =
         |error: rusqlite::Error| if *api.stopping().borrow() { NodeRefusal::Stopping {} } else { refusal(error) };
-    let (rows, has_more) = run.await.map_err(|_| unexpected("query"))?.map_err(refuse)?;
+    let (rows, has_more) = run.await.map_err(|_| internal("query"))?.map_err(refuse)?;
     let next = has_more.then(|| (skip + rows.len()).to_string());
     Ok(Json(Items { items: rows.into_iter().map(QueryRowJson).collect(), next }))
 }

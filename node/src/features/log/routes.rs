@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use allod_core::daemon::limits::{PAGE_DEFAULT, PAGE_MAX};
-use allod_protocol::step::command::{Answer, Command, EntryView, LogQuery, VerifiedView};
+use allod_protocol::step::command::{self, EntryView, LogQuery, VerifiedView};
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Items, Paged, Parameters, Reply, Routes, answered, known_time, read_time, routes},
+    api::{Api, Items, Paged, Parameters, Reply, Routes, known_time, read_time, routes},
     messages::{Facts, Lang, Messages},
 };
 
@@ -115,7 +115,7 @@ async fn log(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
     let peer = parameters.one("peer")?;
     let since = parameters.one("since")?.as_deref().map(read_time).transpose()?;
     let page = parameters.page()?;
-    answered!(Answer::Log(listing) = api.ask(Command::Log(LogQuery { peer, since, page })).await?);
+    let (listing, _) = api.run(command::Log { query: LogQuery { peer, since, page } }).await?;
     Ok(Json(Items::of(listing)))
 }
 
@@ -125,7 +125,7 @@ async fn log(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
 async fn latest(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
     let (peer, skip) = (parameters.one("peer")?, parameters.read("skip", "a number")?.unwrap_or(0));
     let limit = parameters.read("limit", "a number")?.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
-    answered!(Answer::Log(listing) = api.ask(Command::Latest { peer, skip, limit }).await?);
+    let (listing, _) = api.run(command::Latest { peer, skip, limit }).await?;
     Ok(Json(Items::of(listing)))
 }
 
@@ -133,6 +133,6 @@ async fn latest(api: Api, parameters: Parameters) -> Reply<Items<EntryJson>> {
 #[utoipa::path(get, path = "/v1/verify", responses((status = 200, body = VerifiedJson)), params(("peer" = Option<String>, Query)))]
 async fn verify(api: Api, parameters: Parameters) -> Reply<VerifiedJson> {
     let peer = parameters.one("peer")?;
-    answered!(Answer::Verified(verified) = api.ask(Command::Verify { peer }).await?);
+    let (verified, _) = api.run(command::Verify { peer }).await?;
     Ok(Json(verified.into()))
 }

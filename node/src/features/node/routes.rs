@@ -7,7 +7,7 @@ use allod_core::{
 use allod_platform::process;
 use allod_protocol::{
     model::refusal::Code,
-    step::command::{Answer, Command, StatusView},
+    step::command::{self, StatusView},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::{
-    api::{Api, Body, Reply, Routes, answered, bad_parameter, errors::facts, routes, unexpected},
+    api::{Api, Body, Reply, Routes, bad_parameter, errors::facts, routes},
     features::peers::routes::ProblemJson,
     messages,
     messages::Facts,
@@ -94,9 +94,8 @@ pub struct StoreJson {
 #[utoipa::path(get, path = "/v1/status", responses((status = 200, body = StatusJson)))]
 async fn status(api: Api) -> Reply<StatusJson> {
     let node = api.node();
-    let counts = match api.ask(Command::Status).await {
-        Ok(Answer::Status(counts)) => Some(*counts),
-        Ok(_) => return Err(unexpected("status").into()),
+    let counts = match api.run(command::Status {}).await {
+        Ok((counts, _)) => Some(counts),
         Err(failure) if failure.code == Code::Locked => None,
         Err(failure) => return Err(failure.into()),
     };
@@ -135,7 +134,7 @@ async fn status(api: Api) -> Reply<StatusJson> {
 }
 
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
-    answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+    let (peers, _) = api.run(command::Peers {}).await?;
     let away = peers.into_iter().filter(|peer| !peer.online);
     let problems = away.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
     let last = problems.max_by_key(|((_, at), _)| *at);

@@ -17,14 +17,14 @@ use allod_crypto::pairing::Invitation;
 use allod_protocol::{
     model::{address::multiaddr, id::InvitationId, limits::INVITATION_LIFETIME, refusal::Refusal},
     peer::pairing::invitation::read_invitation,
-    step::command::{Answer, Command, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
+    step::command::{self, Answer, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{
-    Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, answered,
+    Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson,
     errors::{ErrorBody, ErrorJson},
     known_time, routes,
 };
@@ -197,8 +197,7 @@ impl Shown {
     }
 }
 
-fn view(api: &Api, answer: Answer) -> Reply<PairingJson> {
-    answered!(Answer::Pairing(pairing) = answer);
+fn view(api: &Api, (pairing, _): Answer<PairingView>) -> Reply<PairingJson> {
     let id = pairing.id;
     let view = PairingJson::from(pairing);
     api.shown().keep(id, &view);
@@ -219,23 +218,21 @@ fn read_id(text: &str) -> Option<InvitationId> {
 #[utoipa::path(post, path = "/v1/invitations", request_body = InviteRequest, responses((status = 200, body = InvitedJson)))]
 async fn invite(api: Api, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
-    answered!(
-        Answer::Invited { id, text, expires } = api.ask(Command::Invite { lifetime, account: request.account }).await?
-    );
+    let ((id, text, expires), _) = api.run(command::Invite { lifetime, account: request.account }).await?;
     Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
 }
 
 /// Recent invitations, without their secrets.
 #[utoipa::path(get, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
 async fn invitations(api: Api) -> Reply<Items<InvitationJson>> {
-    answered!(Answer::Invitations(invitations) = api.ask(Command::Invitations).await?);
+    let (invitations, _) = api.run(command::Invitations {}).await?;
     Ok(Json(Items::all(invitations)))
 }
 
 /// Cancels all that are open.
 #[utoipa::path(delete, path = "/v1/invitations", responses((status = 200, body = Items<InvitationJson>)))]
 async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
-    answered!(Answer::Invitations(invitations) = api.ask(Command::CancelInvitations).await?);
+    let (invitations, _) = api.run(command::CancelInvitations {}).await?;
     Ok(Json(Items::all(invitations)))
 }
 
@@ -246,8 +243,8 @@ async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJs
     if let Ok(invitation) = Invitation::find(&request.text) {
         api.node().expect(invitation.addresses().iter().map(multiaddr).collect()).await;
     }
-    let command = Command::Accept { text: request.text, petname: request.name };
-    view(&api, api.ask(command).await?)
+    let command = command::Accept { text: request.text, petname: request.name };
+    view(&api, api.run(command).await?)
 }
 
 /// What `POST /v1/peers/{name}/moved` takes.
@@ -274,9 +271,7 @@ pub struct MovedJson {
     responses((status = 200, body = MovedJson)))]
 async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequest>) -> Reply<MovedJson> {
     api.node().expect(read_invitation(&request.text)?.addresses().iter().map(multiaddr).collect()).await;
-    answered!(
-        Answer::Moved { peer, addresses, told } = api.ask(Command::Moved { text: request.text, peer: name }).await?
-    );
+    let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: name }).await?;
     Ok(Json(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() }))
 }
 
@@ -286,7 +281,7 @@ async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequ
 async fn pairing(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
     let seen = parameters.word("seen", &STAGES.map(|stage| (word(&stage), stage)))?.unwrap_or(PairingStage::Open);
-    match tokio::time::timeout(LONG_POLL, api.ask(Command::AwaitPairing { id, seen: seen.clone() })).await {
+    match tokio::time::timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
         Ok(answer) => view(&api, answer?),
         Err(_) => Ok(Json(api.shown().last(id, &seen))),
     }
@@ -297,7 +292,7 @@ async fn pairing(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Re
     responses((status = 200, body = PairingJson)))]
 async fn confirm(api: Api, PathPart(id): PathPart, Body(request): Body<ConfirmRequest>) -> Reply<PairingJson> {
     let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
-    view(&api, api.ask(Command::Confirm { id: invitation_id(&id)?, words }).await?)
+    view(&api, api.run(command::Confirm { id: invitation_id(&id)?, words }).await?)
 }
 
 #[cfg(test)]

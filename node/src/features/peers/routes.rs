@@ -4,7 +4,7 @@ use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
 use allod_protocol::{
     operations::view::AllUntold,
     peer::naming::SetAccount,
-    step::command::{Answer, Command, Direction, GrantView, Page, PeerView},
+    step::command::{self, Direction, GrantView, Page, PeerView},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
@@ -16,9 +16,7 @@ use super::{
     untold::{UntoldJson, UntoldPeerJson},
 };
 use crate::{
-    api::{
-        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, answered, known_time, routes, time, unexpected,
-    },
+    api::{Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes, known_time, routes, time},
     messages,
     messages::Facts,
 };
@@ -178,7 +176,7 @@ pub struct SyncRequest {
 /// All peers.
 #[utoipa::path(get, path = "/v1/peers", responses((status = 200, body = Items<PeerJson>)))]
 async fn peers(api: Api) -> Reply<Items<PeerJson>> {
-    answered!(Answer::Peers(peers) = api.ask(Command::Peers).await?);
+    let (peers, _) = api.run(command::Peers {}).await?;
     Ok(Json(Items::all(peers)))
 }
 
@@ -215,14 +213,14 @@ async fn changes(api: Api, parameters: Parameters) -> Reply<ChangesJson> {
 /// One peer.
 #[utoipa::path(get, path = "/v1/peers/{name}", responses((status = 200, body = PeerJson)))]
 async fn peer(api: Api, PathPart(name): PathPart) -> Reply<PeerJson> {
-    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name }).await?);
-    Ok(Json((*peer).into()))
+    let (peer, _) = api.run(command::Peer { name }).await?;
+    Ok(Json(peer.into()))
 }
 
 /// Gives a peer another name, which only we see.
 #[utoipa::path(post, path = "/v1/peers/{name}/rename", request_body = RenameRequest, responses((status = 200, body = DoneJson)))]
 async fn rename(api: Api, PathPart(name): PathPart, Body(request): Body<RenameRequest>) -> Reply<DoneJson> {
-    api.ask(Command::Rename { old: name, new: request.to }).await?;
+    api.run(command::Rename { old: name, new: request.to }).await?;
     Ok(Json(DoneJson::done()))
 }
 
@@ -237,12 +235,7 @@ async fn peer_account(api: Api, PathPart(name): PathPart, Body(request): Body<Pe
 /// Tries to reach a peer, or all of them, at once. Answers with how it stands then.
 #[utoipa::path(post, path = "/v1/sync", request_body = SyncRequest, responses((status = 200, body = Items<PeerJson>)))]
 async fn sync(api: Api, Body(request): Body<SyncRequest>) -> Reply<Items<PeerJson>> {
-    match api.ask(Command::Sync { peer: request.peer }).await? {
-        Answer::Peers(peers) => Ok(Json(Items::all(peers))),
-        Answer::Peer(peer) => Ok(Json(Items::all(vec![*peer]))),
-        Answer::Done => Ok(Json(Items::all(Vec::<PeerView>::new()))),
-        _ => Err(unexpected("sync").into()),
-    }
+    Ok(Json(Items::all(api.run(command::Sync { peer: request.peer }).await?.0)))
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.
@@ -250,7 +243,7 @@ pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Fa
     let (mut all, mut after) = (Vec::new(), None);
     loop {
         let (direction, page) = (Some(Direction::Given), Page { limit: PAGE_MAX, after });
-        answered!(Answer::Grants(listing) = api.ask(Command::Grants { direction, peer: peer.clone(), page }).await?);
+        let (listing, _) = api.run(command::Grants { direction, peer: peer.clone(), page }).await?;
         all.extend(listing.items);
         after = listing.next;
         if after.is_none() {

@@ -11,7 +11,7 @@ use allod_protocol::{
         value::{Scalar, Type, Value},
     },
     peer::petname::{EVERYBODY, NOBODY},
-    step::command::{Answer, Command, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
+    step::command::{self, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
 };
 use axum::{
     Json,
@@ -24,7 +24,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{
-        Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, answered, bad_parameter,
+        Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, bad_parameter,
         input::{field_path, path, read_kind, read_purpose, record_path},
         known_time, routes, told,
     },
@@ -213,7 +213,7 @@ async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> R
     if !written_about.is_empty() {
         api.run(allod_protocol::peer::about::NoOthers(written_about)).await?;
     }
-    answered!(Answer::Written { written, told: who } = api.ask(Command::Set { items, about }).await?);
+    let (written, who) = api.run(command::Set { items, about }).await?;
     Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
 }
 
@@ -227,8 +227,8 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Fail
     let Some(criteria) = &item.concluded else { return Ok(None) };
     let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
     if about.is_none() {
-        match api.ask(Command::get(vec![Path::Record(path.record.clone())], None)).await {
-            Ok(Answer::Fields(mut fields)) => about = fields.pop().and_then(|field| field.about),
+        match api.run(command::Get::new(vec![Path::Record(path.record.clone())], None)).await {
+            Ok((mut fields, _)) => about = fields.pop().and_then(|field| field.about),
             Err(failure) if failure.code != Code::NotFound => return Err(failure),
             _ => {}
         }
@@ -308,7 +308,7 @@ async fn fields(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing").into());
     }
-    answered!(Answer::Fields(fields) = api.ask(Command::Get { paths, from, why }).await?);
+    let (fields, _) = api.run(command::Get { paths, from, why }).await?;
     Ok(Json(Items::all(fields)))
 }
 
@@ -326,7 +326,7 @@ async fn records(api: Api, parameters: Parameters) -> Reply<Items<RecordJson>> {
     }
     let from = parameters.one("from")?;
     let page = parameters.page()?;
-    answered!(Answer::Records(listing) = api.ask(Command::List { kind, record, from, page }).await?);
+    let (listing, _) = api.run(command::List { kind, record, from, page }).await?;
     Ok(Json(Items::of(listing)))
 }
 
@@ -336,7 +336,7 @@ async fn records(api: Api, parameters: Parameters) -> Reply<Items<RecordJson>> {
 async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     let text = parameters.required("path")?;
     let page = parameters.page()?;
-    answered!(Answer::Versions(listing) = api.ask(Command::History { path: field_path(&text)?, page }).await?);
+    let (listing, _) = api.run(command::History { path: field_path(&text)?, page }).await?;
     Ok(Json(Items::of(listing)))
 }
 
@@ -344,7 +344,7 @@ async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
 #[utoipa::path(post, path = "/v1/remove", request_body = RemoveRequest, responses((status = 200, body = RemovedJson)))]
 async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
-    answered!(Answer::Removed { removed, told: who } = api.ask(Command::Remove { path }).await?);
+    let (removed, who) = api.run(command::Remove { path }).await?;
     Ok(Json(RemovedJson { removed, told: told(who) }))
 }
 
@@ -354,7 +354,7 @@ async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJs
 async fn export(api: Api, parameters: Parameters) -> Reply<ExportPageJson> {
     let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
     let page = parameters.page()?;
-    answered!(Answer::Exported(listing) = api.ask(Command::Export { kind, page }).await?);
+    let (listing, _) = api.run(command::Export { kind, page }).await?;
     let exported = known_time(api.node().clock().now().wall);
     Ok(Json(ExportPageJson { exported, page: Items::of(listing) }))
 }

@@ -12,7 +12,7 @@ use allod_protocol::{
     record,
     sharing::gift::acceptance,
     step::{
-        command::{Answer, Command, ExportedRecord, FieldView, Page},
+        command::{self, ExportedRecord, FieldView, Page},
         task::Task,
         tx::{RecordChange, StepError, Tx},
     },
@@ -23,9 +23,9 @@ use utoipa::ToSchema;
 
 use super::search_lent::LentSearch;
 use crate::api::{
-    Api, Items, Parameters, PathPart, Reply, Routes, answered,
+    Api, Items, Parameters, PathPart, Reply, Routes,
     input::{read_kind, read_purpose},
-    known_time, routes, unexpected,
+    internal, known_time, routes,
 };
 
 /// Records that are read at once while the index is filled.
@@ -93,7 +93,7 @@ pub async fn with_index<T: Send + 'static>(
         let mut held = own.index().lock().await;
         let mut index = refreshed(&own, held.take()).await?;
         let worked = tokio::task::spawn_blocking(move || (work(&mut index), index));
-        let (outcome, index) = worked.await.map_err(|_| unexpected("index"))?;
+        let (outcome, index) = worked.await.map_err(|_| internal("index"))?;
         *held = Some(index);
         outcome.map_err(failed)
     });
@@ -159,7 +159,7 @@ impl Task for ReadAgain {
 
 async fn put(mut index: Index, records: Vec<ExportedRecord>) -> Result<Index, Failure> {
     let put = tokio::task::spawn_blocking(move || index.put(&records).map(|()| index));
-    put.await.map_err(|_| unexpected("index"))?.map_err(failed)
+    put.await.map_err(|_| internal("index"))?.map_err(failed)
 }
 
 async fn filled(api: &Api) -> Result<Index, Failure> {
@@ -168,7 +168,7 @@ async fn filled(api: &Api) -> Result<Index, Failure> {
     let mut after = None;
     loop {
         let page = Page { limit: PAGE_RECORDS, after };
-        answered!(Answer::Exported(listing) = api.ask(Command::Export { kind: None, page }).await?);
+        let (listing, _) = api.run(command::Export { kind: None, page }).await?;
         index = put(index, listing.items).await?;
         after = listing.next;
         if after.is_none() {

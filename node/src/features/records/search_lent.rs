@@ -11,13 +11,13 @@ use allod_protocol::{
     peer::relationship::Relationship,
     sharing::{reading, reading::ReadOutcome},
     step::{
-        command::{Answer, Command, FieldView, Page, Why},
+        command::{self, FieldView, Page, Why},
         task::Task,
         tx::{StepError, Tx},
     },
 };
 
-use crate::api::{Api, answered};
+use crate::api::Api;
 
 /// Records that one step of the engine looks through.
 const RECORDS_PER_STEP: usize = 100;
@@ -78,7 +78,7 @@ impl LentSearch {
         let has_more = found.len() > skip.saturating_add(limit);
         let paths = found.into_iter().skip(skip).take(limit).map(|(_, path)| Path::Field(path)).collect();
         let why = Why { purpose: self.purpose, reason: String::new() };
-        answered!(Answer::Fields(fields) = api.ask(Command::Get { paths, from: Some(self.peer), why }).await?);
+        let (fields, _) = api.run(command::Get { paths, from: Some(self.peer), why }).await?;
         Ok((fields, has_more))
     }
 }

@@ -4,12 +4,12 @@ use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_protocol::{
     model::refusal::Code,
-    step::command::{Answer, Command, FieldView, Why},
+    step::command::{self, FieldView, Why},
 };
 use serde_json::Value as Json;
 
 use crate::{
-    api::{Api, errors::unexpected, input::path},
+    api::{Api, input::path},
     letter::is_email,
 };
 
@@ -30,9 +30,8 @@ pub struct Sender {
 /// The fields at a path; none if nothing is there.
 pub async fn fields(api: &Api, at: &str) -> Result<Vec<FieldView>, Failure> {
     let why = Why { purpose: None, reason: String::new() };
-    match api.ask(Command::Get { paths: vec![path(at)?], from: None, why }).await {
-        Ok(Answer::Fields(fields)) => Ok(fields),
-        Ok(_) => Err(unexpected("get")),
+    match api.run(command::Get { paths: vec![path(at)?], from: None, why }).await {
+        Ok((fields, _)) => Ok(fields),
         Err(failure) if failure.code == Code::NotFound => Ok(Vec::new()),
         Err(failure) => Err(failure),
     }

@@ -1,12 +1,12 @@
 //! The routes that end or resume everything that is lent to a peer.
 
-use allod_protocol::step::command::{Answer, Command};
+use allod_protocol::step::command::{self};
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Body, PathPart, Reply, Routes, ToldJson, answered, input::selectors, routes, told},
+    api::{Api, Body, PathPart, Reply, Routes, ToldJson, input::selectors, routes, told},
     features::grants::routes::{GrantJson, RevokedJson, revoked},
 };
 
@@ -43,21 +43,21 @@ pub struct ResumedJson {
 /// Closes the relationship: revokes everything, both ways.
 #[utoipa::path(post, path = "/v1/peers/{name}/forget", responses((status = 200, body = ForgottenJson)))]
 async fn forget(api: Api, PathPart(name): PathPart) -> Reply<ForgottenJson> {
-    answered!(Answer::Forgotten { peer, revoked, told: who } = api.ask(Command::Forget { peer: name }).await?);
-    Ok(Json(ForgottenJson { peer, revoked, told: told(who) }))
+    let (revoked, who) = api.run(command::Forget { peer: name.clone() }).await?;
+    Ok(Json(ForgottenJson { peer: name, revoked, told: told(who) }))
 }
 
 /// Resumes the grants to a peer that a restore suspended.
 #[utoipa::path(post, path = "/v1/peers/{name}/resume", responses((status = 200, body = ResumedJson)))]
 async fn resume(api: Api, PathPart(name): PathPart) -> Reply<ResumedJson> {
-    answered!(Answer::Resumed(grants) = api.ask(Command::Resume { peer: name.clone() }).await?);
+    let (grants, _) = api.run(command::Resume { peer: name.clone() }).await?;
     Ok(Json(ResumedJson { peer: name, resumed: grants.into_iter().map(GrantJson::from).collect() }))
 }
 
 /// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it when it next connects.
 #[utoipa::path(post, path = "/v1/peers/{name}/accept-backup", responses((status = 200, body = ResumedJson)))]
 async fn accept_backup(api: Api, PathPart(name): PathPart) -> Reply<ResumedJson> {
-    api.ask(Command::AcceptBackup { peer: name.clone() }).await?;
+    api.run(command::AcceptBackup { peer: name.clone() }).await?;
     Ok(Json(ResumedJson { peer: name, resumed: Vec::new() }))
 }
 
@@ -65,6 +65,6 @@ async fn accept_backup(api: Api, PathPart(name): PathPart) -> Reply<ResumedJson>
 #[utoipa::path(post, path = "/v1/peers/{name}/revoke", operation_id = "revoke_peer", request_body = RevokePeerRequest,
     responses((status = 200, body = RevokedJson)))]
 async fn revoke(api: Api, PathPart(name): PathPart, Body(request): Body<RevokePeerRequest>) -> Reply<RevokedJson> {
-    let command = Command::RevokePeer { peer: name, selectors: selectors(&request.selectors)? };
-    revoked(api.ask(command).await?)
+    let command = command::RevokePeer { peer: name, selectors: selectors(&request.selectors)? };
+    revoked(api.run(command).await?)
 }

@@ -6,7 +6,7 @@ use allod_protocol::{
         rules::{Deed, Flags, Rule, View},
     },
     model::{path::Selector, refusal::Refusal},
-    step::command::Command,
+    step::command::{self},
 };
 use axum::Json;
 use clap::ValueEnum;
@@ -149,7 +149,7 @@ async fn remove_rule(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
         return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
     }
     let record = format!("rule/{id}");
-    api.ask(Command::Remove { path: path(&record)? }).await?;
+    api.run(command::Remove { path: path(&record)? }).await?;
     Ok(Json(DoneJson::done()))
 }
 

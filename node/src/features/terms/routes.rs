@@ -53,16 +53,16 @@ pub fn routes() -> Routes {
 
 /// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that accepts them in
 /// advance has signed by the time it acknowledges them.
-pub async fn lend(
+pub async fn lend<C: Command>(
     api: &Api,
     loan: Loan,
     named: Option<String>,
-    command: impl Fn() -> Command,
-) -> Result<Answer, Failure> {
-    match api.ask(command()).await {
+    command: impl Fn() -> C,
+) -> Result<Answer<C::Output>, Failure> {
+    match api.run(command()).await {
         Err(failure) if failure.id == "terms-not-signed" => {
             api.run(Choose { loan, named, propose: true }).await?;
-            api.ask(command()).await
+            api.run(command()).await
         }
         other => other,
     }

@@ -14,7 +14,7 @@ use crate::{
     peer::{case::Case, concern::Noted, log, relationship::Relationship},
     sharing::{grant, grant::Grant, reading, reading::ReadOutcome},
     step::{
-        command::{Answer, Concern, FieldView, Page, PeerState, Ticket, Why},
+        command::{self, Command, Concern, FieldView, Page, PeerState, Ticket, Why},
         tx::{StepError, Tx},
     },
     wire::{
@@ -35,7 +35,7 @@ impl Live {
     ) -> Result<(), StepError> {
         Refusal::check_length("reason", &why.reason, SHORT_TEXT_MAX_BYTES)?;
         if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
-            tx.reply(ticket, Ok(Answer::Fields(views)));
+            tx.reply(ticket, Ok(command::Get::output(views)));
             return Ok(());
         }
         let relationship = Relationship::named(tx, &peer)?;
@@ -169,7 +169,7 @@ impl Live {
             for (grant, selector) in counted {
                 self.uses.count(relationship.id, grant, selector, &why.reason, tx.now);
             }
-            tx.reply(ticket, Ok(Answer::Fields(views.into_iter().flatten().collect())));
+            tx.reply(ticket, Ok(command::Get::output(views.into_iter().flatten().collect())));
             return Ok(());
         }
         if !self.sessions.is_live(relationship.id) {

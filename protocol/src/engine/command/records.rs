@@ -18,8 +18,8 @@ use crate::{
     sharing::{delivery, grant::Grant, reassign},
     step::{
         command::{
-            Answer, Consent, Direction, Gone, Hindrance, ImportPage, PeerState, Removed, SetItem, Ticket, WatchEvent,
-            Whose, Written, WrittenView,
+            self, Command, Consent, Direction, Gone, Hindrance, ImportPage, ImportedView, PeerState, Removed, SetItem,
+            Ticket, UndoneView, WatchEvent, Whose, Written, WrittenView,
         },
         job::Job,
         tx::{StepError, Tx},
@@ -39,11 +39,11 @@ impl Live {
         let written = record::set(tx, items)?;
         let telling = self.tell_changes(tx, &written, &about)?;
         let views = written.into_iter().map(|one| WrittenView { path: one.path, version: one.version }).collect();
-        self.waits.tell(tx, ticket, Answer::Written { written: views, told: Vec::new() }, telling);
+        self.waits.tell(tx, ticket, command::Set::output(views), telling);
         Ok(())
     }
 
-    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<Answer, StepError> {
+    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<ImportedView, StepError> {
         let items = std::mem::take(&mut page.items);
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
@@ -53,7 +53,7 @@ impl Live {
         let import::Imported { view, written, gone, about } = import.finish(tx)?;
         self.tell_changes(tx, &written, &about)?;
         self.tell_gone(tx, &gone)?;
-        Ok(Answer::Imported(view))
+        Ok(view)
     }
 
     pub(super) fn undo_import(
@@ -62,11 +62,11 @@ impl Live {
         import: &str,
         consent: Consent,
         after: Option<u32>,
-    ) -> Result<Answer, StepError> {
+    ) -> Result<UndoneView, StepError> {
         let import::Undone { view, written, gone } = import::undo(tx, import, consent, after)?;
         self.tell_changes(tx, &written, &[])?;
         self.withdraw(tx, gone)?;
-        Ok(Answer::Undone(view))
+        Ok(view)
     }
 
     /// Tells followers that these fields are gone.
@@ -165,7 +165,7 @@ impl Live {
         let removed = record::remove(tx, record, field)?;
         let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
         let telling = self.withdraw(tx, vec![Gone { record: record.clone(), whose, fields: removed }])?;
-        self.waits.tell(tx, ticket, Answer::Removed { removed: count, told: Vec::new() }, telling);
+        self.waits.tell(tx, ticket, command::Remove::output(count), telling);
         Ok(())
     }
 

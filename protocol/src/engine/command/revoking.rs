@@ -13,7 +13,7 @@ use crate::{
         suspended, usage,
     },
     step::{
-        command::{Answer, Direction, PeerState, Purge, RevokedView, Ticket},
+        command::{self, Command, Direction, PeerState, Purge, RevokedView, Ticket},
         job::Announce,
         tx::{StepError, Tx},
     },
@@ -36,7 +36,7 @@ impl Live {
         let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
         self.wait_for(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
-        self.waits.tell(tx, ticket, Answer::GaveBack { grant: grant.shown.to_string(), told: Vec::new() }, telling);
+        self.waits.tell(tx, ticket, command::GiveBack::output(()), telling);
         Ok(())
     }
 
@@ -131,10 +131,9 @@ impl Live {
         self.plan_renewal(tx, relationship)?;
         self.wait_for(tx, relationship)?;
         let sequence = log::own(tx, relationship)?.next - 1;
-        let answer = Answer::Revoked(RevokedView {
+        let answer = command::RevokeGrant::output(RevokedView {
             revoked: revoked.into_iter().map(|(_, one)| one).collect(),
             still_lent: still,
-            told: Vec::new(),
             purge: Purge::Awaited,
             lease_until,
         });
@@ -151,8 +150,7 @@ impl Live {
                 self.decline_pairing(tx, link, &request);
             }
             relationship.erase(tx)?;
-            let answer = Answer::Forgotten { peer: peer.to_owned(), revoked: Vec::new(), told: Vec::new() };
-            self.waits.tell(tx, ticket, answer, Vec::new());
+            self.waits.tell(tx, ticket, command::Forget::output(Vec::new()), Vec::new());
             return Ok(());
         }
         if relationship.state == PeerState::Closed {
@@ -188,8 +186,7 @@ impl Live {
         relationship.save(tx);
         crate::exchanges::rights::parcel::release(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
-        let answer = Answer::Forgotten { peer: peer.to_owned(), revoked, told: Vec::new() };
-        self.waits.tell(tx, ticket, answer, telling);
+        self.waits.tell(tx, ticket, command::Forget::output(revoked), telling);
         Ok(())
     }
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     model::{id::LogId, limits::KEYS_OLD_AFTER},
     peer::{concern, log::TheirLog},
-    step::command::{Concern, GrantView, Purge, Unconfirmed},
+    step::command::{self, Concern, GrantView, Purge, Unconfirmed},
     wire::body::Purged,
 };
 
@@ -60,7 +60,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     let grant = lends(&mut ours, &peer, CITY);
     // The peer goes on dating its entries a day earlier.
     ours.late = Duration::from_secs(86_400);
-    ours.does(Command::RevokeGrant { grant: grant.long() }).unwrap();
+    ours.does(command::RevokeGrant { grant: grant.long() }).unwrap();
     let purge = |view: GrantView| (view.purge, view.unconfirmed);
     assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, Some(Unconfirmed::Untold)));
     fetches(&mut ours, &mut peer);

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     operations::migrate_ids::move_rows,
     peer::relationship::PeerRef,
-    step::command::{AskState, NodeKind, Purge},
+    step::command::{self, AskState, NodeKind, Purge},
 };
 
 fn two() -> (Ours, Vec<Peer>) {
@@ -63,7 +63,7 @@ fn a_grant_under_the_id_of_one_that_we_gave_to_another_peer_leaves_ours_alone() 
     let (body, payload) = granted(grant);
     peers[1].claims(&mut ours, &body, Some(&payload)).unwrap();
     sets(&mut ours, CITY, "Lyon");
-    ours.does(Command::RevokeGrant { grant: grant.to_string() }).unwrap();
+    ours.does(command::RevokeGrant { grant: grant.to_string() }).unwrap();
     let found = ours.sees(|tx| [0, 1].map(|peer| Grant::find(tx, peers[peer].ours, grant).unwrap().unwrap()));
     assert_eq!(found.each_ref().map(|grant| grant.ended.is_some()), [true, false]);
     assert!(ours.sees(|tx| tx.has(&Key::field_key(found[1].scoped(), 0, 0)).unwrap()));
@@ -79,13 +79,13 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
     }
     let of = |ours: &mut Ours, peer: &str| {
         let page = Page { limit: 100, after: None };
-        let Ok(Answer::Asks(asks)) = ours.does(Command::Asks { direction: None, page }) else { panic!("asks") };
+        let Ok(Some(asks)) = ours.does(command::Asks { direction: None, page }) else { panic!("asks") };
         asks.items.into_iter().find(|ask| ask.peer == peer).expect("it is shown")
     };
     assert_eq!(of(&mut ours, "one").ask, agreed.to_string());
     let ask = of(&mut ours, "other").ask;
     assert_ne!(ask, agreed.to_string(), "the person can name each of the two");
-    ours.does(Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).unwrap();
+    ours.does(command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).unwrap();
     assert_eq!(["one", "other"].map(|peer| of(&mut ours, peer).state), [AskState::Open, AskState::Granted]);
     let given = ours.sees(|tx| Grant::with(tx, peers[1].ours).unwrap());
     assert_eq!(given[0].said().ask, Some(agreed), "the peer hears the id that it chose");
@@ -121,6 +121,6 @@ fn a_home_that_stored_rows_under_plain_ids_goes_on() {
         tx.put(&Key::grant_id(id()), &PeerRef(with.id));
     });
     assert_eq!(reads(&mut ours, &peer), Ok("version 1".to_owned()));
-    assert!(ours.does(Command::GrantDetail { grant: id().to_string() }).is_ok());
-    assert!(matches!(ours.does(Command::Verify { peer: None }), Ok(Answer::Verified(logs)) if logs.ok));
+    assert!(ours.does(command::GrantDetail { grant: id().to_string() }).is_ok());
+    assert!(matches!(ours.does(command::Verify { peer: None }), Ok(Some(logs)) if logs.ok));
 }

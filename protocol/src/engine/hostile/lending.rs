@@ -10,7 +10,7 @@ use crate::{
     peer::petname::EVERYBODY,
     sharing::holding,
     step::{
-        command::{GrantState, Purge},
+        command::{self, GrantState, Purge},
         effect::Effect,
         job::{Announce, Job},
         table::EntryPart,
@@ -35,8 +35,8 @@ fn is_lent(ours: &mut Ours, peer: &mut Peer, id: GrantId, selector: &str) {
 
 fn gets(ours: &mut Ours, peer: &Peer, path: &str) -> Result<String, Code> {
     let paths = vec![Path::Field(path.parse().unwrap())];
-    match ours.does(Command::get(paths, Some(peer.name().to_owned()))) {
-        Ok(Answer::Fields(views)) => Ok(views[0].value.to_string()),
+    match ours.does(command::Get::new(paths, Some(peer.name().to_owned()))) {
+        Ok(Some(views)) => Ok(views[0].value.to_string()),
         Ok(other) => panic!("{other:?}"),
         Err(refusal) => Err(refusal.code()),
     }
@@ -181,10 +181,10 @@ fn a_grant_is_taken_back_by_its_id_whatever_ids_others_choose() {
     for (typed, meant) in [(&short, mine), (&shown, theirs)] {
         assert_eq!(ours.sees(|tx| Grant::named(tx, typed).unwrap().id), meant);
     }
-    let both = ours.does(Command::GrantDetail { grant: "g-".to_owned() });
+    let both = ours.does(command::GrantDetail { grant: "g-".to_owned() });
     assert!(matches!(both, Err(Refusal::Ambiguous { fits, .. }) if fits.contains(&short) && fits.contains(&shown)));
 
-    ours.does(Command::RevokeGrant { grant: short }).unwrap();
+    ours.does(command::RevokeGrant { grant: short }).unwrap();
     let with = peer.ours;
     let state = |ours: &mut Ours, id| {
         ours.sees(|tx| Grant::find(tx, with, id).unwrap().unwrap().state(Timestamp::from_millis(0)))
@@ -205,12 +205,12 @@ fn a_listing_ends_whatever_ids_others_choose() {
     let (mut after, mut after_ask) = (None, None);
     for _ in 0..4 {
         let page = Page { limit: 1, after };
-        let listed = ours.does(Command::Grants { direction: None, peer: None, page });
-        let Ok(Answer::Grants(listed)) = listed else { panic!("{listed:?}") };
+        let listed = ours.does(command::Grants { direction: None, peer: None, page });
+        let Ok(Some(listed)) = listed else { panic!("{listed:?}") };
         grants += listed.items.len();
         after = listed.next;
-        let listed = ours.does(Command::Asks { direction: None, page: Page { limit: 1, after: after_ask } });
-        let Ok(Answer::Asks(listed)) = listed else { panic!("{listed:?}") };
+        let listed = ours.does(command::Asks { direction: None, page: Page { limit: 1, after: after_ask } });
+        let Ok(Some(listed)) = listed else { panic!("{listed:?}") };
         asks += listed.items.len();
         after_ask = listed.next;
     }
@@ -260,7 +260,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         mode: Mode::Follow,
         terms: None,
     };
-    ours.does(Command::Grant { lending, lease: Some(Duration::from_secs(20)) }).unwrap();
+    ours.does(command::Grant { lending, lease: Some(Duration::from_secs(20)) }).unwrap();
     let broken = ours.takes(Event::LinkDown { link: peer.link });
     peer.keys = older_keys;
     assert_eq!(peer.answers(&mut ours, broken), [older], "what the broken line carried is resent at once");
@@ -290,14 +290,14 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
     let (with, mut used) = (peer.ours, Vec::new());
     for outcome in [ServedOutcome::Nothing, ServedOutcome::Value { version: 1 }] {
         let paths = [CITY, street].map(|path| Path::Field(path.parse().unwrap())).to_vec();
-        ours.does(Command::get(paths, Some(peer.name().to_owned()))).unwrap();
+        ours.does(command::Get::new(paths, Some(peer.name().to_owned()))).unwrap();
         let nonce = last_read(&mut ours, &peer);
         let (_, cell) = cell_of(&mut peer, live, (street, None), (1, u32::MAX, 1));
         let payload = ServedPayload { key: [1; 32], cell }.encode();
         let payload = matches!(outcome, ServedOutcome::Value { .. }).then_some(payload.as_slice());
         let served = Body::Served(Served { grant: live, selector: 0, record: None, nonce, outcome });
         peer.claims(&mut ours, &served, payload).unwrap();
-        let read = matches!(ours.replies.pop(), Some(Ok(Answer::Fields(_))));
+        let read = matches!(ours.reply::<command::Get>(), Ok(Some(_)));
         ours.late += Duration::from_secs(5);
         ours.works();
         used.push((read, ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap().uses)));
@@ -357,7 +357,7 @@ fn use_that_was_held_back_is_told_before_its_lender_is_forgotten() {
     let with = peer.ours;
     let told = |ours: &mut Ours| ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap().uses);
     assert!(told(&mut ours) < times);
-    ours.does(Command::Forget { peer: peer.name().to_owned() }).unwrap();
+    ours.does(command::Forget { peer: peer.name().to_owned() }).unwrap();
     assert_eq!(told(&mut ours), times);
 }
 
@@ -373,7 +373,7 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
         mode: Mode::Follow,
         terms: None,
     };
-    ours.does(Command::Grant { lending, lease: None }).unwrap();
+    ours.does(command::Grant { lending, lease: None }).unwrap();
     let mut fetched = |late| {
         ours.late = Duration::from_secs(late);
         ours.greeted_by(&mut peer);
@@ -404,7 +404,7 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
         mode: Mode::Follow,
         terms: None,
     };
-    ours.does(Command::Grant { lending, lease: None }).unwrap();
+    ours.does(command::Grant { lending, lease: None }).unwrap();
     let id = peer.ours;
     ours.sees(|tx| Grant::open_with(tx, id).unwrap()[0].id)
 }
@@ -450,7 +450,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
             vec![(FieldName::parse("amount").unwrap(), Value::text("1"))],
         )
     };
-    ours.does(Command::import((0..600).map(item).collect(), "test")).unwrap();
+    ours.does(command::Import::new((0..600).map(item).collect(), "test")).unwrap();
     let grant = lends_as(&mut ours, &peer, AMOUNT, Mode::Reference);
     let with = peer.ours;
     // The first and the last as they stand in the store.
@@ -467,7 +467,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
         let answer = peer.claims(&mut ours, &read(records[place].0), None).expect("an answer");
         !answer.entries.last().unwrap().payload.is_empty()
     });
-    ours.does(Command::Remove { path: Path::Record(records[0].1.clone()) }).unwrap();
+    ours.does(command::Remove { path: Path::Record(records[0].1.clone()) }).unwrap();
     let ready = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
         let (log, next) = (relationship.my_log, log::own(tx, &relationship).unwrap().next);
@@ -496,7 +496,7 @@ fn nobody_lends_for_a_purpose_that_is_none() {
     let Body::Asked(asked) = asked(ask, "") else { panic!("an ask") };
     peer.claims(&mut ours, &Body::Asked(Asked { purpose: unheard_of("Anything"), ..asked }), None).unwrap();
     let answer =
-        |ask: AskId| Command::AnswerAsk { ask: ask.long(), only: Vec::new(), until: None, mode: None, terms: None };
+        |ask: AskId| command::AnswerAsk { ask: ask.long(), only: Vec::new(), until: None, mode: None, terms: None };
     let refused = ours.does(answer(ask)).map(|_| ());
     assert!(matches!(&refused, Err(Refusal::UnknownPurpose { word, .. }) if word == "Anything"), "{refused:?}");
 }

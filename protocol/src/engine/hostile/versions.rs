@@ -40,7 +40,7 @@ fn written(ours: &mut Ours, peer: &Peer) -> Vec<Body> {
 }
 
 fn problem(ours: &mut Ours) -> Option<&'static str> {
-    let Ok(Answer::Peers(peers)) = ours.does(Command::Peers) else { panic!("peers") };
+    let Ok(Some(peers)) = ours.does(command::Peers {}) else { panic!("peers") };
     peers[0].concerns.first().map(|concern| concern.line().0)
 }
 
@@ -112,7 +112,7 @@ fn a_peer_that_claims_to_read_nothing_is_still_revoked() {
     sets(&mut ours, CITY, "Paris");
     let grant = lends(&mut ours, &peer, CITY);
     peer.claims(&mut ours, &Body::Speaks(Speaks::default()), None).unwrap();
-    ours.does(Command::RevokeGrant { grant: grant.long() }).unwrap();
+    ours.does(command::RevokeGrant { grant: grant.long() }).unwrap();
     assert!(matches!(written(&mut ours, &peer).last(), Some(Body::Revoked(_))));
 }
 
@@ -138,7 +138,7 @@ fn what_ended_while_it_was_unreadable_leaves_no_keys_and_does_not_come_back() {
         lends_on_condition(&mut ours, &mut peer);
         match &end {
             Some(end) => drop(peer.claims(&mut ours, end, None).unwrap()),
-            None => drop(ours.does(Command::Forget { peer: "one".to_owned() }).unwrap()),
+            None => drop(ours.does(command::Forget { peer: "one".to_owned() }).unwrap()),
         }
         assert!(ours.sees(|tx| tx.scan_raw(&Key::table(Table::BacklogPayloads), None, 1).unwrap().is_empty()));
         update(&mut ours, &mut peer, 1);
@@ -178,7 +178,7 @@ fn a_flood_of_unreadable_entries_fills_neither_the_backlog_nor_our_log() {
 #[test]
 fn notices_reach_the_person_also_after_the_end() {
     let (mut ours, mut peer) = one(PeerState::Paired);
-    ours.does(Command::Forget { peer: "one".to_owned() }).unwrap();
+    ours.does(command::Forget { peer: "one".to_owned() }).unwrap();
     let breach = Notice::Breach { touched: Vec::new(), since: None, text: "A laptop was stolen.".to_owned() };
     for notice in [Notice::TooOld { sequence: 2, kind: 15 }, breach] {
         peer.claims(&mut ours, &Body::Notice(notice), None).unwrap();

@@ -9,7 +9,7 @@ use crate::{
     },
     peer::relationship::{PeerRef, Relationship, Side},
     step::{
-        command::{Command, PeerState, Ticket},
+        command::{self, Command, PeerState, Ticket},
         effect::Effect,
         event::Event,
         table::Key,
@@ -105,7 +105,7 @@ fn whoever_came_to_a_full_node_keeps_its_place_for_a_while() {
 #[test]
 fn a_request_that_was_lost_with_a_connection_does_not_cut_off_the_peer_that_is_back_over_another() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
-    let step = ours.takes(Event::Command { ticket: Ticket(2), command: Command::Sync { peer: None } });
+    let step = ours.takes(Event::Command { ticket: Ticket(2), command: command::Sync { peer: None }.erase() });
     let lost = ours.sends(step);
     assert_eq!(lost.len(), 1);
     ours.greeted_again_by(&mut peers[0]);
@@ -123,7 +123,7 @@ fn what_nobody_confirmed_leaves_no_link_behind() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Pending);
     says_a_word(&mut ours, &mut peers[0]);
     assert_eq!(ours.lines.len(), 1);
-    ours.does(Command::Forget { peer: "one".to_owned() }).unwrap();
+    ours.does(command::Forget { peer: "one".to_owned() }).unwrap();
     assert!(ours.lines.is_empty());
 }
 

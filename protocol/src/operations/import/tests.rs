@@ -15,8 +15,8 @@ use crate::{
     sharing::gift::acceptance::Decide,
     step::{
         command::{
-            Answer, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage, ImportedView,
-            Input, Lending, Mode, NodeKind, Page, PeerState, SetItem, Ticket, UndoneView,
+            self, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
+            Lending, Mode, NodeKind, Page, PeerState, SetItem, Ticket, UndoneView,
         },
         event::Event,
         tx::RecordChange,
@@ -67,10 +67,7 @@ fn ours() -> (Ours, Peer) {
 }
 
 fn takes(ours: &mut Ours, page: ImportPage) -> ImportedView {
-    match ours.does(Command::Import(page)).unwrap() {
-        Answer::Imported(view) => view,
-        other => panic!("{other:?}"),
-    }
+    ours.does(command::Import { page }).unwrap().unwrap()
 }
 
 fn imports(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
@@ -90,31 +87,31 @@ fn did(view: &ImportedView, new: u64, changed: u64, unchanged: u64) {
 fn sets(ours: &mut Ours, path: &str, text: &str) {
     let input = Input::Typed(Value::text(text));
     let item = SetItem { path: path.parse().unwrap(), explicit: None, schema: None, input };
-    ours.does(Command::Set { items: vec![item], about: Vec::new() }).unwrap();
+    ours.does(command::Set { items: vec![item], about: Vec::new() }).unwrap();
 }
 
 fn removes(ours: &mut Ours, path: &str) {
-    ours.does(Command::Remove { path: path.parse().unwrap() }).unwrap();
+    ours.does(command::Remove { path: path.parse().unwrap() }).unwrap();
 }
 
 fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
     let selectors = vec![selector.parse().unwrap()];
     let purpose = Purpose::parse("delivery").unwrap();
     let lending = Lending { peer: "shop".to_owned(), selectors, purpose, until: None, mode, terms: None };
-    ours.does(Command::Grant { lending, lease: None }).unwrap();
+    ours.does(command::Grant { lending, lease: None }).unwrap();
 }
 
 fn value(ours: &mut Ours, path: &str) -> String {
-    match ours.does(Command::get(vec![path.parse().unwrap()], None)) {
-        Ok(Answer::Fields(fields)) => fields[0].value.to_string(),
+    match ours.does(command::Get::new(vec![path.parse().unwrap()], None)) {
+        Ok(Some(fields)) => fields[0].value.to_string(),
         Err(Refusal::NoField { .. } | Refusal::NoRecord { .. }) => String::new(),
         other => panic!("{other:?}"),
     }
 }
 
 fn records(ours: &mut Ours) -> Vec<String> {
-    let all = Command::List { kind: None, record: None, from: None, page: Page { limit: 999, after: None } };
-    let Answer::Records(list) = ours.does(all).unwrap() else { panic!("a listing") };
+    let all = command::List { kind: None, record: None, from: None, page: Page { limit: 999, after: None } };
+    let Some(list) = ours.does(all).unwrap() else { panic!("a listing") };
     let counted = ours.sees(|tx| (record::counts(tx).unwrap(), record::recount(tx).unwrap()));
     assert_eq!(counted.0, counted.1);
     let mut ids: Vec<_> = list.items.into_iter().map(|record| record.id).collect();
@@ -123,10 +120,7 @@ fn records(ours: &mut Ours) -> Vec<String> {
 }
 
 fn undoes(ours: &mut Ours, import: &str, consent: Consent) -> Result<UndoneView, Refusal> {
-    match ours.does(Command::UndoImport { import: import.to_owned(), consent, after: None })? {
-        Answer::Undone(view) => Ok(view),
-        other => panic!("{other:?}"),
-    }
+    Ok(ours.does(command::UndoImport { import: import.to_owned(), consent, after: None })?.unwrap())
 }
 
 fn held(view: &[HeldBackView]) -> Vec<(String, &str, String, String)> {
@@ -231,8 +225,8 @@ fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone"), "");
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone_2"), "222");
     let past =
-        Command::History { path: "contact/mira-olsen/phone".parse().unwrap(), page: Page { limit: 9, after: None } };
-    let Answer::Versions(past) = ours.does(past).unwrap() else { panic!("versions") };
+        command::History { path: "contact/mira-olsen/phone".parse().unwrap(), page: Page { limit: 9, after: None } };
+    let Some(past) = ours.does(past).unwrap() else { panic!("versions") };
     assert_eq!(past.items[0].value, Value::text("111"));
     removes(&mut ours, "contact/mira-olsen");
     assert!(
@@ -388,7 +382,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
     let mut after = None;
     loop {
         let page = Page { limit: 2, after };
-        let Answer::Imports(page) = ours.does(Command::Imports { page }).unwrap() else { panic!("a listing") };
+        let Some(page) = ours.does(command::Imports { page }).unwrap() else { panic!("a listing") };
         listed.extend(page.items);
         after = page.next;
         if after.is_none() {
@@ -407,7 +401,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
 fn rows_about_two_customers_are_never_exchanged() {
     let (mut ours, _) = Ours::with(Side::Inviter, &["ana", "bo"], PeerState::Paired);
     for name in ["ana", "bo"] {
-        ours.does(Command::Rename { old: name.to_owned(), new: name.to_owned() }).unwrap();
+        ours.does(command::Rename { old: name.to_owned(), new: name.to_owned() }).unwrap();
     }
     let row = |id: &str, about: &str| {
         let mut item = ImportItem::new(format!("transaction/{id}").parse().unwrap(), vec![field("amount", "9.99")]);
@@ -467,26 +461,29 @@ proptest! {
 fn a_path_is_who_a_record_is_where_nothing_else_says_so() {
     let (mut ours, _) = ours();
     let item = |amount: &str| vec![ImportItem::new("transaction/1".parse().unwrap(), vec![field("amount", amount)])];
-    ours.does(Command::import(item("1"), "bank.csv")).unwrap();
-    ours.does(Command::import(item("2"), "bank.csv")).unwrap();
+    ours.does(command::Import::new(item("1"), "bank.csv")).unwrap();
+    ours.does(command::Import::new(item("2"), "bank.csv")).unwrap();
     assert_eq!(value(&mut ours, "transaction/1/amount"), "2");
+}
+
+fn changed(ours: &mut Ours, command: impl Command) -> Vec<RecordChange> {
+    ours.takes(Event::Command { ticket: Ticket(0), command: command.erase() }).changed
 }
 
 #[test]
 fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
     let (mut ours, _) = ours();
-    let changed = |ours: &mut Ours, command| ours.takes(Event::Command { ticket: Ticket(0), command }).changed;
     let [ann, bob] = ["contact/ann", "contact/bob"].map(|path| [RecordChange::Record(path.parse().unwrap())]);
-    let import = |name| Command::import(vec![card(name, name, &[])], "import:contacts.vcf");
+    let import = |name| command::Import::new(vec![card(name, name, &[])], "import:contacts.vcf");
     assert_eq!(changed(&mut ours, import("Ann")), ann);
     assert_eq!(changed(&mut ours, import("Ann")), []);
-    assert_eq!(changed(&mut ours, Command::Remove { path: "contact/ann".parse().unwrap() }), ann);
+    assert_eq!(changed(&mut ours, command::Remove { path: "contact/ann".parse().unwrap() }), ann);
     let import = imports(&mut ours, vec![card("Bob", "Bob", &[])]).so_far.import.unwrap().long();
-    let mut undone = changed(&mut ours, Command::UndoImport { import, consent: Consent::Given, after: None });
+    let mut undone = changed(&mut ours, command::UndoImport { import, consent: Consent::Given, after: None });
     undone.dedup();
     assert_eq!(undone, bob);
     let kind = Kind::parse("invoice").unwrap();
     let decide = Decide { peer: "shop".to_owned(), kind: kind.clone(), accepts: true };
-    let decided = changed(&mut ours, Command::Task(Box::new(decide)));
+    let decided = changed(&mut ours, decide);
     assert!(matches!(&decided[..], [RecordChange::Gift(_, of)] if *of == kind));
 }

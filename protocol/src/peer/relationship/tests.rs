@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     engine::fixtures::Ours,
     peer::petname::{free_petname, unadorned},
-    step::command::Command,
+    step::command::{self},
 };
 
 #[test]
@@ -24,7 +24,7 @@ fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     let (mut ours, peers) = Ours::with(Side::Inviter, &["A", "shop"], PeerState::Paired);
     let named = |ours: &mut Ours, name: &str| ours.sees(|tx| Relationship::named(tx, name).map(|found| found.id));
     let long = peers[1].ours.long();
-    ours.does(Command::Rename { old: "shop".to_owned(), new: "grocer".to_owned() }).unwrap();
+    ours.does(command::Rename { old: "shop".to_owned(), new: "grocer".to_owned() }).unwrap();
     for name in ["grocer", &long, &long[..12]] {
         assert_eq!(named(&mut ours, name).unwrap(), peers[1].ours, "{name}");
     }

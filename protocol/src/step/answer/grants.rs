@@ -1,6 +1,5 @@
 //! What commands and their answers say about asks, grants and their use.
 
-use super::peers::DeliveryStatus;
 use crate::{
     model::{path::Selector, purpose::Purpose, time::Timestamp, words::words},
     wire::body::Mode,
@@ -65,7 +64,6 @@ pub struct GrantedView {
     pub selectors: Vec<Selector>,
     pub until: Option<Timestamp>,
     pub lease_until: Option<Timestamp>,
-    pub told: Vec<DeliveryStatus>,
 }
 
 words! {
@@ -144,7 +142,6 @@ pub struct RevokedGrant {
 pub struct RevokedView {
     pub revoked: Vec<RevokedGrant>,
     pub still_lent: Vec<(String, Selector)>,
-    pub told: Vec<DeliveryStatus>,
     pub purge: Purge,
     /// Until when an honest node that hears nothing may still read.
     pub lease_until: Option<Timestamp>,

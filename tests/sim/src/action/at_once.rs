@@ -3,10 +3,10 @@
 
 use allod_protocol::{
     model::path::{FieldPath, Path, Selector},
-    step::command::{Answer, Command, Direction, Lending, Mode},
+    step::command::{self, Command, Direction, Lending, Mode},
 };
 
-use super::{Actors, FIELDS, purpose};
+use super::{Actors, Done, FIELDS, purpose};
 use crate::{
     network::NodeId,
     story::{set, text_of},
@@ -32,28 +32,29 @@ impl Actors<'_> {
         let (first, second) = (self.text(), self.text());
         let wall = self.world.wall(owner);
         self.say(|world| format!("{} writes, takes all back from {}, and writes", world.name(owner), world.name(peer)));
-        let done = self.commands(
+        let [wrote_first, took_back, wrote_second, read] = self.commands(
             owner,
-            vec![
-                set(&before.to_string(), &first),
-                Command::RevokePeer { peer: petname.clone(), selectors: Vec::new() },
-                set(&after.to_string(), &second),
-                Command::get(vec![Path::Field(after.clone())], None),
+            [
+                set(&before.to_string(), &first).erase(),
+                command::RevokePeer { peer: petname.clone(), selectors: Vec::new() }.erase(),
+                set(&after.to_string(), &second).erase(),
+                command::Get::new(vec![Path::Field(after.clone())], None).erase(),
             ],
         );
-        let [wrote_first, took_back, wrote_second, read] = &done[..] else { return };
-        self.took_back(owner, took_back);
+        let [wrote_first, wrote_second] = &[wrote_first, wrote_second].map(Done::of::<command::Set>);
+        let (took_back, read) = (took_back.of::<command::RevokePeer>(), read.of::<command::Get>());
+        self.took_back(owner, &took_back);
         for (path, text, wrote) in [(&before, &first, wrote_first), (&after, &second, wrote_second)] {
             self.model.wrote(self.world, owner, path, text, wrote.span, wall, wrote.acknowledged());
-            if let Some(Ok(Answer::Written { told, .. })) = &wrote.answer {
+            if let Some(Ok((_, told))) = &wrote.answer {
                 self.check_copies(owner, path, told, Some(text));
             }
         }
         if self.model.is_tampered(owner) {
             return;
         }
-        let Some(Ok(Answer::Written { .. })) = &wrote_second.answer else { return };
-        if let Some(Ok(Answer::Fields(fields))) = &read.answer {
+        let Some(Ok(_)) = &wrote_second.answer else { return };
+        if let Some(Ok((fields, _))) = &read.answer {
             assert_eq!(text_of(&fields[0].value), second, "I5: {} reads what it had before", self.world.name(owner));
         }
         let as_it_was = !self.model.is_tampered(peer) && !self.model.restored_us.contains_key(&owner);
@@ -79,14 +80,13 @@ impl Actors<'_> {
         let selectors = vec![Selector::Field(path.clone())];
         let lending =
             Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
-        let done = self.commands(
-            owner,
-            vec![Command::Grant { lending, lease: None }, Command::Remove { path: Path::Field(path.clone()) }],
-        );
-        let [lent, removed] = &done[..] else { return };
-        self.gave(owner, lent);
+        let (lend, remove) =
+            (command::Grant { lending, lease: None }, command::Remove { path: Path::Field(path.clone()) });
+        let [lent, removed] = self.commands(owner, [lend.erase(), remove.erase()]);
+        let removed = removed.of::<command::Remove>();
+        self.gave(owner, &lent.of::<command::Grant>());
         self.model.removed(self.world, owner, &path, removed.acknowledged());
-        if let Some(Ok(Answer::Removed { told, .. })) = &removed.answer {
+        if let Some(Ok((_, told))) = &removed.answer {
             self.check_copies(owner, &path, told, None);
         }
     }
@@ -97,8 +97,8 @@ impl Actors<'_> {
         let going: Vec<_> = given.iter().filter(|grant| grant.ended.is_none()).map(|grant| grant.id).collect();
         let Some(grant) = self.rng.pick(&going).copied() else { return };
         self.say(|world| format!("{} takes back {grant}, twice", world.name(owner)));
-        let revoke = || Command::RevokeGrant { grant: grant.long() };
-        let done = self.commands(owner, vec![revoke(), revoke()]);
+        let revoke = || command::RevokeGrant { grant: grant.long() }.erase();
+        let done = self.commands(owner, [revoke(), revoke()]).map(Done::of::<command::RevokeGrant>);
         for one in &done {
             self.took_back(owner, one);
         }

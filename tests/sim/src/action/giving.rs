@@ -3,7 +3,7 @@
 use allod_protocol::{
     model::path::RecordPath,
     sharing::gift::acceptance::Decide,
-    step::command::{Command, Direction, Lending, Mode, NodeKind},
+    step::command::{self, Direction, Lending, Mode, NodeKind},
 };
 
 use super::{Actors, purpose};
@@ -26,7 +26,7 @@ impl Actors<'_> {
         let record: RecordPath = format!("invoice/r{}", self.rng.below(4)).parse().expect("a record");
         self.write(vendor, &format!("{record}/total"));
         let about = vec![(record.clone(), self.world.id_of(vendor, &petname))];
-        let done = self.command(vendor, Command::Set { items: Vec::new(), about });
+        let done = self.command(vendor, command::Set { items: Vec::new(), about });
         self.model.abouts.look(self.world, vendor, &record, done.span);
         let selector = match self.rng.below(4) {
             0 => format!("{record}/total"),
@@ -40,13 +40,13 @@ impl Actors<'_> {
         {
             self.say(|world| format!("{} accepts the invoices of {}", world.name(peer), world.name(vendor)));
             let decide = Decide { peer: giver, kind: record.kind.clone(), accepts: true };
-            self.command(peer, Command::Task(Box::new(decide)));
+            self.command(peer, decide);
         }
         self.say(|world| format!("{} gives {selector} to {}", world.name(vendor), world.name(peer)));
         let selectors = vec![selector.parse().expect("a selector")];
         let lending =
             Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Give, terms: None };
-        let done = self.command(vendor, Command::Grant { lending, lease: None });
+        let done = self.command(vendor, command::Grant { lending, lease: None });
         self.gave(vendor, &done);
     }
 
@@ -56,7 +56,7 @@ impl Actors<'_> {
         let Some(grant) = self.rng.pick(&held) else { return };
         self.say(|world| format!("{} gives back {}", world.name(holder), grant.id));
         self.model.given_back.insert(grant.id);
-        let done = self.long_job("giving back cut off", holder, Command::GiveBack { grant: grant.shown.long() });
+        let done = self.long_job("giving back cut off", holder, command::GiveBack { grant: grant.shown.long() });
         if matches!(done.answer, Some(Ok(_))) {
             let kept = grant.live_selectors().into_iter().any(|place| self.world.has_key(holder, grant.shown, place));
             assert!(!kept, "I2: {} gave back {} and has a key of it", self.world.name(holder), grant.id);

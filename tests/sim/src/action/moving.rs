@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Refusal,
-    step::command::{Answer, Command},
+    step::command::{self},
 };
 
 use super::Actors;
@@ -15,10 +15,10 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(seeker) = actors.someone() else { return };
     let Some((peer, petname)) = actors.peer(seeker) else { return };
     let Some(inviter) = (if actors.rng.below(3) == 0 { actors.someone() } else { Some(peer) }) else { return };
-    let invited = actors.command(inviter, Command::Invite { lifetime: Duration::from_secs(1), account: None });
-    let Some(Ok(Answer::Invited { text, .. })) = invited.answer else { return };
+    let invited = actors.command(inviter, command::Invite { lifetime: Duration::from_secs(1), account: None });
+    let Some(Ok(((_, text, _), _))) = invited.answer else { return };
     actors.say(|world| format!("{} looks for {petname} where {} is", world.name(seeker), world.name(inviter)));
-    let ticket = actors.world.give(seeker, Command::Moved { text, peer: petname.clone() });
+    let ticket = actors.world.give(seeker, command::Moved { text, peer: petname.clone() });
     // A dial and two hellos may each run into their limit, which takes longer than other commands wait.
     let came = (0..2).map(|_| actors.world.awaited(ticket)).find(|came| !matches!(came, Came::Nothing));
     match came.expect("a search ends") {

@@ -8,8 +8,8 @@ use allod_protocol::{
         value::{Date, Decimal, Moment, Scalar, Type, Value},
     },
     step::command::{
-        Answer, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage, Input, Lending,
-        LogQuery, Mode, Page, PairingStage, SetItem, WordsAre,
+        self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
+        Lending, LogQuery, Mode, Page, PairingStage, SetItem, StatusView, WordsAre, downcast,
     },
 };
 
@@ -72,7 +72,7 @@ impl Actors<'_> {
         write("count", number.to_string(), Some(Type::Integer), written);
         let wall = self.world.wall(node);
         self.say(|world| format!("{} writes several fields", world.name(node)));
-        let done = self.command(node, Command::Set { items, about: Vec::new() });
+        let done = self.command(node, command::Set { items, about: Vec::new() });
         if !self.model.is_tampered(node) {
             let stored = wrote.iter().map(|(path, _)| self.world.stored_value(node, path).map(|(text, _)| text));
             let there = stored.zip(&wrote).filter(|(stored, (_, text))| stored.as_ref() == Some(text)).count();
@@ -112,7 +112,9 @@ impl Actors<'_> {
         let import = |dry_run| {
             let items = items.clone();
             let source = "meter.csv".to_owned();
-            Command::Import(ImportPage { items, source, dry_run, consent: Consent::Given, ..ImportPage::default() })
+            command::Import {
+                page: ImportPage { items, source, dry_run, consent: Consent::Given, ..ImportPage::default() },
+            }
         };
         self.say(|world| format!("{} imports the same twice", world.name(node)));
         let tried = self.command(node, import(true));
@@ -135,7 +137,7 @@ impl Actors<'_> {
         self.say(|world| format!("{} lends transactions with their ids to {}", world.name(owner), world.name(peer)));
         let lending =
             Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
-        let done = self.command(owner, Command::Grant { lending, lease: None });
+        let done = self.command(owner, command::Grant { lending, lease: None });
         self.gave(owner, &done);
     }
 
@@ -143,7 +145,7 @@ impl Actors<'_> {
     fn take_all_back(&mut self, owner: NodeId) {
         let Some((peer, petname)) = self.peer(owner) else { return };
         self.say(|world| format!("{} takes back all from {}", world.name(owner), world.name(peer)));
-        let done = self.command(owner, Command::RevokePeer { peer: petname.clone(), selectors: Vec::new() });
+        let done = self.command(owner, command::RevokePeer { peer: petname.clone(), selectors: Vec::new() });
         self.took_back(owner, &done);
         if matches!(done.answer, Some(Ok(_))) && !self.model.is_tampered(owner) {
             // What ended by itself needs not be taken back.
@@ -165,16 +167,16 @@ impl Actors<'_> {
         let lending =
             Lending { peer: petname, selectors: required, purpose: purpose(), until: Some(until), mode, terms: None };
         let (reason, benefit) = (Some("to deliver".to_owned()), Some("it comes sooner".to_owned()));
-        self.command(vendor, Command::Ask { lending, optional, reason, benefit });
+        self.command(vendor, command::Ask { lending, optional, reason, benefit });
     }
 
     fn withdraw_ask(&mut self, vendor: NodeId) {
-        let done = self.command(vendor, Command::Asks { direction: Some(AskDirection::Outgoing), page: all() });
-        let Some(Ok(Answer::Asks(asks))) = done.answer else { return };
+        let done = self.command(vendor, command::Asks { direction: Some(AskDirection::Outgoing), page: all() });
+        let Some(Ok((asks, _))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
         let Some(ask) = self.rng.pick(&open).map(|ask| ask.ask.clone()) else { return };
         self.say(|world| format!("{} withdraws the ask {ask}", world.name(vendor)));
-        self.command(vendor, Command::WithdrawAsk { ask });
+        self.command(vendor, command::WithdrawAsk { ask });
     }
 
     // Reading.
@@ -184,8 +186,8 @@ impl Actors<'_> {
         let Some((owner, petname)) = self.peer(reader) else { return };
         self.say(|world| format!("{} reads a record of {}", world.name(reader), world.name(owner)));
         let record: Path = "contact/me".parse().expect("a path");
-        let done = self.command(reader, Command::get(vec![record], Some(petname)));
-        let Some(Ok(Answer::Fields(fields))) = done.answer else { return };
+        let done = self.command(reader, command::Get::new(vec![record], Some(petname)));
+        let Some(Ok((fields, _))) = done.answer else { return };
         if [reader, owner].iter().any(|node| self.model.is_tampered(*node)) {
             return;
         }
@@ -202,9 +204,9 @@ impl Actors<'_> {
         let Some((peer, old)) = self.peer(node) else { return };
         let new = format!("friend {}", self.number());
         self.say(|world| format!("{} calls {} {new}", world.name(node), world.name(peer)));
-        let done = self.command(node, Command::Rename { old: old.clone(), new });
+        let done = self.command(node, command::Rename { old: old.clone(), new });
         if matches!(done.answer, Some(Ok(_))) {
-            let found = self.command(node, Command::Peer { name: old }).answer;
+            let found = self.command(node, command::Peer { name: old }).answer;
             assert!(!matches!(found, Some(Ok(_))), "a peer is still there under its old name");
         }
     }
@@ -220,8 +222,8 @@ impl Actors<'_> {
         let is_reachable = !self.world.nodes[one.0].addresses().is_empty();
         let (inviter, scanner) = if is_reachable { (one, other) } else { (other, one) };
         self.say(|world| format!("{} and {} find different words", world.name(inviter), world.name(scanner)));
-        let done = self.command(inviter, Command::Invite { lifetime: Duration::from_secs(120), account: None });
-        let Some(Ok(Answer::Invited { id: invited, text, .. })) = done.answer else { return };
+        let done = self.command(inviter, command::Invite { lifetime: Duration::from_secs(120), account: None });
+        let Some(Ok(((invited, text, _), _))) = done.answer else { return };
         let Some((id, PairingStage::Comparing)) = self.accepted(scanner, &text) else { return };
         if let Some(third) = others.into_iter().find(|third| ![inviter, scanner].contains(third))
             && !self.model.is_tampered(inviter)
@@ -234,8 +236,8 @@ impl Actors<'_> {
         } else {
             ((scanner, id), (inviter, invited))
         };
-        self.command(trusting.0, Command::Confirm { id: trusting.1, words: WordsAre::TheSame });
-        self.command(careful.0, Command::Confirm { id: careful.1, words: WordsAre::Different });
+        self.command(trusting.0, command::Confirm { id: trusting.1, words: WordsAre::TheSame });
+        self.command(careful.0, command::Confirm { id: careful.1, words: WordsAre::Different });
         let paired = [(inviter, scanner), (scanner, inviter)].map(|(node, other)| self.world.petname(node, other));
         assert_eq!(paired, [None, None], "two are paired who found different words");
     }
@@ -246,9 +248,9 @@ impl Actors<'_> {
         node: NodeId,
         text: &str,
     ) -> Option<(allod_protocol::model::id::InvitationId, PairingStage)> {
-        let command = Command::Accept { text: text.to_owned(), petname: None };
+        let command = command::Accept { text: text.to_owned(), petname: None };
         match self.command(node, command).answer {
-            Some(Ok(Answer::Pairing(view))) => Some((view.id, view.stage)),
+            Some(Ok((view, _))) => Some((view.id, view.stage)),
             _ => None,
         }
     }
@@ -257,21 +259,21 @@ impl Actors<'_> {
     fn look_around(&mut self, node: NodeId) {
         let few = || Page { limit: 3, after: None };
         let shown = [
-            Command::Status,
-            Command::Peers,
-            Command::Invitations,
-            Command::Sync { peer: None },
-            Command::Grants { direction: None, peer: None, page: few() },
-            Command::Asks { direction: None, page: few() },
-            Command::Used { peer: None, page: few() },
-            Command::Log(LogQuery { peer: None, since: None, page: few() }),
-            Command::List { kind: None, record: None, from: None, page: few() },
+            command::Status {}.erase(),
+            command::Peers {}.erase(),
+            command::Invitations {}.erase(),
+            command::Sync { peer: None }.erase(),
+            command::Grants { direction: None, peer: None, page: few() }.erase(),
+            command::Asks { direction: None, page: few() }.erase(),
+            command::Used { peer: None, page: few() }.erase(),
+            command::Log { query: LogQuery { peer: None, since: None, page: few() } }.erase(),
+            command::List { kind: None, record: None, from: None, page: few() }.erase(),
         ];
         for command in shown {
             let words = format!("{command:?}");
-            let done = self.command(node, command);
-            match done.answer {
-                Some(Ok(Answer::Status(status))) if !self.model.is_tampered(node) => {
+            let [done] = self.commands(node, [command]);
+            match done.answer.map(|outcome| outcome.map(downcast::<StatusView>)) {
+                Some(Ok(Some((status, _)))) if !self.model.is_tampered(node) => {
                     let there = self.model.present(node).filter(|(_, present)| present.is_some()).count()
                         + self.world.gifts(node).len();
                     assert_eq!(status.fields, there as u64, "I5: {} counts other fields than it has", status.name);
@@ -283,9 +285,9 @@ impl Actors<'_> {
     }
 }
 
-fn counts(done: &Done) -> Option<ImportCounts> {
+fn counts(done: &Done<ImportedView>) -> Option<ImportCounts> {
     match &done.answer {
-        Some(Ok(Answer::Imported(view))) => Some(view.counts),
+        Some(Ok((view, _))) => Some(view.counts),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@ use allod_protocol::{
     exchanges::rights::{Explanation, New, Reply, Request, Right, Step},
     operations::fulfil::Fulfil,
     peer::{case::Case, relationship::Relationship},
-    step::{command::Command, task::AnyTask},
+    step::command::Command,
 };
 
 use super::Actors;
@@ -15,7 +15,7 @@ const RIGHTS: [Right; 6] = [Right::Access, Right::Erase, Right::Port, Right::Acc
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let open = actors.world.inspect(node, |tx| intact(Request::all_open(tx)));
-    let task: Box<dyn AnyTask> = match actors.rng.pick(&open).filter(|one| !one.is_ours || actors.rng.below(3) == 0) {
+    let task = match actors.rng.pick(&open).filter(|one| !one.is_ours || actors.rng.below(3) == 0) {
         Some(one) => {
             let steps: &[Step] = if one.is_ours {
                 &[Step::Withdrawn]
@@ -25,14 +25,14 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             let step = *actors.rng.pick(steps).expect("there are steps");
             let explanation = Explanation { ground: "the law on bills".to_owned(), ..Explanation::default() };
             let reply = Reply { request: one.shown.long(), step, explanation };
-            Box::new(Fulfil { reply, keep: Vec::new(), until: None })
+            Fulfil { reply, keep: Vec::new(), until: None }.erase()
         }
         None => {
             let Some((_, peer)) = actors.peer(node) else { return };
             let right = *actors.rng.pick(&RIGHTS).expect("there are rights");
             // Nobody lends invoices, so the model need not know of those that an answer brings.
             let paths = Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
-            Box::new(New { peer, right, paths, text: String::new() })
+            New { peer, right, paths, text: String::new() }.erase()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
@@ -44,7 +44,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         .world
         .inspect(node, |tx| erasing.map(|one| Whom::Peer(intact(Relationship::load(tx, one.key().0)).tag)).collect());
     erasable.retain(|path| askers.contains(&actors.world.whom(node, &path.record)));
-    actors.command(node, Command::Task(task));
+    actors.commands(node, [task]);
     // Any other record that is gone now breaks I5.
     for path in erasable {
         actors.model.removed(actors.world, node, &path, Acknowledged::Perhaps);

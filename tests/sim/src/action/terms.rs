@@ -3,7 +3,7 @@
 use allod_protocol::{
     peer::case::Case,
     sharing::terms::{Proposal, Propose, Reply, Response, sets::READY},
-    step::{command::Command, task::AnyTask},
+    step::command::Command,
 };
 
 use super::Actors;
@@ -14,17 +14,17 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let mut waiting = actors.world.inspect(node, |tx| intact(Proposal::all(tx)));
     waiting.retain(Proposal::is_our_turn);
     let terms = actors.rng.pick(&READY).expect("there are sets").0.to_owned();
-    let task: Box<dyn AnyTask> = match actors.rng.pick(&waiting) {
+    let task = match actors.rng.pick(&waiting) {
         Some(one) => {
             let responses = [Response::Accept, Response::Accept, Response::Decline, Response::Counter(terms)];
             let response = actors.rng.pick(&responses).expect("there are responses").clone();
-            Box::new(Reply { id: one.shown.long(), response })
+            Reply { id: one.shown.long(), response }.erase()
         }
         None => {
             let Some((_, peer)) = actors.peer(node) else { return };
-            Box::new(Propose { peer, terms, until: None })
+            Propose { peer, terms, until: None }.erase()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
-    actors.command(node, Command::Task(task));
+    actors.commands(node, [task]);
 }

@@ -37,8 +37,8 @@ impl Actors<'_> {
     }
 
     /// Whoever was told that something was taken back has no copy of it, and no key.
-    pub(super) fn check_taken_back(&self, owner: NodeId, view: &RevokedView) {
-        for (peer, _) in self.reached(owner, &view.told) {
+    pub(super) fn check_taken_back(&self, owner: NodeId, view: &RevokedView, told: &[DeliveryStatus]) {
+        for (peer, _) in self.reached(owner, told) {
             let name = self.world.name(peer);
             for revoked in &view.revoked {
                 let facts = self.model.grants.values().find(|facts| facts.id.to_string() == revoked.grant);

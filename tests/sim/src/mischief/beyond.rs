@@ -13,7 +13,7 @@ use allod_protocol::{
     },
     sharing::grant::{Ended, Grant},
     step::{
-        command::{Answer, Command, Direction, Mode},
+        command::{self, Direction, Mode},
         effect::Channel,
     },
     wire::{
@@ -116,7 +116,7 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
 pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
     let victim = peer.victim;
     let known = world.known_peers(victim).len();
-    let invited = world.command(victim, Command::Invite { lifetime: Duration::from_secs(600), account: None });
+    let invited = world.command(victim, command::Invite { lifetime: Duration::from_secs(600), account: None });
     for _ in 0..12 {
         let junk = |rng: &mut TestRng, most| -> Vec<u8> {
             (0..rng.between(1, most)).map(|_| u8::try_from(rng.below(256)).expect("a byte")).collect()
@@ -135,8 +135,8 @@ pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
     world.run_for(Duration::from_secs(1));
     let name = world.name(victim).to_owned();
     assert!(world.known_peers(victim).len() <= known, "{name} knows somebody by junk");
-    let Came::Answer(Ok(Answer::Invited { id, .. })) = invited else { return };
-    if let Came::Answer(Ok(Answer::Invitations(all))) = world.command(victim, Command::CancelInvitations) {
+    let Came::Answer(Ok(((id, _, _), _))) = invited else { return };
+    if let Came::Answer(Ok((all, _))) = world.command(victim, command::CancelInvitations {}) {
         let state = all.iter().find(|invitation| invitation.id == id).map(|invitation| invitation.state);
         assert_eq!(state, Some("cancelled"), "the invitation of {name} was not open any more");
     }

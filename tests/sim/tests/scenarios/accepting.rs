@@ -8,7 +8,7 @@ use allod_protocol::{
     operations::{fulfil::Fulfil, view},
     sharing::gift::acceptance::Decide,
     step::{
-        command::{Answer, Command, Direction, GrantState, Missing, Mode},
+        command::{self, Direction, GrantState, Missing, Mode},
         store::Batch,
         table::{Key, Table},
     },
@@ -29,7 +29,7 @@ fn decide(peer: &str, kind: &str, accepts: bool) -> Decide {
 }
 
 pub fn accept(world: &mut World, node: NodeId, peer: &str, kind: &str) {
-    world.task(node, decide(peer, kind, true)).unwrap();
+    world.outcome(node, decide(peer, kind, true)).unwrap();
 }
 
 /// Alice, a shop that has one invoice about her, and her bank.
@@ -45,7 +45,7 @@ fn three(seed: u64) -> (World, [NodeId; 3]) {
 /// The values that wait for a yes.
 fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
     world.settle();
-    let Answer::Exported(listing) = world.done(node, Command::Export { kind: None, page: all() }) else { panic!() };
+    let listing = world.done(node, command::Export { kind: None, page: all() });
     let mut texts = Vec::new();
     for one in &listing.items {
         let waits = one.fields.iter().filter(|(field, _)| one.waiting.contains(field));
@@ -62,11 +62,11 @@ fn totals_at(world: &mut World, bank: NodeId, alice: NodeId) -> Vec<String> {
 
 fn answered_access(world: &mut World, alice: NodeId, shop: NodeId) {
     let new = New { peer: "shop".to_owned(), right: Right::Access, paths: Vec::new(), text: String::new() };
-    let request = world.task(alice, new).unwrap().request.shown.long();
+    let request = world.outcome(alice, new).unwrap().request.shown.long();
     world.settle();
     let explanation = Explanation { ground: String::new(), text: String::new(), told: Vec::new() };
     let reply = Reply { request, step: Step::Done, explanation };
-    world.task(shop, Fulfil { reply, keep: Vec::new(), until: None }).unwrap();
+    world.outcome(shop, Fulfil { reply, keep: Vec::new(), until: None }).unwrap();
     world.settle();
 }
 
@@ -87,7 +87,7 @@ fn a_yes_holds_for_one_relationship_and_kind_through_a_new_name_a_restore_and_th
     assert_eq!(waiting(&mut world, alice), ["99", "buy"]);
     world.forget(alice, shop);
     for (peer, petname) in [("shop", "former"), ("bank", "shop")] {
-        world.done(alice, Command::Rename { old: peer.to_owned(), new: petname.to_owned() });
+        world.done(alice, command::Rename { old: peer.to_owned(), new: petname.to_owned() });
     }
     assert_eq!(waiting(&mut world, alice), ["99", "buy"], "the name brings no yes with it");
 }
@@ -155,13 +155,13 @@ fn after_a_no_the_gift_stays_apart_and_a_new_one_is_refused() {
     world.grant_on(shop, alice, [TOTALS], GIFT);
     world.grant_on(shop, alice, ["invoice/*/note", "advert/*/text"], GIFT);
     accept(&mut world, alice, "shop", "invoice");
-    let (_, unwanted) = world.task(alice, decide("shop", "invoice", false)).unwrap();
+    let (_, unwanted) = world.outcome(alice, decide("shop", "invoice", false)).unwrap();
     assert_eq!((unwanted.len(), waiting(&mut world, alice)), (1, vec!["12".to_owned()]));
     let again = world.grant_on(shop, alice, ["invoice/7/total"], GIFT);
     assert_eq!(waiting(&mut world, alice), ["12"]);
     assert!(world.grant_of(shop, &again).given_back);
     for kind in ["renewal", "answer_file", "rule"] {
-        let refusal = world.task(alice, decide("shop", kind, true)).unwrap_err();
+        let refusal = world.outcome(alice, decide("shop", kind, true)).unwrap_err();
         assert_eq!(refusal, Refusal::ReservedKind { kind: kind.into() });
     }
 }

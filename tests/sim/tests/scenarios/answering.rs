@@ -27,8 +27,11 @@ use super::{
 
 fn ask(world: &mut World, person: NodeId, company: &str, right: Right, paths: &[&str]) -> RequestId {
     let paths = paths.iter().map(ToString::to_string).collect();
-    let id =
-        world.task(person, New { peer: company.to_owned(), right, paths, text: String::new() }).unwrap().request.shown;
+    let id = world
+        .outcome(person, New { peer: company.to_owned(), right, paths, text: String::new() })
+        .unwrap()
+        .request
+        .shown;
     world.settle();
     id
 }
@@ -43,7 +46,7 @@ fn answer(id: RequestId, step: Step, keep: &[&str]) -> Fulfil {
 }
 
 fn done(world: &mut World, company: NodeId, id: RequestId) {
-    world.task(company, answer(id, Step::Done, &[])).unwrap();
+    world.outcome(company, answer(id, Step::Done, &[])).unwrap();
     world.settle();
 }
 
@@ -177,7 +180,7 @@ fn a_long_answer_arrives_after_forget_weeks_of_absence_and_an_erasure() {
     assert_eq!(show(&mut world, alice, erase).request.outcome, show(&mut world, shop, erase).request.outcome);
     both_are_off(&mut world, [shop, alice], 366);
     for node in [alice, shop] {
-        assert!(matches!(world.task(node, Show(erase.long())), Err(Refusal::NoSuchCase { .. })));
+        assert!(matches!(world.outcome(node, Show(erase.long())), Err(Refusal::NoSuchCase { .. })));
         assert_eq!(world.rows(node, Table::Rights), 0);
     }
     assert_eq!(marks(&world, alice).len(), 4);
@@ -196,7 +199,7 @@ fn whoever_restores_a_backup_waits_three_days_for_values_and_for_an_erasure() {
         restore(&mut world, alice, before);
         let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);
         assert!(show(&mut world, shop, erase).in_doubt);
-        assert!(matches!(world.task(shop, answer(erase, Step::Done, &[])), Err(Refusal::AskerInDoubt { .. })));
+        assert!(matches!(world.outcome(shop, answer(erase, Step::Done, &[])), Err(Refusal::AskerInDoubt { .. })));
         both_are_off(&mut world, [shop, alice], 2);
         assert_eq!((marks(&world, alice).len(), show(&mut world, shop, access).transfer), (0, Some(Transfer::Held)));
         both_are_off(&mut world, [shop, alice], 1);
@@ -237,10 +240,10 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
     world.grant(alice, shop, ["contact/me/city"]);
     world.grant(shop, alice, ["profile/a/risk"]);
     let id = ask(&mut world, alice, "shop", Right::Erase, &[]);
-    assert!(matches!(world.task(shop, answer(id, Step::Partly, &["ordre"])), Err(Refusal::NothingToKeep { .. })));
-    assert!(matches!(world.task(shop, answer(id, Step::Done, &["order"])), Err(Refusal::KeepsOnlyPartly { .. })));
+    assert!(matches!(world.outcome(shop, answer(id, Step::Partly, &["ordre"])), Err(Refusal::NothingToKeep { .. })));
+    assert!(matches!(world.outcome(shop, answer(id, Step::Done, &["order"])), Err(Refusal::KeepsOnlyPartly { .. })));
     let until = Some(world.wall(shop).after(Duration::from_secs(86_400)));
-    world.task(shop, Fulfil { until, ..answer(id, Step::Partly, &["order/*/total"]) }).unwrap();
+    world.outcome(shop, Fulfil { until, ..answer(id, Step::Partly, &["order/*/total"]) }).unwrap();
     world.settle();
     let outcome = show(&mut world, alice, id).request.outcome.unwrap();
     let said =
@@ -254,7 +257,7 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
     assert_eq!(world.peek(alice, shop, "profile/a/risk"), None, "it went as with any removal");
 
     let id = ask(&mut world, alice, "shop", Right::Erase, &[]);
-    world.task(shop, answer(id, Step::Partly, &[])).unwrap();
+    world.outcome(shop, answer(id, Step::Partly, &[])).unwrap();
     assert!(stored(&world, shop, "order/7/total").is_some(), "a partial answer that names nothing erases nothing");
 }
 
@@ -345,7 +348,10 @@ fn fetching_again_fills_no_disk_and_a_request_without_a_key_gets_no_values() {
     }
     assert_eq!(world.rows(shop, Table::Entries) - before, 10 * 2 + 1, "ten headers and bodies, and one payload");
     evil.tells(&mut world, &Body::RightRequested(keyless.clone()), None);
-    assert!(matches!(world.task(shop, answer(keyless.request, Step::Done, &[])), Err(Refusal::TakesNoAnswer { .. })));
+    assert!(matches!(
+        world.outcome(shop, answer(keyless.request, Step::Done, &[])),
+        Err(Refusal::TakesNoAnswer { .. })
+    ));
 }
 
 #[test]
@@ -353,7 +359,7 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
     let (mut world, alice, shop) = paired(2_210);
     let ids = Right::ALL.map(|right| ask(&mut world, alice, "shop", right, &[]));
     let queue = world
-        .task(shop, allod_protocol::exchanges::rights::List { ours: Some(false), page: allod_sim::story::all() })
+        .outcome(shop, allod_protocol::exchanges::rights::List { ours: Some(false), page: allod_sim::story::all() })
         .unwrap();
     assert_eq!(queue.items[0].request.body.right, Right::Undo, "a refund is due first");
     for id in ids {
@@ -362,7 +368,7 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
     }
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &Body::Speaks(Speaks::default()), None);
-    world.task(alice, answer(id, Step::Withdrawn, &[]).reply).unwrap();
+    world.outcome(alice, answer(id, Step::Withdrawn, &[]).reply).unwrap();
     assert!(world.inspect(alice, |tx| Request::all_open(tx).unwrap().is_empty()));
 }
 
@@ -380,6 +386,6 @@ fn a_correction_changes_only_what_its_request_names() {
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     evil.tells(&mut world, &Body::RightRequested(body), None);
     evil.tells(&mut world, &Body::RightPart(Part { request, part: 0, gone: false }), Some(&contents.encode()));
-    world.task(shop, answer(request, Step::Done, &[])).unwrap();
+    world.outcome(shop, answer(request, Step::Done, &[])).unwrap();
     assert_eq!(paths.map(|path| world.own(shop, path)), ["new", "old", "old"]);
 }

@@ -8,7 +8,7 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::{Code, Refusal},
     },
-    step::command::{Answer, AskState, Command, Direction, Lending, Mode},
+    step::command::{self, AskState, Direction, Lending, Mode},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -53,7 +53,7 @@ fn all_of_what_was_asked_is_lent() {
     assert_eq!(world.text(shop, alice, "contact/me/street"), "3 rue des Lilas");
     assert_eq!(state(&mut world, shop), AskState::Granted);
     let again = world
-        .outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .outcome(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
         .unwrap_err();
     assert_eq!(again.code(), Code::Conflict);
 }
@@ -65,7 +65,7 @@ fn silence_is_no_and_no_is_no() {
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NoGrant);
     let ask = world.asks(alice).remove(0).ask;
-    world.done(alice, Command::DeclineAsk { ask, reason: Some("not needed".to_owned()) });
+    world.done(alice, command::DeclineAsk { ask, reason: Some("not needed".to_owned()) });
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NoGrant);
     let asked = world.asks(shop).remove(0);
@@ -78,11 +78,11 @@ fn an_ask_that_was_withdrawn_cannot_be_answered() {
     let (mut world, alice, shop) = with_contact(63);
     let ask = world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
-    world.done(shop, Command::WithdrawAsk { ask: ask.clone() });
+    world.done(shop, command::WithdrawAsk { ask: ask.clone() });
     world.settle();
     assert_eq!(state(&mut world, alice), AskState::Withdrawn);
     let late = world
-        .outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .outcome(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
         .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
 }
@@ -103,8 +103,8 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
     let (mut world, alice, shop) = with_contact(65);
     let ask = world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
-    world.give(shop, Command::WithdrawAsk { ask: ask.clone() });
-    world.give(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None });
+    world.give(shop, command::WithdrawAsk { ask: ask.clone() });
+    world.give(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None });
     world.settle();
     // The grant stands on both sides, whatever became of the ask.
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -121,7 +121,7 @@ fn the_ask_of_an_ended_relationship_is_open_on_neither_side() {
     world.forget(alice, shop);
     world.settle();
     assert_eq!([alice, shop].map(|node| state(&mut world, node)), [AskState::Withdrawn; 2]);
-    let Answer::Ask { ask, values } = world.done(alice, Command::AskDetail { ask }) else { panic!("the ask") };
+    let (ask, values) = world.done(alice, command::AskDetail { ask });
     assert_eq!((ask.state, values.len()), (AskState::Withdrawn, 0));
 }
 
@@ -137,14 +137,14 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
         mode: Mode::Follow,
         terms: None,
     };
-    let command = || Command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
+    let command = || command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
     let refused = world.outcome(shop, command()).unwrap_err();
     assert_eq!(refused.code(), Code::Conflict);
     world.settle();
     assert_eq!(world.asks(alice).len(), 32);
     // Those of the other side are counted by themselves, and one that is over makes room.
     world.ask(alice, shop, &["transaction/order-7/amount"], &[]);
-    world.done(shop, Command::WithdrawAsk { ask: asks[0].clone() });
+    world.done(shop, command::WithdrawAsk { ask: asks[0].clone() });
     world.done(shop, command());
     world.settle();
     assert_eq!(world.asks(alice).len(), 34);
@@ -155,7 +155,7 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
     let (mut world, alice, shop) = with_contact(67);
     let ask = world.ask(shop, alice, &["contact/me/city"], &["contact/me/street"]);
     world.settle();
-    let answer = |only: &[&str]| Command::AnswerAsk {
+    let answer = |only: &[&str]| command::AnswerAsk {
         ask: ask.clone(),
         only: only.iter().map(|selector| selector.parse().unwrap()).collect(),
         until: None,
@@ -164,16 +164,13 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
     };
     world.set(shop, "contact/me/city", "Rennes");
     assert!(matches!(world.outcome(shop, answer(&[])).unwrap_err(), Refusal::OwnAsk { .. }));
-    let withdraw = Command::WithdrawAsk { ask: ask.clone() };
+    let withdraw = command::WithdrawAsk { ask: ask.clone() };
     assert!(matches!(world.outcome(alice, withdraw).unwrap_err(), Refusal::NotOwnAsk { .. }));
     let more = world.outcome(alice, answer(&["contact/me/city", "contact/me/email"])).unwrap_err();
     assert!(matches!(more, Refusal::NotAsked { .. }), "{more:?}");
-    let values = |world: &mut World| match world.done(alice, Command::AskDetail { ask: ask.clone() }) {
-        Answer::Ask { values, .. } => values.len(),
-        other => panic!("an ask: {other:?}"),
-    };
+    let values = |world: &mut World| world.done(alice, command::AskDetail { ask: ask.clone() }).1.len();
     assert_eq!((values(&mut world), state(&mut world, alice)), (2, AskState::Open));
-    world.done(alice, Command::DeclineAsk { ask: ask.clone(), reason: None });
+    world.done(alice, command::DeclineAsk { ask: ask.clone(), reason: None });
     assert_eq!(values(&mut world), 0, "what is over shows no values");
     for node in [alice, shop] {
         assert!(world.stored_grants(node, Direction::Given).is_empty());
@@ -193,12 +190,12 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
             let last = if &name[end..=end] == "0" { "1" } else { "0" };
             format!("{}{last}", &name[..end])
         };
-        let refused = world.outcome(alice, Command::AskDetail { ask: other(&ask) });
+        let refused = world.outcome(alice, command::AskDetail { ask: other(&ask) });
         assert!(matches!(refused, Err(Refusal::NoSuchAsk { .. })), "{ask}: {refused:?}");
-        let refused = world.outcome(alice, Command::GrantDetail { grant: other(&grant) });
+        let refused = world.outcome(alice, command::GrantDetail { grant: other(&grant) });
         assert!(matches!(refused, Err(Refusal::NoSuchGrant { .. })), "{grant}: {refused:?}");
-        world.done(alice, Command::AskDetail { ask: ask[..=end].to_owned() });
-        world.done(alice, Command::GrantDetail { grant: grant[..=end].to_owned() });
+        world.done(alice, command::AskDetail { ask: ask[..=end].to_owned() });
+        world.done(alice, command::GrantDetail { grant: grant[..=end].to_owned() });
     }
 }
 
@@ -216,7 +213,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
             mode,
             terms: None,
         };
-        world.done(shop, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+        world.done(shop, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
         world.settle();
         let ask = world.asks(alice).into_iter().find(|ask| ask.state == AskState::Open).unwrap().ask;
         let grant = world.answer_ask(alice, &ask, &[]);
@@ -239,7 +236,7 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
         mode: Mode::Follow,
         terms: None,
     };
-    let twice = Command::Ask { lending, optional: city(), reason: None, benefit: None };
+    let twice = command::Ask { lending, optional: city(), reason: None, benefit: None };
     let refused = world.outcome(shop, twice);
     assert!(matches!(refused, Err(Refusal::BadSelection { .. })), "{refused:?}");
     world.ask(shop, alice, &["contact/me/city"], &[]);
@@ -253,7 +250,7 @@ fn a_no_that_is_longer_than_the_other_side_reads_is_refused_and_never_written() 
     world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     let ask = world.asks(alice).remove(0).ask;
-    let decline = |bytes| Command::DeclineAsk { ask: ask.clone(), reason: Some("x".repeat(bytes)) };
+    let decline = |bytes| command::DeclineAsk { ask: ask.clone(), reason: Some("x".repeat(bytes)) };
     let refused = world.outcome(alice, decline(TEXT_MAX_BYTES + 1));
     assert!(matches!(refused, Err(Refusal::TextTooLong { .. })), "{refused:?}");
     world.done(alice, decline(TEXT_MAX_BYTES));
@@ -273,13 +270,13 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
         terms: None,
     };
     let benefit = Some("a tenth less".to_owned());
-    world.done(shop, Command::Ask { lending, optional: Vec::new(), reason: None, benefit });
+    world.done(shop, command::Ask { lending, optional: Vec::new(), reason: None, benefit });
     world.settle();
     let asked = world.asks(alice).remove(0);
     assert_eq!(asked.benefit.as_deref(), Some("a tenth less"));
     let ask = asked.ask;
     let until = Some(world.wall(alice).after(Duration::from_secs(5 * 86_400)));
-    world.done(alice, Command::AnswerAsk { ask, only: Vec::new(), until, mode: None, terms: None });
+    world.done(alice, command::AnswerAsk { ask, only: Vec::new(), until, mode: None, terms: None });
     assert_eq!(world.stored_grants(alice, Direction::Given)[0].not_after, until);
 }
 
@@ -291,7 +288,7 @@ fn an_ask_of_a_peer_that_was_forgotten_is_not_answered_any_more() {
     let ask = world.asks(alice).remove(0).ask;
     world.forget(alice, shop);
     let late = world
-        .outcome(alice, Command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .outcome(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
         .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
     assert!(world.stored_grants(alice, Direction::Given).is_empty());

@@ -12,16 +12,16 @@ use allod_protocol::{
         value::Value,
     },
     operations::restore,
-    sharing::agent::{AgentCommand, AgentId, PERSON},
+    sharing::agent::{AgentId, PERSON},
     step::{
-        command::{Answer, Command, Input, Lending, Mode, NodeKind, Outcome, Purge, SetItem, Ticket},
+        command::{self, Command, Input, Lending, Mode, NodeKind, Outcome, Purge, SetItem, Ticket},
         effect::Effect,
         event::Event,
         store::View,
         table::Table,
     },
 };
-use allod_sim::{disk::SimDisk, rng::TestRng};
+use allod_sim::{disk::SimDisk, rng::TestRng, world::typed};
 
 const CITY: &str = "contact/me/city";
 const MINUTE: Duration = Duration::from_secs(60);
@@ -53,7 +53,7 @@ impl Home {
             schema: None,
             input: Input::Typed(Value::text("Lyon")),
         };
-        home.does(Command::Set { items: vec![city], about: Vec::new() }).unwrap();
+        home.does(command::Set { items: vec![city], about: Vec::new() }).unwrap();
         home.add().unwrap();
         home
     }
@@ -79,17 +79,18 @@ impl Home {
         reply
     }
 
-    fn does(&mut self, command: Command) -> Result<Answer, &'static str> {
-        let reply = self.handle(Event::Command { ticket: Ticket(1), command }).or(self.wait(Duration::ZERO));
-        reply.expect("nothing waits for a timeout").map_err(|refusal| refusal.id())
+    fn does<C: Command>(&mut self, command: C) -> Result<C::Output, &'static str> {
+        let reply =
+            self.handle(Event::Command { ticket: Ticket(1), command: command.erase() }).or(self.wait(Duration::ZERO));
+        reply.expect("nothing waits for a timeout").map(|answer| typed(answer).0).map_err(|refusal| refusal.id())
     }
 
-    fn add(&mut self) -> Result<Answer, &'static str> {
-        self.does(Command::Agent(AgentCommand::Add { name: "Max".into(), company: None }))
+    fn add(&mut self) -> Result<(), &'static str> {
+        self.does(command::AddAgent { name: "Max".into(), company: None })
     }
 
-    fn max(&mut self, command: Command) -> Result<Answer, &'static str> {
-        self.does(Command::Agent(AgentCommand::As(AgentId::of("Max"), Box::new(command))))
+    fn max<C: Command>(&mut self, command: C) -> Result<C::Output, &'static str> {
+        self.does(command::AsAgent(AgentId::of("Max"), command))
     }
 
     fn for_a_day(&self, peer: &str, selector: &str) -> Lending {
@@ -104,19 +105,24 @@ impl Home {
         }
     }
 
-    fn lend(&mut self, selector: &str, until: Option<Timestamp>, mode: Option<Mode>) -> Result<Answer, &'static str> {
-        let ask = Command::Ask {
+    fn lend(
+        &mut self,
+        selector: &str,
+        until: Option<Timestamp>,
+        mode: Option<Mode>,
+    ) -> Result<command::GrantedView, &'static str> {
+        let ask = command::Ask {
             lending: self.for_a_day(PERSON, selector),
             optional: Vec::new(),
             reason: None,
             benefit: None,
         };
-        let Answer::Asked { ask, .. } = self.max(ask)? else { panic!("no ask") };
-        self.does(Command::AnswerAsk { ask, only: Vec::new(), until, mode, terms: None })
+        let ask = self.max(ask)?;
+        self.does(command::AnswerAsk { ask, only: Vec::new(), until, mode, terms: None })
     }
 
     fn reads(&mut self) -> bool {
-        self.max(Command::get(vec![Path::Field(CITY.parse().unwrap())], Some(PERSON.into()))).is_ok()
+        self.max(command::Get::new(vec![Path::Field(CITY.parse().unwrap())], Some(PERSON.into()))).is_ok()
     }
 
     fn restart(&mut self, meanwhile: impl FnOnce(&mut Self, &mut Vault)) {
@@ -130,7 +136,7 @@ impl Home {
 #[test]
 fn a_loan_ends_after_an_hour_whatever_was_asked_and_the_assistant_still_works_months_later() {
     let mut home = Home::with_max();
-    home.does(Command::Agent(AgentCommand::Add { name: "Eve".into(), company: None })).unwrap();
+    home.does(command::AddAgent { name: "Eve".into(), company: None }).unwrap();
     for _ in 0..3 {
         home.lend(CITY, None, None).unwrap();
         home.wait(59 * MINUTE);
@@ -149,7 +155,7 @@ fn an_assistant_gets_no_copy_no_column_no_more_than_a_day_and_nothing_unasked() 
         home.lend(CITY, None, Some(Mode::Follow)),
         home.lend("contact/*/city", None, None),
         home.lend(CITY, Some(home.now.wall.after(1_441 * MINUTE)), None),
-        home.does(Command::Grant { lending: home.for_a_day("Max", CITY), lease: None }),
+        home.does(command::Grant { lending: home.for_a_day("Max", CITY), lease: None }),
     ];
     assert_eq!(tries.map(Result::unwrap_err), ["agent-terms"; 4]);
     assert_eq!(home.add().unwrap_err(), "agent-name-taken");
@@ -161,7 +167,7 @@ fn on_a_full_disk_an_assistant_can_be_removed_and_none_can_be_added() {
     home.lend(CITY, None, None).unwrap();
     home.handle(Event::Full { is_full: true });
     assert!(home.reads());
-    home.does(Command::Forget { peer: "Max".into() }).unwrap();
+    home.does(command::Forget { peer: "Max".into() }).unwrap();
     assert_eq!(home.add().unwrap_err(), "disk-full");
     home.wait(10 * MINUTE);
     for table in [Table::Agents, Table::AgentVaults, Table::AgentRows] {
@@ -172,7 +178,7 @@ fn on_a_full_disk_an_assistant_can_be_removed_and_none_can_be_added() {
 #[test]
 fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assistant_of_that_name() {
     let ends: [fn(&mut Home); 3] = [
-        |home| drop(home.does(Command::Forget { peer: "Max".into() }).unwrap()),
+        |home| drop(home.does(command::Forget { peer: "Max".into() }).unwrap()),
         |home| home.restart(|home, vault| vault.set_passphrase(Protection::None, &mut home.rng)),
         |home| {
             home.restart(|home, vault| {
@@ -190,7 +196,7 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
         for table in [Table::Agents, Table::AgentVaults, Table::AgentRows] {
             assert_eq!(home.store.scan(&[table.byte()], None, 1).unwrap(), []);
         }
-        let Ok(Answer::Access(grants)) = home.does(Command::AccessPeer { peer: "Max".into() }) else { panic!() };
+        let Ok(grants) = home.does(command::AccessPeer { peer: "Max".into() }) else { panic!() };
         assert_eq!(grants[0].purge, Purge::Confirmed);
         home.add().unwrap();
         assert!(!home.reads());

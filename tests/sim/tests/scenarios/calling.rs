@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{codec::Coded, id::Link, refusal::Code},
-    step::command::{Command, Mode, PairingStage, Purge, WordsAre},
+    step::command::{self, Mode, PairingStage, Purge, WordsAre},
     wire::session::SessionRequest,
 };
 use allod_sim::{World, network::NodeId, story::Terms};
@@ -61,7 +61,7 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_a_pairing_under_way() {
     let before = line(&world, alice, shop);
     world.run_for(Duration::from_secs(500));
     assert_eq!(line(&world, alice, shop), before);
-    world.done(shop, Command::Confirm { id: scanned.id, words: WordsAre::Different });
+    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::Different });
     let ended = world.pairing(alice, invited, PairingStage::Comparing);
     assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined), "she hears it at once");
 }
@@ -76,10 +76,10 @@ fn words_that_differ_are_told_before_the_line_is_given_up() {
         let mut sides = [(alice, invited), (shop, scanned.id)];
         sides.rotate_left(usize::try_from(first).unwrap());
         let [(sure, sures), (unsure, unsures)] = sides;
-        world.done(sure, Command::Confirm { id: sures, words: WordsAre::TheSame });
+        world.done(sure, command::Confirm { id: sures, words: WordsAre::TheSame });
         world.settle();
         assert!(line(&world, alice, shop).is_some());
-        world.done(unsure, Command::Confirm { id: unsures, words: WordsAre::Different });
+        world.done(unsure, command::Confirm { id: unsures, words: WordsAre::Different });
         let ended = world.pairing(sure, sures, PairingStage::Waiting);
         assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined));
         world.settle();
@@ -104,7 +104,7 @@ fn who_was_forgotten_sees_no_more_of_a_persons_node() {
         world.crash(alice);
         world.start(alice);
         world.run_for(Duration::from_secs(3_600));
-        world.done(alice, Command::Sync { peer: None });
+        world.done(alice, command::Sync { peer: None });
         world.run_for(Duration::from_secs(3_600));
         assert_eq!(world.wiretap.as_ref().map(Vec::len), Some(0));
         assert_eq!(line(&world, alice, shop), None);

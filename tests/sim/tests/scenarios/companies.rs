@@ -9,7 +9,7 @@ use allod_protocol::{
         value::Value,
     },
     peer::about::Unusable,
-    step::command::{Answer, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge},
+    step::command::{self, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge},
 };
 use allod_sim::{
     World,
@@ -51,12 +51,12 @@ fn amounts(world: &mut World, customer: NodeId, shop: NodeId) -> Vec<String> {
 /// What the shop's person is shown before lending to a customer.
 fn shown(world: &mut World, shop: NodeId, customer: &str, selector: &str) -> Vec<FieldView> {
     let selectors = vec![selector.parse().unwrap()];
-    let preview = Command::Preview { peer: Some(customer.to_owned()), selectors, missing: Missing::Refused };
-    let Answer::Preview(values) = world.done(shop, preview) else { panic!("values") };
+    let preview = command::Preview { peer: Some(customer.to_owned()), selectors, missing: Missing::Refused };
+    let values = world.done(shop, preview);
     values
 }
 
-fn refusal(world: &mut World, node: NodeId, command: Command) -> Refusal {
+fn refusal(world: &mut World, node: NodeId, command: impl Command) -> Refusal {
     world.outcome(node, command).expect_err("it is refused")
 }
 
@@ -80,13 +80,13 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
         )
     };
     let items = (0..200).map(|number| record(number, number % 50)).collect();
-    world.done(shop, Command::import(items, "till.csv"));
+    world.done(shop, command::Import::new(items, "till.csv"));
     for customer in &customers {
         world.grant(shop, *customer, [AMOUNT]);
     }
     // Some come after it was lent.
     let items = (200..250).map(|number| record(number, number % 50)).collect();
-    world.done(shop, Command::import(items, "till.csv"));
+    world.done(shop, command::Import::new(items, "till.csv"));
     for (of, customer) in customers.into_iter().enumerate() {
         let mut own: Vec<String> = (0..5).map(|round| format!("{of}: {}", of + 50 * round)).collect();
         own.sort();
@@ -124,11 +124,9 @@ fn an_ask_for_a_column_shows_and_gives_the_asker_its_own_rows() {
     world.set_about(shop, "transaction/2/amount", "2", "ben");
     let ask = world.ask(ana, shop, &[AMOUNT], &["transaction/2/amount"]);
     world.settle();
-    let Answer::Ask { values, .. } = world.done(shop, Command::AskDetail { ask: ask.clone() }) else {
-        panic!("an ask")
-    };
+    let (_, values) = world.done(shop, command::AskDetail { ask: ask.clone() });
     assert_eq!(values.iter().map(|view| text_of(&view.value)).collect::<Vec<_>>(), ["1"]);
-    let all = Command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
+    let all = command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
     assert!(matches!(refusal(&mut world, shop, all), Refusal::AboutAnother { about, .. } if about == "ben"));
     world.answer_ask(shop, &ask, &[AMOUNT]);
     assert_eq!(amounts(&mut world, ana, shop), ["1"]);
@@ -148,7 +146,7 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
     }
     let selectors: Vec<Selector> = vec!["transaction/1/amount".parse().unwrap()];
     for peer in [Some("ben".to_owned()), None] {
-        let preview = Command::Preview { peer, selectors: selectors.clone(), missing: Missing::Refused };
+        let preview = command::Preview { peer, selectors: selectors.clone(), missing: Missing::Refused };
         assert!(matches!(refusal(&mut world, shop, preview), Refusal::AboutAnother { .. }));
     }
     world.grant(shop, ana, ["transaction/1/amount"]);
@@ -252,15 +250,15 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     for customer in [ana, ben] {
         world.resume(shop, customer);
     }
-    world.done(shop, Command::Rename { old: "ana".to_owned(), new: "Ana Martin".to_owned() });
+    world.done(shop, command::Rename { old: "ana".to_owned(), new: "Ana Martin".to_owned() });
     world.set(shop, "transaction/1/amount", "1 again");
     world.stop(shop);
     world.start(shop);
     world.run_for(Duration::from_secs(60));
     assert_eq!(amounts(&mut world, ana, shop), ["1 again"]);
     assert_eq!(amounts(&mut world, ben, shop), ["2"]);
-    let get = Command::get(vec!["transaction/1".parse().unwrap()], None);
-    let Answer::Fields(fields) = world.done(shop, get) else { panic!("fields") };
+    let get = command::Get::new(vec!["transaction/1".parse().unwrap()], None);
+    let fields = world.done(shop, get);
     assert_eq!(fields[0].about.as_deref(), Some("Ana Martin"));
 }
 
@@ -306,7 +304,7 @@ fn what_a_company_lent_by_a_star_before_is_suspended_once_and_goes_on_with_each_
     assert_eq!(going[0].selectors, [AMOUNT.parse().unwrap()], "transaction/3 is about another");
     assert_eq!(amounts(&mut world, ana, shop), ["1"]);
     assert!(matches!(
-        refusal(&mut world, shop, Command::Resume { peer: "ana".to_owned() }),
+        refusal(&mut world, shop, command::Resume { peer: "ana".to_owned() }),
         Refusal::NotSuspended { .. }
     ));
     // What is suspended can be taken back for good.
@@ -314,7 +312,7 @@ fn what_a_company_lent_by_a_star_before_is_suspended_once_and_goes_on_with_each_
     assert_eq!(world.grant_of(shop, &to_ben).state, GrantState::Revoked);
     assert!(!world.peer(shop, ben).suspended);
     assert!(matches!(
-        refusal(&mut world, shop, Command::Resume { peer: "ben".to_owned() }),
+        refusal(&mut world, shop, command::Resume { peer: "ben".to_owned() }),
         Refusal::NotSuspended { .. }
     ));
 }
@@ -324,15 +322,15 @@ fn only_a_company_says_whom_a_record_is_about_and_only_of_those_whom_it_knows() 
     let (mut world, shop, [ana]) = shop(6_100, ["ana"]);
     let set = |whom: &str| {
         let about = vec![("transaction/1".parse().unwrap(), whom.to_owned())];
-        Command::Set { items: Vec::new(), about }
+        command::Set { items: Vec::new(), about }
     };
     assert_eq!(refusal(&mut world, ana, set("shop")), Refusal::AboutUs {});
     world.set(shop, "transaction/1/amount", "1");
     let unknown = Refusal::AboutUnknown { name: "Bob".to_owned() };
     assert_eq!(refusal(&mut world, shop, set("Bob")), unknown);
     let names = ["ana", "Bob", "everybody", "nobody"].map(str::to_owned).to_vec();
-    assert_eq!(world.task(shop, Unusable(names.clone())), Ok(vec![("Bob".to_owned(), unknown)]));
-    assert_eq!(world.task(ana, Unusable(names)), Err(Refusal::AboutUs {}));
+    assert_eq!(world.outcome(shop, Unusable(names.clone())), Ok(vec![("Bob".to_owned(), unknown)]));
+    assert_eq!(world.outcome(ana, Unusable(names)), Err(Refusal::AboutUs {}));
 }
 
 #[test]
@@ -343,7 +341,7 @@ fn nobody_is_told_who_has_anothers_record() {
         world.grant(shop, customer, [AMOUNT]);
     }
     world.settle();
-    let access = Command::AccessField { path: "transaction/1/amount".parse().unwrap() };
-    let Answer::Access(grants) = world.done(shop, access) else { panic!("grants") };
+    let access = command::AccessField { path: "transaction/1/amount".parse().unwrap() };
+    let grants = world.done(shop, access);
     assert_eq!(grants.iter().map(|grant| grant.peer.as_str()).collect::<Vec<_>>(), ["ana"]);
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Refusal,
-    step::command::{Answer, Hindrance, NodeKind},
+    step::command::{Hindrance, NodeKind},
 };
 use allod_sim::{
     World,
@@ -31,7 +31,7 @@ fn copied(seed: u64) -> (World, NodeId, NodeId, NodeId) {
 }
 
 fn hindrance(world: &mut World, node: NodeId, city: &str) -> Option<Hindrance> {
-    let Answer::Written { told, .. } = world.done(node, set(CITY, city)) else { panic!("it is written") };
+    let (_, told) = world.told(node, set(CITY, city)).unwrap();
     told[0].because
 }
 

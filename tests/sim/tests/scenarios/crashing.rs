@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Code,
-    step::command::{Answer, Command, GrantState, Purge},
+    step::command::{self, GrantState, Purge},
 };
 use allod_sim::{
     World,
@@ -30,8 +30,8 @@ fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
     for boundary in 0.. {
         let (mut world, alice, shop, grant) = lent(90);
         world.crash_after(alice, boundary);
-        let came = world.command(alice, Command::RevokeGrant { grant: grant.clone() });
-        let acknowledged = matches!(came, Came::Answer(Ok(Answer::Revoked(_))));
+        let came = world.command(alice, command::RevokeGrant { grant: grant.clone() });
+        let acknowledged = matches!(came, Came::Answer(Ok(_)));
         world.settle();
         let crashed = world.recover(alice);
         world.run_for(Duration::from_secs(400));
@@ -143,18 +143,18 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
             let (id, text) = world.invitation(alice);
             let victim = if inviter_crashes { alice } else { shop };
             world.crash_after(victim, boundary);
-            let scanned = world.command(shop, Command::Accept { text, petname: None });
-            if let Came::Answer(Ok(Answer::Pairing(view))) = scanned
+            let scanned = world.command(shop, command::Accept { text, petname: None });
+            if let Came::Answer(Ok((view, _))) = scanned
                 && view.stage == PairingStage::Comparing
             {
-                let _ = world.command(shop, Command::Confirm { id: view.id, words: WordsAre::TheSame });
+                let _ = world.command(shop, command::Confirm { id: view.id, words: WordsAre::TheSame });
             }
-            let _ = world.command(alice, Command::Confirm { id, words: WordsAre::TheSame });
+            let _ = world.command(alice, command::Confirm { id, words: WordsAre::TheSame });
             world.settle();
             let crashed = world.recover(victim);
             world.run_for(Duration::from_secs(1_000));
             let stands = |world: &mut World, node, name: &str| {
-                world.outcome(node, Command::Peer { name: name.to_owned() }).map(|answer| format!("{answer:?}")).ok()
+                world.outcome(node, command::Peer { name: name.to_owned() }).map(|answer| format!("{answer:?}")).ok()
             };
             let mut sides = (stands(&mut world, alice, "shop"), stands(&mut world, shop, "alice"));
             if sides.0.is_some() != sides.1.is_some() {
@@ -181,7 +181,7 @@ fn a_full_disk_stops_the_node_says_so_and_loses_nothing_that_was_acknowledged() 
     for how in [Refused::Full, Refused::FailedAndLost, Refused::FailedAndKept] {
         let (mut world, alice, shop, grant) = lent(95);
         world.nodes[alice.0].disk.refuse_next(how);
-        let came = world.command(alice, Command::RevokeGrant { grant: grant.clone() });
+        let came = world.command(alice, command::RevokeGrant { grant: grant.clone() });
         assert!(matches!(came, Came::NodeStopped), "{how:?}: {came:?}");
         assert!(matches!(world.stops.last(), Some((id, Stopped::Fault(_))) if *id == alice));
         world.start(alice);

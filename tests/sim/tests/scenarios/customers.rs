@@ -11,7 +11,7 @@ use allod_protocol::{
         relationship::Relationship,
     },
     step::{
-        command::{Answer, Command, Consent, ImportItem, ImportPage, ImportedView, PairingStage, Whose, WordsAre},
+        command::{self, Consent, ImportItem, ImportPage, ImportedView, PairingStage, Whose, WordsAre},
         tx::StepError,
     },
 };
@@ -35,14 +35,14 @@ impl Shop {
         let ids = |world: &World| world.inspect(*shop, |tx| Relationship::all(tx).unwrap());
         let (before, person) = (ids(world), world.person(name));
         let (inviter, scanner) = if shop_invites { (*shop, person) } else { (person, *shop) };
-        let invite = Command::Invite { lifetime: Duration::from_secs(120), account: account.map(str::to_owned) };
-        let Answer::Invited { id, text, .. } = world.done(inviter, invite) else { panic!("an invitation") };
-        let accept = Command::Accept { text, petname: typed.map(str::to_owned) };
-        let Answer::Pairing(scanned) = world.done(scanner, accept) else { panic!("a pairing") };
+        let invite = command::Invite { lifetime: Duration::from_secs(120), account: account.map(str::to_owned) };
+        let (id, text, _) = world.done(inviter, invite);
+        let accept = command::Accept { text, petname: typed.map(str::to_owned) };
+        let scanned = world.done(scanner, accept);
         world.pairing(inviter, id, PairingStage::Open);
         let sides = [(inviter, id), (scanner, scanned.id)];
         for (node, id) in sides {
-            world.done(node, Command::Confirm { id, words: WordsAre::TheSame });
+            world.done(node, command::Confirm { id, words: WordsAre::TheSame });
         }
         for (node, id) in sides {
             assert_eq!(world.pairing(node, id, PairingStage::Waiting).stage, PairingStage::Paired);
@@ -64,14 +64,14 @@ impl Shop {
     }
 
     fn renames(&mut self, old: &str, new: &str) -> Result<(), Refusal> {
-        self.0.outcome(self.1, Command::Rename { old: old.to_owned(), new: new.to_owned() }).map(drop)
+        self.0.outcome(self.1, command::Rename { old: old.to_owned(), new: new.to_owned() }).map(drop)
     }
 
     /// Imports with a yes.
     fn imports(&mut self, items: Vec<ImportItem>) -> ImportedView {
         let page =
             ImportPage { items, consent: Consent::Given, source: "import:a.csv".into(), ..ImportPage::default() };
-        let Answer::Imported(view) = self.0.done(self.1, Command::Import(page)) else { panic!("an import") };
+        let view = self.0.done(self.1, command::Import { page });
         view
     }
 
@@ -127,9 +127,9 @@ fn a_customers_own_invitation_chooses_no_account_and_his_name_is_no_id_and_not_e
     shop.pairs("everybody", false, None, None);
     assert_eq!(["10042", "c-", "", "Everybody"].map(|word| shop.reads(word)), ["about-unknown"; 4]);
     assert_eq!([shop.reads(&ana), shop.reads(&ana[..7]), shop.reads("everybody")], [&*ana, &ana, "Ok(Everybody)"]);
-    let unusable = shop.0.task(shop.1, Unusable(vec![ana[..7].to_owned(), ana[..10].to_owned()])).unwrap();
+    let unusable = shop.0.outcome(shop.1, Unusable(vec![ana[..7].to_owned(), ana[..10].to_owned()])).unwrap();
     assert_eq!(unusable.len(), 1, "in a file, a few letters are a customer's number");
-    let invite = Command::Invite { lifetime: Duration::from_secs(120), account: Some("Everybody ".to_owned()) };
+    let invite = command::Invite { lifetime: Duration::from_secs(120), account: Some("Everybody ".to_owned()) };
     assert!(matches!(shop.0.outcome(shop.1, invite), Err(Refusal::BadAccount { .. })));
 }
 
@@ -152,11 +152,11 @@ fn an_account_outlives_its_relationship_and_means_nobody_while_two_have_it() {
     let mut shop = Shop::new(6_204);
     let former = shop.invites("Ana", "10042");
     shop.imports(vec![exported("order/1", "10042", &[("item", "lamp")])]);
-    shop.0.done(shop.1, Command::Forget { peer: former.clone() });
+    shop.0.done(shop.1, command::Forget { peer: former.clone() });
     assert_eq!(shop.reads("10042"), former, "she may still ask for her records");
     let next = shop.invites("Ben", "10042");
     assert_eq!([shop.reads("10042"), shop.about("order/1")], ["about-several", &former]);
-    shop.0.task(shop.1, SetAccount { peer: former.clone(), account: None }).unwrap();
+    shop.0.outcome(shop.1, SetAccount { peer: former.clone(), account: None }).unwrap();
     assert_eq!([shop.reads("10042"), shop.about("order/1")], [next, former]);
 }
 

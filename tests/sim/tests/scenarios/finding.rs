@@ -8,7 +8,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::domain::{Checked, Due, Found, Ours},
-    step::command::{Answer, Command, Delivery, Mode, Unconfirmed},
+    step::command::{self, Delivery, Mode, Unconfirmed},
 };
 use allod_sim::{World, network::NodeId, story::Terms};
 
@@ -24,20 +24,20 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     (world, alice, shop, grant)
 }
 
-fn seek(world: &mut World, alice: NodeId, inviter: NodeId) -> Result<Answer, Refusal> {
+fn seek(world: &mut World, alice: NodeId, inviter: NodeId) -> command::Outcome<(String, Vec<String>)> {
     let (_, text) = world.invitation(inviter);
-    world.outcome(alice, Command::Moved { text, peer: "shop".to_owned() })
+    world.told(alice, command::Moved { text, peer: "shop".to_owned() })
 }
 
 /// Lets the checks that are due find a file with these addresses. Returns whether one was due.
 fn serves(world: &mut World, alice: NodeId, found: Found, listed: Vec<String>) -> bool {
-    let due = world.task(alice, Due(None)).unwrap().filter(|check| check.wait.is_zero());
-    due.map(|check| world.task(alice, Checked(check, found, listed)).unwrap()).is_some()
+    let due = world.outcome(alice, Due(None)).unwrap().filter(|check| check.wait.is_zero());
+    due.map(|check| world.outcome(alice, Checked(check, found, listed)).unwrap()).is_some()
 }
 
 fn proven(seed: u64) -> (World, NodeId, NodeId, String) {
     let (mut world, alice, shop, grant) = lent(seed);
-    world.task(shop, Ours::Prove("shop.example".to_owned())).unwrap();
+    world.outcome(shop, Ours::Prove("shop.example".to_owned())).unwrap();
     world.settle();
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
     (world, alice, shop, grant)
@@ -58,7 +58,7 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
     assert!(world.readable_until(shop, id, &untold.selectors[0]).is_some_and(|truly| truly <= untold.readable_until));
     assert_eq!(world.grant_of(alice, &grant).unconfirmed, Some(Unconfirmed::Untold));
 
-    let Ok(Answer::Moved { addresses, told, .. }) = seek(&mut world, alice, shop) else { panic!("it is found") };
+    let Ok(((_, addresses), told)) = seek(&mut world, alice, shop) else { panic!("it is found") };
     assert_eq!((addresses, told[0].state), (world.nodes[shop.0].addresses(), Delivery::Delivered));
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(world.peer(alice, shop).untold, None);
@@ -93,7 +93,7 @@ fn the_invitation_of_another_changes_nothing_even_if_that_one_is_known_too() {
     }
     let (_, text) = world.invitation(shop);
     world.stop(shop);
-    let silent = world.outcome(alice, Command::Moved { text, peer: "shop".to_owned() }).unwrap_err();
+    let silent = world.outcome(alice, command::Moved { text, peer: "shop".to_owned() }).unwrap_err();
     assert_eq!(silent.code(), Code::Unreachable);
     assert!(world.known_peers(thief).is_empty() && world.peer(alice, bank).online);
 }
@@ -149,7 +149,7 @@ fn a_stranger_at_the_old_address_does_not_keep_the_new_one_from_being_dialled() 
     let stranger = world.vendor("stranger");
     let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
     world.pair(shop, alice);
-    world.task(shop, Ours::Prove("shop.example".to_owned())).unwrap();
+    world.outcome(shop, Ours::Prove("shop.example".to_owned())).unwrap();
     world.settle();
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
     let old = world.nodes[shop.0].addresses();
@@ -178,7 +178,7 @@ fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_ses
     world.settle();
     // One request of the shop is lost, and the line is whole again before anybody finds it dead.
     world.cut(alice, shop);
-    world.done(shop, Command::Sync { peer: Some("alice".to_owned()) });
+    world.done(shop, command::Sync { peer: Some("alice".to_owned()) });
     world.run_for(Duration::from_secs(1));
     world.heal();
     world.run_for(Duration::from_secs(60));

@@ -14,7 +14,7 @@ use allod_protocol::{
     },
     peer::relationship::Relationship,
     sharing::{agreement, gift},
-    step::command::{Answer, Command, Direction, ImportItem, Lending, Mode, Purge},
+    step::command::{self, Direction, ImportItem, Lending, Mode, Purge},
     wire::body::{Asked, Granted},
 };
 use allod_sim::{
@@ -126,10 +126,8 @@ fn no_star_that_was_lent_before_covers_a_gift() {
     world.remove(alice, &path_of(&world, alice, "20").record.to_string());
     assert_eq!(given(&mut world, alice), ["12"]);
     assert_eq!(world.peer(alice, bank).mine_seq, written, "the bank hears of no arrival and no removal");
-    let access = Command::AccessField { path: path_of(&world, alice, "12") };
-    assert!(
-        matches!(world.done(alice, access), Answer::Access(grants) if grants.iter().all(|grant| grant.peer != "bank"))
-    );
+    let access = command::AccessField { path: path_of(&world, alice, "12") };
+    assert!(world.done(alice, access).iter().all(|grant| grant.peer != "bank"));
 
     // After a restore whole columns are handed over again.
     world.put_back(alice, backup(&world, alice));
@@ -187,16 +185,14 @@ fn a_refused_gift_can_be_removed_whole_and_nothing_else_goes_with_it() {
             ..ImportItem::new(format!("advert/{number}").parse().unwrap(), fields)
         }
     };
-    world.done(shop, Command::import((0..120).map(item).collect(), "adverts.csv"));
+    world.done(shop, command::Import::new((0..120).map(item).collect(), "adverts.csv"));
     world.set(shop, "invoice/7/note", "buy more");
     world.grant_on(shop, alice, [TOTALS], GIFT);
     let grant = world.grant_on(shop, alice, ["advert/*/text", "invoice/*/note"], GIFT);
     world.set(alice, &path_of(&world, alice, "buy 3").to_string(), "my note");
     world.give_back(alice, &grant);
     let mut after = None;
-    while let Answer::GiftRemoved { next: Some(next), .. } =
-        world.done(alice, Command::RemoveGift { grant: grant.clone(), after })
-    {
+    while let (_, Some(next)) = world.done(alice, command::RemoveGift { grant: grant.clone(), after }) {
         after = Some(next);
     }
     assert_eq!(given(&mut world, alice), ["12", "my note"]);
@@ -220,8 +216,8 @@ fn a_person_gives_nothing_and_is_not_asked_to() {
     let (mut world, alice, shop) = invoiced(1_729);
     let command = world.grant_command(alice, shop, &[TOTALS], &GIFT);
     assert_eq!(world.outcome(alice, command).unwrap_err(), Refusal::OnlyCompaniesGive {});
-    let Command::Grant { lending, .. } = world.grant_command(shop, alice, &[TOTALS], &GIFT) else { panic!("a grant") };
-    let ask = Command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
+    let lending = world.grant_command(shop, alice, &[TOTALS], &GIFT).lending;
+    let ask = command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
     assert_eq!(world.outcome(shop, ask).unwrap_err(), Refusal::GiftAsked {});
 
     let (selectors, purpose, mode) = (lending.selectors, lending.purpose, Mode::Give);
@@ -267,7 +263,7 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
         mode,
         terms: None,
     };
-    let refusal = world.outcome(alice, Command::Grant { lending, lease: None }).unwrap_err();
+    let refusal = world.outcome(alice, command::Grant { lending, lease: None }).unwrap_err();
     assert_eq!(refusal, Refusal::ReservedKind { kind: "company".into() });
 
     let place = world.inspect(alice, |tx| {

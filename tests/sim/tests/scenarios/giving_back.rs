@@ -6,7 +6,7 @@ use allod_protocol::{
     dispatch::kinds::Body,
     model::refusal::Refusal,
     step::{
-        command::{Answer, Command, Direction, GrantState, Purge},
+        command::{self, Direction, GrantState, Purge},
         table::Table,
     },
     wire::body::{Closed, GaveBack},
@@ -41,7 +41,7 @@ fn a_holder_drops_what_it_gives_back_and_the_lender_sends_no_more() {
     let written = world.peer(alice, shop).mine_seq;
     world.set(alice, CITY, "Lyon");
     assert_eq!(world.peer(alice, shop).mine_seq, written);
-    assert!(matches!(world.outcome(shop, Command::GiveBack { grant }), Err(Refusal::GrantIsOver { .. })));
+    assert!(matches!(world.outcome(shop, command::GiveBack { grant }), Err(Refusal::GrantIsOver { .. })));
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn giving_back_reaches_the_lender_although_a_restore_lost_the_entry() {
 #[test]
 fn only_its_holder_gives_a_grant_back() {
     let (mut world, alice, shop, grant) = lent(1_742);
-    assert!(matches!(world.outcome(alice, Command::GiveBack { grant: grant.clone() }), Err(Refusal::OwnGrant { .. })));
+    assert!(matches!(world.outcome(alice, command::GiveBack { grant: grant.clone() }), Err(Refusal::OwnGrant { .. })));
     let bank = world.vendor("bank");
     world.pair(alice, bank);
     world.settle();
@@ -80,9 +80,7 @@ fn a_holder_that_forgets_says_what_it_dropped_and_what_it_never_took() {
     world.heal();
     world.run_for(A_WHILE);
     for grant in [held, crossed] {
-        let Answer::Grant { grant, entries, .. } = world.done(alice, Command::GrantDetail { grant }) else {
-            panic!("a grant")
-        };
+        let (grant, entries, _) = world.done(alice, command::GrantDetail { grant });
         assert_eq!(entries.iter().filter(|entry| entry.kind == "Purged").count(), 1, "{entries:?}");
         assert_eq!(grant.purge, Purge::Confirmed);
     }

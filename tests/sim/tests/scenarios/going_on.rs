@@ -9,7 +9,7 @@ use allod_protocol::{
         incarnation,
         relationship::{Freeze, Relationship},
     },
-    step::command::{Answer, Command, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed},
+    step::command::{self, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed},
     wire::body::{Closed, Resumed},
 };
 use allod_sim::{World, evil::Evil, network::NodeId, story::Terms, world::Came};
@@ -79,7 +79,7 @@ fn what_was_frozen_over_a_fork_stays_frozen() {
     world.put_back(alice, home);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     assert_eq!(logs(&world, alice, "shop"), 2);
-    assert!(world.outcome(alice, Command::Resume { peer: "shop".to_owned() }).is_err());
+    assert!(world.outcome(alice, command::Resume { peer: "shop".to_owned() }).is_err());
     // Taking back works still.
     world.revoke(alice, &grant);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
@@ -230,19 +230,15 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
         let waits = world.give(alice, command);
         world.put_back(shop, home);
         world.heal();
-        let granted = loop {
+        let (_, told) = loop {
             match world.came_of(waits) {
-                Came::Answer(Ok(Answer::Granted(granted))) => break granted,
+                Came::Answer(Ok(answer)) => break answer,
                 Came::Nothing => assert!(world.step()),
                 other => panic!("{other:?}"),
             }
         };
         // What stood in the log that ended reached nobody; it is lent again in the new one.
-        assert_eq!(
-            (granted.told[0].state, granted.told[0].because),
-            (Delivery::Queued, Some(Hindrance::Offline)),
-            "{seed}"
-        );
+        assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)), "{seed}");
         world.settle();
         world.run_for(Duration::from_secs(800));
         world.resume(alice, shop);

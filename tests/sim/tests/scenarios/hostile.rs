@@ -8,7 +8,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
     },
     step::{
-        command::{Answer, Command, Concern, Direction, Hindrance, PeerState, Purge},
+        command::{self, Concern, Direction, Hindrance, PeerState, Purge},
         effect::Channel,
     },
     wire::session::{SessionId, SessionRequest},
@@ -88,17 +88,17 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen, "it is older than what it signed");
-    let Answer::Status(status) = world.done(alice, Command::Status) else { panic!("a status") };
+    let status = world.done(alice, command::Status {});
     assert_eq!(status.older_than, ["shop"]);
-    let Answer::Written { told, .. } = world.done(alice, set("contact/me/city", "Nice")) else { panic!("written") };
+    let (_, told) = world.told(alice, set("contact/me/city", "Nice")).unwrap();
     assert_eq!(told[0].because, Some(Hindrance::OlderCopy), "nobody is told that it goes out later");
     world.run_for(Duration::from_secs(400));
     assert!(!world.known_to(shop, "contact/me/city").contains(&"Nice".to_owned()), "a frozen node lends nothing");
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
     assert_eq!(world.outcome(alice, command).unwrap_err().code(), Code::Forked);
     // The person can still take back what this old home knows.
-    let revoked = world.revoke(alice, &grant);
-    assert_eq!(revoked.told[0].because, Some(Hindrance::OlderCopy));
+    let (_, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
+    assert_eq!(told[0].because, Some(Hindrance::OlderCopy));
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen, "two entries with one number: the proof is kept");
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
@@ -181,7 +181,7 @@ fn a_revocation_arrives_whichever_clock_is_wrong_and_both_sides_name_the_other_c
         assert_eq!(world.peer(alice, shop).concerns, [Concern::ClockBehind { minutes: 3 }]);
         world.set_clock_ahead(alice, 0);
         world.set_clock_ahead(shop, 0);
-        world.done(alice, Command::Sync { peer: None });
+        world.done(alice, command::Sync { peer: None });
         world.settle();
         assert_eq!(world.peer(shop, alice).concerns, []);
     }
@@ -216,7 +216,7 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
     let refusal = world.read(shop, alice, "contact/me/city").unwrap_err();
     assert_eq!(refusal, Refusal::ClocksDiffer { peer: "alice".to_owned(), minutes: 120 });
     world.set_clock_ahead(alice, 0);
-    world.done(alice, Command::Sync { peer: None });
+    world.done(alice, command::Sync { peer: None });
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
 }

@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     model::{path::FieldName, value::Value},
-    step::command::{Answer, Command, Consent, Identity, ImportItem, ImportPage, ImportedView},
+    step::command::{self, Consent, Identity, ImportItem, ImportPage, ImportedView},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -20,7 +20,7 @@ fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
 fn import(world: &mut World, node: NodeId, items: Vec<ImportItem>, consent: Consent) -> ImportedView {
     let source = "import:contacts.vcf".to_owned();
     let page = ImportPage { items, source, consent, ..ImportPage::default() };
-    let Answer::Imported(view) = world.done(node, Command::Import(page)) else { panic!("an import") };
+    let view = world.done(node, command::Import { page });
     world.settle();
     view
 }
@@ -53,7 +53,7 @@ fn a_newer_number_reaches_a_company_after_a_yes_and_an_old_one_is_taken_from_it(
     let import_id = import(&mut world, alice, newer(), Consent::Given).so_far.import.unwrap().long();
     assert_eq!(world.text(shop, alice, "contact/jan/phone"), "444");
     assert_eq!(world.refused(shop, alice, "contact/jan/phone_2"), allod_protocol::model::refusal::Code::NotFound);
-    world.done(alice, Command::UndoImport { import: import_id, consent: Consent::Given, after: None });
+    world.done(alice, command::UndoImport { import: import_id, consent: Consent::Given, after: None });
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/jan/phone"), "111");
     assert_eq!(world.text(shop, alice, "contact/jan/phone_2"), "222");
@@ -67,8 +67,8 @@ fn whom_an_undone_import_had_brought_is_gone_at_the_company_too() {
     let view = import(&mut world, alice, vec![card("a", "Jan", &["111"]), card("b", "Bo", &["333"])], Consent::Missing);
     assert_eq!((view.counts.new, view.held_back.len()), (2, 0));
     assert_eq!(world.column(shop, alice, "contact", "phone").len(), 2);
-    let undo = |consent| Command::UndoImport { import: view.so_far.import.unwrap().long(), consent, after: None };
-    let Answer::Undone(asked) = world.done(alice, undo(Consent::Missing)) else { panic!("an answer") };
+    let undo = |consent| command::UndoImport { import: view.so_far.import.unwrap().long(), consent, after: None };
+    let asked = world.done(alice, undo(Consent::Missing));
     assert_eq!((asked.removed, asked.held_back.len()), (0, 2));
     world.done(alice, undo(Consent::Given));
     world.settle();

@@ -10,7 +10,7 @@ use allod_protocol::{
     },
     peer::{incarnation, log, log::OwnLog, relationship::Relationship},
     step::{
-        command::{Answer, Command, Page},
+        command::{self, Page},
         secret::StoredKey,
         table::{EntryPart, Key},
         tx::Tx,
@@ -105,7 +105,7 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
     harm(&mut tx, &relationship);
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
-    let Answer::Verified(view) = world.done(alice, Command::Verify { peer: None }) else { panic!("a check") };
+    let view = world.done(alice, command::Verify { peer: None });
     assert_eq!(view.ok, view.gaps.is_empty());
     view.gaps.into_iter().map(|(gap, _)| gap).collect()
 }
@@ -168,7 +168,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     }
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
-    let Answer::Verified(view) = world.done(alice, Command::Verify { peer: None }) else { panic!("a check") };
+    let view = world.done(alice, command::Verify { peer: None });
     assert_eq!(view.gaps.iter().filter(|(gap, _)| *gap == "verify-missing").count(), 2);
 }
 
@@ -217,8 +217,8 @@ fn an_export_goes_on_page_by_page_to_the_last_record() {
     }
     let (mut seen, mut after) = (Vec::new(), None);
     for _ in 0..3 {
-        let command = Command::Export { kind: None, page: Page { limit: 2, after } };
-        let Answer::Exported(listing) = world.done(alice, command) else { panic!("an export") };
+        let command = command::Export { kind: None, page: Page { limit: 2, after } };
+        let listing = world.done(alice, command);
         seen.extend(listing.items.into_iter().map(|one| one.record.to_string()));
         after = listing.next;
     }

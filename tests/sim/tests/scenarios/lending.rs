@@ -10,9 +10,7 @@ use allod_protocol::{
         value::Value,
     },
     step::{
-        command::{
-            Answer, Command, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode, Purge,
-        },
+        command::{self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode, Purge},
         table::Table,
     },
 };
@@ -114,8 +112,9 @@ fn once_is_the_version_of_the_moment_of_lending_also_if_the_peer_was_away() {
     world.set(alice, "transaction/2/amount", "2");
     world.stop(shop);
     world.settle();
-    let given = world.granted(alice, shop, &["contact/me/city", "transaction/*/amount"], mode(Mode::Once));
-    assert_eq!(given.told[0].state, Delivery::Queued);
+    let once = world.grant_command(alice, shop, &["contact/me/city", "transaction/*/amount"], &mode(Mode::Once));
+    let (_, told) = world.told(alice, once).unwrap();
+    assert_eq!(told[0].state, Delivery::Queued);
     world.set(alice, "contact/me/city", "Lyon");
     world.set(alice, "transaction/1/amount", "100");
     world.set(alice, "transaction/3/amount", "3");
@@ -271,7 +270,7 @@ fn a_grant_ends_at_its_end_on_both_sides_and_is_purged() {
     world.run_for(2 * DAY);
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
     assert_eq!(cells(&world, shop), 0, "a head dated after the end confirms it, and the cell goes");
-    let refused = world.outcome(alice, Command::RevokeGrant { grant }).unwrap_err();
+    let refused = world.outcome(alice, command::RevokeGrant { grant }).unwrap_err();
     assert_eq!(refused.code(), Code::Conflict);
 }
 
@@ -299,7 +298,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
     // Two of one grant in one command count as two.
     let twice = |world: &mut World| {
         let from = Some("alice".to_owned());
-        world.outcome(shop, Command::get(vec![Path::Field("contact/me/city".parse().unwrap()); 2], from))
+        world.outcome(shop, command::Get::new(vec![Path::Field("contact/me/city".parse().unwrap()); 2], from))
     };
     for _ in 0..29 {
         twice(&mut world).unwrap();
@@ -307,7 +306,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
     let refused = twice(&mut world);
     assert!(matches!(refused, Err(Refusal::TooManyReads { most: 60, .. })), "{refused:?}");
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "one is left");
-    let Answer::Grant { entries, .. } = world.done(alice, Command::GrantDetail { grant }) else { panic!("a grant") };
+    let (_, entries, _) = world.done(alice, command::GrantDetail { grant });
     let served = entries.iter().filter(|entry| entry.summary.0 == "log-served").count();
     assert_eq!(served, 120, "each is shown with its grant");
 }
@@ -431,7 +430,7 @@ fn what_an_import_corrects_reaches_whoever_follows_it() {
     let fields = vec![(FieldName::parse("city").unwrap(), Value::text("Paris"))];
     let items = vec![ImportItem::new("contact/me".parse().unwrap(), fields)];
     let page = ImportPage { items, is_me: true, consent: Consent::Given, ..ImportPage::default() };
-    world.done(alice, Command::Import(page));
+    world.done(alice, command::Import { page });
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
 }
@@ -448,14 +447,8 @@ fn what_has_left_in_part_is_not_said_to_be_delivered() {
     world.settle();
     // The city is on its way when both change: its newer value waits for that, and the street's leaves at once.
     world.give(alice, set(paths[0], "newer"));
-    let items = paths.map(|path| match set(path, "newest") {
-        Command::Set { mut items, .. } => items.remove(0),
-        other => panic!("{other:?}"),
-    });
-    let Answer::Written { told, .. } = world.done(alice, Command::Set { items: items.to_vec(), about: Vec::new() })
-    else {
-        panic!("a version")
-    };
+    let items = paths.map(|path| set(path, "newest").items.remove(0));
+    let (_, told) = world.told(alice, command::Set { items: items.to_vec(), about: Vec::new() }).unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
     world.settle();
     assert_eq!(paths.map(|path| world.text(shop, alice, path)), ["newest", "newest"]);
@@ -485,11 +478,9 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
     }
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {
-        let Command::Grant { lending, .. } = world.grant_command(alice, shop, selectors, &Terms::default()) else {
-            unreachable!("it is one")
-        };
+        let lending = world.grant_command(alice, shop, selectors, &Terms::default()).lending;
         let shown = world
-            .outcome(alice, Command::Preview { peer: None, selectors: lending.selectors, missing: Missing::Refused });
+            .outcome(alice, command::Preview { peer: None, selectors: lending.selectors, missing: Missing::Refused });
         assert!(matches!(shown, Err(Refusal::BadSelection { .. })), "nor shown: {shown:?}");
     }
 }
@@ -570,16 +561,12 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
     };
     let shown = |world: &mut World, selector: &str| {
         let selectors = vec![selector.parse().unwrap()];
-        let Answer::Preview(values) =
-            world.done(alice, Command::Preview { peer: None, selectors, missing: Missing::Refused })
-        else {
-            panic!("values")
-        };
+        let values = world.done(alice, command::Preview { peer: None, selectors, missing: Missing::Refused });
         values.len()
     };
     for first in (0..2_200).step_by(200) {
         let items = (first..first + 200).map(item).collect();
-        world.done(alice, Command::import(items, "bank.csv"));
+        world.done(alice, command::Import::new(items, "bank.csv"));
     }
     assert_eq!(shown(&mut world, "transaction/*/note"), 1);
     assert_eq!(shown(&mut world, "transaction/*/amount"), PREVIEW_MAX_VALUES);
@@ -594,7 +581,7 @@ fn each_column_of_an_import_reaches_whoever_follows_it() {
     let field = |name: &str, text: &str| (FieldName::parse(name).unwrap(), Value::text(text));
     let fields = vec![field("payee", "a bakery"), field("amount", "3.20")];
     let items = vec![ImportItem::new("transaction/1".parse().unwrap(), fields)];
-    world.done(alice, Command::import(items, "bank.csv"));
+    world.done(alice, command::Import::new(items, "bank.csv"));
     world.settle();
     assert_eq!(world.column(bank, alice, "transaction", "amount"), ["3.20"]);
 }
@@ -615,7 +602,7 @@ fn however_much_was_due_of_what_was_taken_back_the_rest_arrives() {
         )
     };
     let items = (0..2_000).map(item).collect();
-    world.done(alice, Command::import(items, "bank.csv"));
+    world.done(alice, command::Import::new(items, "bank.csv"));
     world.set(alice, "contact/me/city", "Lyon");
     world.revoke_fields(alice, bank, &["transaction/*/amount"]);
     world.start(bank);
@@ -632,11 +619,7 @@ fn before_something_is_lent_each_value_that_would_leave_is_shown() {
         world.set(alice, path, text);
     }
     let selectors = ["contact/me/city", "transaction/*/amount"].map(|selector| selector.parse().unwrap()).to_vec();
-    let Answer::Preview(values) =
-        world.done(alice, Command::Preview { peer: None, selectors, missing: Missing::Refused })
-    else {
-        panic!("values")
-    };
+    let values = world.done(alice, command::Preview { peer: None, selectors, missing: Missing::Refused });
     let mut shown: Vec<(String, String)> = values.into_iter().map(|view| (view.path, view.value.to_string())).collect();
     shown.sort();
     assert_eq!(shown, leaving.map(|(path, text)| (path.to_owned(), text.to_owned())));
@@ -666,14 +649,8 @@ fn what_takes_more_than_one_entry_is_not_said_to_be_delivered_with_the_first() {
     }
     world.grant(alice, shop, scans);
     world.settle();
-    let items = scans.map(|path| match set(path, &"x".repeat(200 * 1024)) {
-        Command::Set { mut items, .. } => items.remove(0),
-        other => panic!("{other:?}"),
-    });
-    let Answer::Written { told, .. } = world.done(alice, Command::Set { items: items.to_vec(), about: Vec::new() })
-    else {
-        panic!("two versions")
-    };
+    let items = scans.map(|path| set(path, &"x".repeat(200 * 1024)).items.remove(0));
+    let (_, told) = world.told(alice, command::Set { items: items.to_vec(), about: Vec::new() }).unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
     world.settle();
     assert_eq!(world.text(shop, alice, "document/scan/two").len(), 200 * 1024);
@@ -693,7 +670,7 @@ fn all_of_a_column_that_is_lent_once_lies_ready_at_once() {
     };
     for first in (0..2_000).step_by(200) {
         let items = (first..first + 200).map(amount).collect();
-        world.done(alice, Command::import(items, "bank.csv"));
+        world.done(alice, command::Import::new(items, "bank.csv"));
     }
     world.granted(alice, shop, &["transaction/*/amount"], mode(Mode::Once));
     assert!(world.stored_grants(alice, Direction::Given)[0].backfill.is_empty());

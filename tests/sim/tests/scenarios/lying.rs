@@ -13,7 +13,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     step::{
-        command::{Answer, Command, Direction, Mode, PairingStage, PeerState, Purge, WordsAre},
+        command::{self, Direction, Mode, PairingStage, PeerState, Purge, WordsAre},
         table::{Key, Table},
     },
     wire::{
@@ -291,7 +291,7 @@ fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     assert_eq!(scanned.stage, PairingStage::Comparing);
-    world.done(shop, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
     world.settle();
     let evil = Evil::takes_over(&mut world, shop, alice);
     (world, alice, evil, id)
@@ -322,8 +322,8 @@ fn the_goodbye_of_a_peer_that_is_only_pending_harms_nobody() {
     evil.says(&mut world, &message);
     assert!(world.runs(alice), "it goes on");
     assert!(world.known_peers(alice).is_empty(), "the pairing is over");
-    let late = world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
-    assert!(matches!(late, Answer::Pairing(view) if view.stage == PairingStage::Ended));
+    let late = world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+    assert_eq!(late.stage, PairingStage::Ended);
     world.run_for(Duration::from_secs(7_200));
     assert!(world.runs(alice));
     assert_eq!(world.own(alice, "contact/me/city"), "Paris");

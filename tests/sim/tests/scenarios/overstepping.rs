@@ -17,7 +17,7 @@ use allod_protocol::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::ask::Ask,
     step::{
-        command::{AskDirection, AskState, Command, Direction, Mode, PeerState, Purge},
+        command::{self, AskDirection, AskState, Direction, Mode, PeerState, Purge},
         effect::Channel,
         secret::StoredKey,
         table::{Key, Table},
@@ -159,7 +159,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
         world.set(alice, path, "Paris");
     }
     let own = world.ask(alice, shop, &["transaction/order-7/amount"], &[]);
-    world.done(alice, Command::WithdrawAsk { ask: own });
+    world.done(alice, command::WithdrawAsk { ask: own });
     world.settle();
     let withdrawn = world.inspect(alice, |tx| Ask::all(tx).unwrap().remove(0).id);
     let mut evil = Evil::takes_over(&mut world, shop, alice);

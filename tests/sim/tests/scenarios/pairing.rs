@@ -11,7 +11,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
     },
     step::{
-        command::{Answer, Command, PairingStage, PeerState, WordsAre},
+        command::{self, Command, PairingStage, PeerState, WordsAre},
         effect::Channel,
     },
     wire::pair::{PairAnswer, PairRequest},
@@ -49,8 +49,8 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
     assert_eq!([alice, shop].map(|node| world.known_peers(node).len()), [1, 1]);
     // Whoever gives it a name says that it is another one behind the same address.
     let (_, text) = world.invitation(alice);
-    let named = world.outcome(shop, Command::Accept { text, petname: Some("her sister".to_owned()) });
-    assert!(matches!(named, Ok(Answer::Pairing(view)) if view.stage == PairingStage::Comparing));
+    let named = world.outcome(shop, command::Accept { text, petname: Some("her sister".to_owned()) });
+    assert!(matches!(named, Ok(view) if view.stage == PairingStage::Comparing));
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn an_expired_invitation_is_refused_by_both_sides() {
     let (id, text) = world.invitation(alice);
     world.run_for(Duration::from_secs(121));
     assert_eq!(world.pairing(alice, id, PairingStage::Open).ended, Some(Refusal::PairingTimedOut {}));
-    let refused = world.outcome(shop, Command::Accept { text: text.clone(), petname: None }).unwrap_err();
+    let refused = world.outcome(shop, command::Accept { text: text.clone(), petname: None }).unwrap_err();
     assert_eq!(refused.code(), Code::Expired);
     // A scanner whose clock is wrong comes as far as the inviter.
     world.set_clock_ahead(shop, -3_600_000);
@@ -91,10 +91,10 @@ fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
     // One that is reached and never answers.
     world.start(alice);
     let (_, text) = world.invitation(alice);
-    let taken = world.give(shop, Command::Accept { text, petname: None });
+    let taken = world.give(shop, command::Accept { text, petname: None });
     world.cut(alice, shop);
     world.run_for(Duration::from_secs(900));
-    let Came::Answer(Ok(Answer::Pairing(ended))) = world.came_of(taken) else { panic!("it ends") };
+    let Came::Answer(Ok((ended, _))) = world.came_of(taken) else { panic!("it ends") };
     assert_eq!(ended.ended, Some(Refusal::InviterSilent {}));
 }
 
@@ -104,12 +104,12 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
-    world.done(alice, Command::Confirm { id, words: WordsAre::Different });
+    world.done(alice, command::Confirm { id, words: WordsAre::Different });
     world.settle();
     let there = world.pairing(shop, scanned.id, PairingStage::Comparing);
     assert_eq!(there.stage, PairingStage::Ended);
     for node in [alice, shop] {
-        let peers = world.done(node, Command::Peers);
+        let peers = world.done(node, command::Peers {});
         assert!(format!("{peers:?}").contains("Peers([])"), "{peers:?}");
     }
 }
@@ -123,7 +123,7 @@ fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
     assert_eq!(world.peer(alice, shop).state, PeerState::Pending);
     world.run_for(Duration::from_secs(620));
     for (node, name) in [(alice, "shop"), (shop, "alice")] {
-        let refused = world.outcome(node, Command::Peer { name: name.to_owned() }).unwrap_err();
+        let refused = world.outcome(node, command::Peer { name: name.to_owned() }).unwrap_err();
         assert_eq!(refused.code(), Code::NotFound);
     }
 }
@@ -135,12 +135,12 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
     world.set(alice, "contact/me/city", "Paris");
     let (id, text) = world.invitation(alice);
     world.accepted(shop, &text);
-    world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
+    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
     world.settle();
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
     assert!(world.outcome(alice, command).is_err());
     world.run_for(Duration::from_secs(620));
-    let refused = world.outcome(alice, Command::Peer { name: "shop".to_owned() }).unwrap_err();
+    let refused = world.outcome(alice, command::Peer { name: "shop".to_owned() }).unwrap_err();
     assert_eq!(refused.code(), Code::NotFound);
 }
 
@@ -150,10 +150,10 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
-    world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
+    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
     world.crash(alice);
     world.start(alice);
-    world.done(shop, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
     assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
@@ -166,14 +166,14 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
         let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(bob, &text);
-        world.done(bob, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+        world.done(bob, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
         world.settle();
         if ends {
             world.stop(bob);
         } else {
             world.cut(alice, bob);
         }
-        world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
+        world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
         assert_eq!(world.peer(alice, bob).state, PeerState::Paired);
         world.run_for(Duration::from_secs(700));
         if !ends {
@@ -201,7 +201,7 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
     let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
     let (_, text) = world.invitation(alice);
     let scanned = world.accepted(bob, &text);
-    world.done(bob, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(bob, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
     world.stop(bob);
     world.run_for(Duration::from_secs(86_400));
     assert!(world.known_peers(alice).is_empty());
@@ -218,7 +218,7 @@ fn who_confirmed_is_told_when_the_others_time_is_over() {
     let (shop, alice) = (world.vendor("shop"), world.person_behind_nat("alice"));
     let (id, text) = world.invitation(shop);
     world.accepted(alice, &text);
-    world.done(shop, Command::Confirm { id, words: WordsAre::TheSame });
+    world.done(shop, command::Confirm { id, words: WordsAre::TheSame });
     world.run_for(Duration::from_secs(660));
     assert_eq!(world.pairing(shop, id, PairingStage::Waiting).ended, Some(Refusal::PairingTimedOut {}));
     assert!(world.known_peers(shop).is_empty());
@@ -230,7 +230,7 @@ fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
     let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
     let (id, text) = world.invitation(alice);
     world.accepted(bob, &text);
-    world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
+    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
     world.stop(bob);
     world.run_for(Duration::from_secs(29 * 86_400));
     assert_eq!(world.peer(alice, bob).state, PeerState::Pending);
@@ -247,7 +247,7 @@ fn damaged_cut_and_foreign_invitations_each_say_what_they_are() {
     let middle = damaged.len() / 2;
     damaged[middle] = if damaged[middle] == b'A' { b'B' } else { b'A' };
     let refusal = |world: &mut World, node, text: &str| {
-        world.outcome(node, Command::Accept { text: text.to_owned(), petname: None }).unwrap_err()
+        world.outcome(node, command::Accept { text: text.to_owned(), petname: None }).unwrap_err()
     };
     let damaged = String::from_utf8(damaged).unwrap();
     assert_eq!(refusal(&mut world, shop, &damaged), Refusal::InvitationDamaged {});
@@ -265,14 +265,12 @@ fn of_many_who_race_for_one_invitation_one_wins() {
     let (id, text) = world.invitation(alice);
     let tickets: Vec<_> = scanners
         .iter()
-        .map(|scanner| world.give(*scanner, Command::Accept { text: text.clone(), petname: None }))
+        .map(|scanner| world.give(*scanner, command::Accept { text: text.clone(), petname: None }))
         .collect();
     world.settle();
     let mut comparing = 0;
     for ticket in tickets {
-        let allod_sim::world::Came::Answer(Ok(allod_protocol::step::command::Answer::Pairing(view))) =
-            world.came_of(ticket)
-        else {
+        let allod_sim::world::Came::Answer(Ok((view, _))) = world.came_of(ticket) else {
             panic!("a pairing");
         };
         match view.stage {
@@ -305,7 +303,7 @@ fn an_invitation_that_was_taken_back_is_good_for_nobody() {
     let mut world = World::seeded(78);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
-    world.done(alice, Command::Confirm { id, words: WordsAre::Different });
+    world.done(alice, command::Confirm { id, words: WordsAre::Different });
     assert_eq!(world.pairing(alice, id, PairingStage::Open).ended, Some(Refusal::PairingCancelled {}));
     let late = world.accepted(shop, &text);
     assert_eq!(late.ended.map(|refusal| refusal.code()), Some(Code::Expired));
@@ -321,9 +319,9 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         let scanned = world.accepted(shop, &text);
         let (yes, no) =
             if seed % 2 == 0 { ((alice, id), (shop, scanned.id)) } else { ((shop, scanned.id), (alice, id)) };
-        world.done(yes.0, Command::Confirm { id: yes.1, words: WordsAre::TheSame });
+        world.done(yes.0, command::Confirm { id: yes.1, words: WordsAre::TheSame });
         world.run_for(Duration::from_millis(2 * seed));
-        world.done(no.0, Command::Confirm { id: no.1, words: WordsAre::Different });
+        world.done(no.0, command::Confirm { id: no.1, words: WordsAre::Different });
         world.settle();
         let ended = world.pairing(yes.0, yes.1, PairingStage::Waiting);
         assert_eq!(ended.stage, PairingStage::Ended, "seed {seed}");
@@ -331,7 +329,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined), "seed {seed}");
         for node in [alice, shop] {
             assert!(world.runs(node), "seed {seed}: a node stopped");
-            let peers = world.done(node, Command::Peers);
+            let peers = world.done(node, command::Peers {});
             assert!(format!("{peers:?}").contains("Peers([])"), "seed {seed}: {peers:?}");
         }
     }
@@ -346,12 +344,12 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
         let (alice, shop) = (world.person("alice"), world.vendor("shop"));
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
-        world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
+        world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
         world.settle();
-        world.done(shop, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+        world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
         world.run_for(Duration::from_millis(2 * seed));
         if seed % 2 == 0 {
-            world.done(alice, Command::Confirm { id, words: WordsAre::Different });
+            world.done(alice, command::Confirm { id, words: WordsAre::Different });
         } else {
             world.forget(alice, shop);
         }
@@ -368,11 +366,11 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     for (node, id) in [(alice, id), (shop, scanned.id)] {
-        world.done(node, Command::Confirm { id, words: WordsAre::TheSame });
+        world.done(node, command::Confirm { id, words: WordsAre::TheSame });
     }
     world.settle();
     world.wiretap = Some(Vec::new());
-    world.done(alice, Command::Confirm { id, words: WordsAre::Different });
+    world.done(alice, command::Confirm { id, words: WordsAre::Different });
     world.settle();
     assert!(world.wiretap.iter().flatten().all(|frame| frame.channel != Channel::Pair));
     assert_eq!([(alice, shop), (shop, alice)].map(|(one, other)| world.peer(one, other).state), [PeerState::Paired; 2]);
@@ -384,10 +382,10 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
     let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(bob, &text);
-    world.done(alice, Command::Confirm { id, words: WordsAre::TheSame });
+    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
     world.settle();
     world.cut(alice, bob);
-    world.done(bob, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(bob, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
     assert_eq!(world.peer(bob, alice).state, PeerState::Paired);
     world.forget(alice, bob);
     world.run_for(Duration::from_secs(600));
@@ -404,7 +402,7 @@ fn forgetting_a_peer_that_is_not_confirmed_ends_the_pairing_for_both() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (_, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
-    world.done(shop, Command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
     world.settle();
     world.forget(alice, shop);
     world.settle();
@@ -448,11 +446,12 @@ fn an_invitation_takes_the_addresses_that_can_be_dialled_and_gives_them_back() {
 }
 
 /// All invitations of a node, each with what became of it.
-fn invitations(world: &mut World, node: NodeId, command: Command) -> BTreeMap<InvitationId, &'static str> {
-    match world.done(node, command) {
-        Answer::Invitations(views) => views.into_iter().map(|view| (view.id, view.state)).collect(),
-        other => panic!("invitations: {other:?}"),
-    }
+fn invitations(
+    world: &mut World,
+    node: NodeId,
+    command: impl Command<Output = Vec<command::InvitationView>>,
+) -> BTreeMap<InvitationId, &'static str> {
+    world.done(node, command).into_iter().map(|view| (view.id, view.state)).collect()
 }
 
 #[test]
@@ -462,21 +461,21 @@ fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_
     let (used, text) = world.invitation(alice);
     world.accepted(shop, &text);
     let (taken_back, _) = world.invitation(alice);
-    world.done(alice, Command::Confirm { id: taken_back, words: WordsAre::Different });
+    world.done(alice, command::Confirm { id: taken_back, words: WordsAre::Different });
     let (left, _) = world.invitation(alice);
     let mut expected = BTreeMap::from([(used, "used"), (taken_back, "cancelled"), (left, "open")]);
-    assert_eq!(invitations(&mut world, alice, Command::Invitations), expected);
+    assert_eq!(invitations(&mut world, alice, command::Invitations {}), expected);
     world.run_for(Duration::from_secs(121));
     expected.insert(left, "expired");
-    assert_eq!(invitations(&mut world, alice, Command::Invitations), expected);
+    assert_eq!(invitations(&mut world, alice, command::Invitations {}), expected);
     let (last, text) = world.invitation(alice);
     // Whatever nobody used is closed, and what was used stays that.
     expected.extend([(left, "cancelled"), (last, "cancelled")]);
-    assert_eq!(invitations(&mut world, alice, Command::CancelInvitations), expected);
+    assert_eq!(invitations(&mut world, alice, command::CancelInvitations {}), expected);
     let late = world.accepted(shop, &text);
     assert_eq!(late.ended.map(|refusal| refusal.code()), Some(Code::Expired));
     world.run_for(Duration::from_secs(3 * 3_600));
-    assert_eq!(invitations(&mut world, alice, Command::Invitations), BTreeMap::new());
+    assert_eq!(invitations(&mut world, alice, command::Invitations {}), BTreeMap::new());
 }
 
 #[test]
@@ -486,7 +485,7 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
     for _ in 0..INVITATIONS_MAX {
         world.invitation(alice);
     }
-    let invite = |world: &mut World, lifetime| world.outcome(alice, Command::Invite { lifetime, account: None });
+    let invite = |world: &mut World, lifetime| world.outcome(alice, command::Invite { lifetime, account: None });
     let refused = invite(&mut world, Duration::from_secs(120)).unwrap_err();
     assert_eq!(refused, Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 });
     world.run_for(Duration::from_secs(121));
@@ -505,7 +504,7 @@ fn so_many_pairings_wait_for_their_people_at_once() {
         assert_eq!(world.accepted(shop, &text).stage, PairingStage::Comparing, "{number}");
     }
     let (_, text) = world.invitation(inviters[0]);
-    let accept = || Command::Accept { text: text.clone(), petname: None };
+    let accept = || command::Accept { text: text.clone(), petname: None };
     let refused = world.outcome(shop, accept()).unwrap_err();
     assert_eq!(refused, Refusal::TooManyOpen { most: PENDING_MAX as u64 });
 }
@@ -535,7 +534,7 @@ fn no_two_peers_have_one_name() {
     let bank = world.vendor("bank");
     world.pair(alice, bank);
     let mut rename = |old: &str, new: &str| {
-        world.outcome(alice, Command::Rename { old: old.to_owned(), new: new.to_owned() }).map(|_| ())
+        world.outcome(alice, command::Rename { old: old.to_owned(), new: new.to_owned() }).map(|_| ())
     };
     assert_eq!(rename("bank", "shop"), Err(Refusal::PetnameTaken { name: "shop".to_owned() }));
     assert_eq!(rename("bank", "my bank"), Ok(()));
@@ -570,8 +569,8 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
     let mut world = World::seeded(95);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(shop);
-    match world.outcome(shop, Command::Confirm { id, words: WordsAre::TheSame }) {
-        Ok(Answer::Pairing(view)) => assert_eq!(view.stage, PairingStage::Open),
+    match world.outcome(shop, command::Confirm { id, words: WordsAre::TheSame }) {
+        Ok(view) => assert_eq!(view.stage, PairingStage::Open),
         other => panic!("{other:?}"),
     }
     world.accepted(alice, &text);

@@ -5,7 +5,7 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::{Code, Refusal},
     },
-    step::command::{Answer, Command, Mode, Why},
+    step::command::{self, Mode, Why},
 };
 use allod_sim::{World, network::NodeId, story::Terms};
 
@@ -15,9 +15,8 @@ const SELLING: &str = "SellDataToThirdParties";
 
 fn lend_for_selling(world: &mut World, (alice, shop): (NodeId, NodeId), selectors: &[&str], mode: Mode) -> String {
     let mut command = world.grant_command(alice, shop, selectors, &Terms { mode, ..Terms::default() });
-    let Command::Grant { lending, .. } = &mut command else { panic!("a command that lends") };
-    lending.purpose = Purpose::parse(SELLING).unwrap();
-    let Answer::Granted(view) = world.done(alice, command) else { panic!("a grant") };
+    command.lending.purpose = Purpose::parse(SELLING).unwrap();
+    let view = world.done(alice, command);
     world.settle();
     view.grant
 }
@@ -25,8 +24,8 @@ fn lend_for_selling(world: &mut World, (alice, shop): (NodeId, NodeId), selector
 /// The grant under which each value was read.
 fn read(world: &mut World, shop: NodeId, path: &str, purpose: Option<&str>) -> Result<Vec<String>, Refusal> {
     let why = Why { purpose: purpose.map(|word| Purpose::parse(word).unwrap()), ..Why::default() };
-    let get = Command::Get { paths: vec![path.parse().unwrap()], from: Some("alice".to_owned()), why };
-    let Answer::Fields(fields) = world.outcome(shop, get)? else { panic!("fields") };
+    let get = command::Get { paths: vec![path.parse().unwrap()], from: Some("alice".to_owned()), why };
+    let fields = world.outcome(shop, get)?;
     Ok(fields.into_iter().filter_map(|field| field.grant).collect())
 }
 

@@ -11,9 +11,7 @@ use allod_protocol::{
         refusal::Code,
     },
     peer::{incarnation, incarnation::Incarnation, log, relationship::Relationship},
-    step::command::{
-        Answer, Command, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed,
-    },
+    step::command::{self, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed},
     wire::{
         body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
         doubt::Objection,
@@ -91,8 +89,8 @@ fn a_code_that_was_shown_before_a_restore_opens_nothing_after_it() {
     // Somebody used it since, which the backup does not know.
     assert_eq!(world.accepted(first, &text).stage, PairingStage::Comparing);
     world.put_back(alice, home);
-    let came = world.outcome(second, Command::Accept { text, petname: None });
-    let began = matches!(&came, Ok(Answer::Pairing(view)) if view.stage == PairingStage::Comparing);
+    let came = world.outcome(second, command::Accept { text, petname: None });
+    let began = matches!(&came, Ok(view) if view.stage == PairingStage::Comparing);
     assert!(!began, "{came:?}");
     assert!(world.known_peers(alice).is_empty());
 }
@@ -149,7 +147,7 @@ fn one_that_waits_is_content_with_nothing_but_a_statement() {
         world.nodes[shop.0].disk = theirs.clone();
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).expect("it waits for this");
         assert_eq!(evil.says(&mut world, &said), Met::Silence, "{}", body.name());
-        let command = Command::Resume { peer: "shop".to_owned() };
+        let command = command::Resume { peer: "shop".to_owned() };
         assert_eq!(world.outcome(alice, command).unwrap_err().code(), Code::Unreachable, "{}", body.name());
         world.stop(alice);
     }
@@ -166,7 +164,7 @@ fn what_is_stated_can_be_read_again_whatever_epochs_a_lender_names() {
     let home = backup(&world, shop);
     world.put_back(shop, home);
     let query = LogQuery { peer: None, since: None, page: all() };
-    let Answer::Log(entries) = world.done(shop, Command::Log(query)) else { panic!("a log") };
+    let entries = world.done(shop, command::Log { query });
     assert!(entries.items.iter().any(|entry| entry.summary.0 == "log-resumed"));
 }
 
@@ -543,7 +541,7 @@ fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
         world.run_for(Duration::from_secs(60));
     }
     let query = LogQuery { peer: None, since: None, page: Page { limit: 1_000, after: None } };
-    let Answer::Log(entries) = world.done(alice, Command::Log(query)) else { panic!("a log") };
+    let entries = world.done(alice, command::Log { query });
     let kinds: Vec<&str> = entries.items.iter().map(|entry| entry.kind.as_str()).collect();
     assert_eq!(kinds.iter().filter(|kind| **kind == "Resumed").count(), 6);
     assert!(!kinds.iter().any(|kind| kind.starts_with("unreadable")), "{kinds:?}");
@@ -557,11 +555,11 @@ fn a_command_that_waits_is_answered_also_if_the_peer_begins_a_log_badly() {
     assert!(matches!(there.says(&mut world, &nothing_wrong), Met::Answer(_)));
     let begun = begins_with(&mut world, shop, alice, None, &Body::Closed(Closed {}));
     let (mut evil, said) = begun.expect("the first keys are known");
-    let waits = world.give(alice, Command::RevokeGrant { grant });
+    let waits = world.give(alice, command::RevokeGrant { grant });
     assert_eq!(evil.says(&mut world, &said), Met::Objection(Objection::InUse));
     world.run_for(Duration::from_secs(10));
     let came = world.came_of(waits);
-    assert!(matches!(came, Came::Answer(Ok(Answer::Revoked(_)))), "{came:?}");
+    assert!(matches!(came, Came::Answer(Ok(_))), "{came:?}");
 }
 
 #[test]

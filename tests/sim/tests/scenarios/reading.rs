@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::{path::Path, refusal::Code},
     step::{
-        command::{Answer, Command, Direction, Mode, Page},
+        command::{self, Direction, Mode, Page},
         table::Table,
     },
 };
@@ -257,8 +257,8 @@ fn a_record_that_is_read_of_a_peer_is_that_record_alone() {
     world.settle();
     for (record, fields) in [("contact/me", &["city"][..]), ("contact/mum", &["city", "phone"])] {
         let paths = vec![Path::Record(record.parse().unwrap())];
-        let command = Command::get(paths, Some("alice".to_owned()));
-        let Answer::Fields(read) = world.done(shop, command) else { panic!("fields") };
+        let command = command::Get::new(paths, Some("alice".to_owned()));
+        let read = world.done(shop, command);
         let read: Vec<&str> = read.iter().map(|view| view.path.as_str()).collect();
         let lent: Vec<String> = fields.iter().map(|field| format!("{record}/{field}")).collect();
         assert_eq!(read, lent);
@@ -372,8 +372,8 @@ fn of_two_grants_that_lend_a_field_the_newer_version_is_read() {
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon", "{seed}");
         let paths = vec![Path::Record("contact/me".parse().unwrap())];
-        let whole = Command::get(paths, Some("alice".to_owned()));
-        let Answer::Fields(read) = world.done(shop, whole) else { panic!("fields") };
+        let whole = command::Get::new(paths, Some("alice".to_owned()));
+        let read = world.done(shop, whole);
         assert_eq!(read[0].value.to_string(), "Lyon", "{seed}");
     }
 }
@@ -391,7 +391,7 @@ fn a_grant_shows_the_use_that_was_made_of_it_and_of_no_other() {
     world.text(shop, alice, "contact/me/street");
     world.settle();
     for (grant, path) in [(city, "contact/me/city"), (street, "contact/me/street")] {
-        let Answer::Grant { used, .. } = world.done(alice, Command::GrantDetail { grant }) else { panic!("a grant") };
+        let (_, _, used) = world.done(alice, command::GrantDetail { grant });
         assert_eq!(used.iter().map(|used| used.path.as_str()).collect::<Vec<_>>(), [path]);
     }
 }
@@ -426,8 +426,8 @@ fn what_a_peer_lends_is_listed_page_by_page_and_each_record_once() {
     let (mut seen, mut after) = (Vec::new(), None);
     for _ in 0..3 {
         let page = Page { limit: 2, after };
-        let list = Command::List { kind: None, record: None, from: Some("alice".to_owned()), page };
-        let Answer::Records(listing) = world.done(shop, list) else { panic!("records") };
+        let list = command::List { kind: None, record: None, from: Some("alice".to_owned()), page };
+        let listing = world.done(shop, list);
         seen.extend(listing.items.into_iter().map(|view| view.id));
         after = listing.next;
     }
@@ -446,8 +446,8 @@ fn a_record_of_a_peer_is_read_whole_when_one_of_its_fields_is_gone() {
     world.remove(alice, "contact/me/phone");
     world.settle();
     let paths = vec![Path::Record("contact/me".parse().unwrap())];
-    let whole = Command::get(paths, Some("alice".to_owned()));
-    let Answer::Fields(read) = world.done(shop, whole) else { panic!("fields") };
+    let whole = command::Get::new(paths, Some("alice".to_owned()));
+    let read = world.done(shop, whole);
     assert_eq!(read.iter().map(|view| view.path.as_str()).collect::<Vec<_>>(), ["contact/me/city"]);
 }
 

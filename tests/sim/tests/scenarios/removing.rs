@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::{path::FieldName, refusal::Code, value::Value},
     step::{
-        command::{Answer, Command, ImportItem, Mode},
+        command::{self, ImportItem, Mode},
         table::Table,
     },
 };
@@ -232,7 +232,7 @@ fn a_record_that_is_imported_again_reaches_whoever_missed_its_removal() {
     let import = |world: &mut World, text: &str| {
         let fields = vec![(FieldName::parse("amount").unwrap(), Value::text(text))];
         let items = vec![ImportItem::new("transaction/1".parse().unwrap(), fields)];
-        world.done(alice, Command::import(items, "bank.csv"));
+        world.done(alice, command::Import::new(items, "bank.csv"));
     };
     import(&mut world, "old");
     world.grant(alice, shop, ["transaction/*/amount"]);
@@ -258,8 +258,8 @@ fn however_many_versions_a_field_has_all_outlive_the_removal_of_another() {
     // All of the record's rows are sealed anew.
     world.remove(alice, "contact/me/city");
     world.settle();
-    let history = Command::History { path: "contact/me/note".parse().unwrap(), page: all() };
-    let Answer::Versions(versions) = world.done(alice, history) else { panic!("versions") };
+    let history = command::History { path: "contact/me/note".parse().unwrap(), page: all() };
+    let versions = world.done(alice, history);
     let kept: Vec<String> = versions.items.iter().rev().map(|view| text_of(&view.value)).collect();
     assert_eq!(kept, notes, "newest first");
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Code,
-    step::command::{AskState, Command, Direction, GrantState, Mode, PeerState, Purge},
+    step::command::{self, AskState, Command, Direction, GrantState, Mode, PeerState, Purge},
 };
 use allod_sim::{World, disk::SimDisk, network::NodeId, story::Terms};
 
@@ -22,7 +22,7 @@ pub fn backup(world: &World, node: NodeId) -> SimDisk {
     world.nodes[node.0].disk.clone()
 }
 
-fn refused(world: &mut World, node: NodeId, command: Command) -> Code {
+fn refused(world: &mut World, node: NodeId, command: impl Command) -> Code {
     world.outcome(node, command).unwrap_err().code()
 }
 
@@ -55,7 +55,7 @@ fn what_is_lent_is_suspended_until_its_person_says_that_it_goes_on() {
     world.set(alice, "contact/me/city", "Lille");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lille");
-    let command = Command::Resume { peer: "shop".to_owned() };
+    let command = command::Resume { peer: "shop".to_owned() };
     assert_eq!(refused(&mut world, alice, command), Code::Conflict);
     world.verify(alice);
     world.verify(shop);
@@ -113,7 +113,7 @@ fn revoking_works_before_the_peer_was_heard_and_while_suspended() {
             world.start(shop);
         }
         world.settle();
-        let command = Command::Resume { peer: "shop".to_owned() };
+        let command = command::Resume { peer: "shop".to_owned() };
         if !heard {
             assert_eq!(refused(&mut world, alice, command), Code::Unreachable);
         }
@@ -306,7 +306,7 @@ fn asks_go_on_or_end_on_both_sides() {
     let declined = world.ask(shop, alice, &["contact/me/mail"], &[]);
     world.settle();
     let backup = backup(&world, shop);
-    world.done(alice, Command::DeclineAsk { ask: declined.clone(), reason: None });
+    world.done(alice, command::DeclineAsk { ask: declined.clone(), reason: None });
     let after = world.ask(shop, alice, &["contact/me/street"], &[]);
     world.settle();
     world.put_back(shop, backup);

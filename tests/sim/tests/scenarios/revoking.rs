@@ -6,7 +6,7 @@ use allod_protocol::{
     dispatch::kinds::Body,
     model::refusal::{Code, Refusal},
     step::{
-        command::{Answer, Command, Delivery, Direction, GrantState, LogQuery, Mode, PeerState, Purge},
+        command::{self, Command, Delivery, Direction, GrantState, LogQuery, Mode, PeerState, Purge},
         table::Table,
     },
     wire::body::Purged,
@@ -75,9 +75,9 @@ fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_ba
     world.settle();
     world.stop(shop);
     world.settle();
-    let revoked = world.revoke(alice, &grant);
+    let (revoked, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
     assert_eq!(revoked.purge, Purge::Awaited);
-    assert_eq!(revoked.told[0].state, Delivery::Queued);
+    assert_eq!(told[0].state, Delivery::Queued);
     world.set(alice, "contact/me/city", "Marseille");
     world.crash(alice);
     world.start(alice);
@@ -98,8 +98,8 @@ fn a_revocation_reaches_a_vendor_that_is_there_and_the_purge_is_confirmed() {
     world.set(alice, "contact/me/city", "Paris");
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
-    let revoked = world.revoke(alice, &grant);
-    assert_eq!(revoked.told[0].state, Delivery::Delivered);
+    let (revoked, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
+    assert_eq!(told[0].state, Delivery::Delivered);
     assert!(revoked.revoked[0].delivered_through >= 1);
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
@@ -161,7 +161,7 @@ fn what_was_revoked_can_be_lent_again_under_a_new_grant_with_new_keys() {
     world.settle();
     assert_ne!(first, second);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
-    let again = world.outcome(alice, Command::RevokeGrant { grant: first }).unwrap_err();
+    let again = world.outcome(alice, command::RevokeGrant { grant: first }).unwrap_err();
     assert_eq!(again.code(), Code::Conflict);
 }
 
@@ -243,7 +243,7 @@ fn a_closed_pair_can_meet_again_as_strangers() {
     world.forget(alice, shop);
     world.settle();
     for (node, old) in [(alice, "shop"), (shop, "alice")] {
-        world.done(node, Command::Rename { old: old.to_owned(), new: format!("old {old}") });
+        world.done(node, command::Rename { old: old.to_owned(), new: format!("old {old}") });
     }
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
@@ -276,7 +276,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         assert_eq!(world.text(shop, alice, "contact/me/street"), "old");
         // Not even to a shop that would look at it: no entry of Alice's after the first of that step speaks of them.
         let query = LogQuery { peer: Some("shop".to_owned()), since: None, page: all() };
-        let Answer::Log(entries) = world.done(alice, Command::Log(query)) else { panic!("a log") };
+        let entries = world.done(alice, command::Log { query });
         let entries = entries.items.into_iter().filter(|entry| entry.direction == "sent");
         let begun = entries.clone().find(|entry| entry.summary.0 == "log-revoked").expect("it was taken back").seq;
         assert!(begun <= revoked);
@@ -335,7 +335,7 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(rows(&world, shop, Table::Cells), 0);
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
-        let again = world.outcome(alice, Command::RevokeGrant { grant }).unwrap_err();
+        let again = world.outcome(alice, command::RevokeGrant { grant }).unwrap_err();
         assert!(matches!(&again, Refusal::GrantIsOver { state, .. } if state == "revoked"), "{again:?}");
         world.verify(alice);
         world.verify(shop);
@@ -464,7 +464,7 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
     world.settle();
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.grant_of(alice, &dropped).purge, Purge::Confirmed);
-    let over = world.outcome(alice, Command::RevokeGrant { grant: dropped.clone() }).unwrap_err();
+    let over = world.outcome(alice, command::RevokeGrant { grant: dropped.clone() }).unwrap_err();
     assert!(matches!(&over, Refusal::GrantIsOver { state, .. } if state == "expired"), "{over:?}");
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms());
     world.settle();
@@ -498,12 +498,12 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
         world.cut(shop, bank);
         let path = "contact/me/city";
         let command = match way {
-            "whole" => Command::RevokeGrant { grant },
-            "field" => Command::RevokePeer { peer: "bank".to_owned(), selectors: vec![path.parse().unwrap()] },
-            "remove" => Command::Remove { path: path.parse().unwrap() },
-            _ => Command::Forget { peer: "bank".to_owned() },
+            "whole" => command::RevokeGrant { grant }.erase(),
+            "field" => command::RevokePeer { peer: "bank".to_owned(), selectors: vec![path.parse().unwrap()] }.erase(),
+            "remove" => command::Remove { path: path.parse().unwrap() }.erase(),
+            _ => command::Forget { peer: "bank".to_owned() }.erase(),
         };
-        world.give(shop, command);
+        world.give_any(shop, command);
         // Durable, and nobody found yet that the line is dead.
         world.run_for(Duration::from_millis(200));
         assert!(world.known_peers(shop)[0].queued > 0, "{way}");
@@ -562,7 +562,7 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
             1
         } else {
             world.give(shop, set("contact/me/street", "4 rue des Lilas"));
-            world.give(shop, Command::Remove { path: "contact/me/city".parse().unwrap() });
+            world.give(shop, command::Remove { path: "contact/me/city".parse().unwrap() });
             2
         };
         while written(&world) < before + said {
@@ -633,10 +633,10 @@ fn a_revocation_is_of_what_one_lends_oneself_and_of_all_that_it_names_or_nothing
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.grant(shop, alice, ["transaction/order-7/amount"]);
     world.settle();
-    let theirs = world.outcome(shop, Command::RevokeGrant { grant: grant.clone() }).unwrap_err();
+    let theirs = world.outcome(shop, command::RevokeGrant { grant: grant.clone() }).unwrap_err();
     assert!(matches!(theirs, Refusal::NoSuchGrant { .. }), "{theirs:?}");
     let selectors = ["contact/me/city", "contact/me/street"].map(|selector| selector.parse().unwrap()).to_vec();
-    let missed = world.outcome(alice, Command::RevokePeer { peer: "shop".to_owned(), selectors }).unwrap_err();
+    let missed = world.outcome(alice, command::RevokePeer { peer: "shop".to_owned(), selectors }).unwrap_err();
     assert!(matches!(missed, Refusal::NothingLent { .. }), "{missed:?}");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "nothing of it was done");
@@ -654,11 +654,13 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
     for path in ["contact/me/city", "contact/me/street"] {
         world.set(alice, path, "lent");
     }
-    let access =
-        |world: &mut World, path: &str| match world.done(alice, Command::AccessField { path: path.parse().unwrap() }) {
-            Answer::Access(grants) => grants.into_iter().map(|view| (view.grant, view.state)).collect::<Vec<_>>(),
-            other => panic!("grants: {other:?}"),
-        };
+    let access = |world: &mut World, path: &str| {
+        world
+            .done(alice, command::AccessField { path: path.parse().unwrap() })
+            .into_iter()
+            .map(|view| (view.grant, view.state))
+            .collect::<Vec<_>>()
+    };
     let both = world.grant(alice, shop, ["contact/me/city", "contact/me/street"]);
     let column = world.grant(alice, shop, ["contact/*/city"]);
     let has = |grant: &String| (grant.clone(), GrantState::Active);
@@ -775,15 +777,15 @@ fn a_revocation_is_called_delivered_when_it_is_and_not_with_what_was_said_before
         assert!(world.step());
     }
     // Lyon is on the line.
-    let waits = world.give(alice, Command::RevokeGrant { grant });
-    let revoked = loop {
+    let waits = world.give(alice, command::RevokeGrant { grant });
+    let (_, told) = loop {
         match world.came_of(waits) {
-            Came::Answer(Ok(Answer::Revoked(revoked))) => break revoked,
+            Came::Answer(Ok(answer)) => break answer,
             Came::Nothing => assert!(world.step()),
             other => panic!("{other:?}"),
         }
     };
-    assert_eq!(revoked.told[0].state, Delivery::Delivered);
+    assert_eq!(told[0].state, Delivery::Delivered);
     assert!(world.stored_grants(shop, Direction::Held)[0].ended.is_some());
 }
 

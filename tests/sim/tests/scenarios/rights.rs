@@ -32,18 +32,18 @@ fn erase(peer: &str) -> New {
 }
 
 fn ask(world: &mut World, alice: NodeId) -> RequestId {
-    let id = world.task(alice, erase("shop")).unwrap().request.shown;
+    let id = world.outcome(alice, erase("shop")).unwrap().request.shown;
     world.settle();
     id
 }
 
 fn reply(world: &mut World, node: NodeId, id: RequestId, step: Step) -> Result<State, Refusal> {
     let explanation = Explanation { ground: "bills".to_owned(), ..Explanation::default() };
-    world.task(node, Reply { request: id.long(), step, explanation }).map(|view| view.state)
+    world.outcome(node, Reply { request: id.long(), step, explanation }).map(|view| view.state)
 }
 
 pub fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
-    world.task(node, Show(id.long())).unwrap()
+    world.outcome(node, Show(id.long())).unwrap()
 }
 
 #[track_caller]
@@ -93,7 +93,7 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
     both_are_off(&mut world, [shop, alice], 6);
     expect(&mut world, &[alice, shop], id, State::Waiting, "2026-12-30");
     let unexplained = Reply { request: id.long(), step: Step::Extended, explanation: Explanation::default() };
-    assert_eq!(world.task(shop, unexplained).unwrap_err(), Refusal::NeedsGround {});
+    assert_eq!(world.outcome(shop, unexplained).unwrap_err(), Refusal::NeedsGround {});
     reply(&mut world, shop, id, Step::Extended).unwrap();
     expect(&mut world, &[alice, shop], id, State::Extended, "2027-03-01");
     assert!(matches!(reply(&mut world, shop, id, Step::Extended), Err(Refusal::CannotExtend { .. })));
@@ -235,18 +235,18 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
         evil.tells(&mut world, &backdated(RequestId::from_bytes([number; 16])), None);
     }
     expect(&mut world, &[shop], RequestId::from_bytes([0; 16]), State::Waiting, "2026-12-30");
-    assert_eq!(world.task(shop, List { ours: None, page: all() }).unwrap().items.len(), OPEN_MAX);
+    assert_eq!(world.outcome(shop, List { ours: None, page: all() }).unwrap().items.len(), OPEN_MAX);
 }
 
 #[test]
 fn only_a_company_is_asked_and_not_without_end() {
     let (mut world, alice, shop) = paired(1_808);
-    assert!(matches!(world.task(shop, erase("alice")), Err(Refusal::NotACompany { .. })));
+    assert!(matches!(world.outcome(shop, erase("alice")), Err(Refusal::NotACompany { .. })));
     let id = RequestId::from_bytes([1; 16]);
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &backdated(id), None);
-    assert!(matches!(world.task(alice, Show(id.long())), Err(Refusal::NoSuchCase { .. })));
+    assert!(matches!(world.outcome(alice, Show(id.long())), Err(Refusal::NoSuchCase { .. })));
     for _ in 0..OPEN_MAX {
-        world.task(alice, erase("shop")).unwrap();
+        world.outcome(alice, erase("shop")).unwrap();
     }
-    assert!(matches!(world.task(alice, erase("shop")), Err(Refusal::TooManyCases { .. })));
+    assert!(matches!(world.outcome(alice, erase("shop")), Err(Refusal::TooManyCases { .. })));
 }

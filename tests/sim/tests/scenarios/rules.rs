@@ -13,7 +13,7 @@ use allod_protocol::{
     model::{purpose::Purpose, refusal::Refusal},
     peer::domain::{Checked, Due, Found, Ours, State},
     sharing::terms::{Propose, sets::Sets},
-    step::command::{AskState, Command, Direction, Mode, NodeKind},
+    step::command::{self, AskState, Direction, Mode, NodeKind},
     wire::notice::Notice,
 };
 use allod_sim::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
@@ -41,18 +41,16 @@ impl Night {
             world.set(alice, path, "Lyon");
         }
         world.grant_on(alice, shop, [CITY, IBAN, COLUMN], Terms { until: Some(HOUR), ..Terms::default() });
-        world.task(alice, Add(Rule { lends: true, peer: Some("shop".to_owned()), ..Rule::default() })).unwrap();
+        world.outcome(alice, Add(Rule { lends: true, peer: Some("shop".to_owned()), ..Rule::default() })).unwrap();
         world.run_for(2 * HOUR);
         Self { world, alice, shop }
     }
 
     fn asks_on(&mut self, who: NodeId, selectors: &[&str], purpose: &str, mode: Mode) -> AskState {
         let terms = Terms { mode, ..Terms::default() };
-        let Command::Grant { mut lending, .. } = self.world.grant_command(who, self.alice, selectors, &terms) else {
-            unreachable!()
-        };
+        let mut lending = self.world.grant_command(who, self.alice, selectors, &terms).lending;
         lending.purpose = Purpose::parse(purpose).unwrap();
-        self.world.done(who, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+        self.world.done(who, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
         self.world.run_for(Duration::from_secs(10));
         let [ours, theirs] =
             [self.alice, who].map(|node| self.world.asks(node).into_iter().max_by_key(|ask| ask.at).unwrap());
@@ -69,13 +67,13 @@ impl Night {
     }
 
     fn proves(&mut self, task: Ours) {
-        self.world.task(self.shop, task).unwrap();
+        self.world.outcome(self.shop, task).unwrap();
         self.world.settle();
     }
 
     fn finds(&mut self, found: Found) -> State {
-        let check = self.world.task(self.alice, Due(None)).unwrap().unwrap();
-        self.world.task(self.alice, Checked(check, found, Vec::new())).unwrap();
+        let check = self.world.outcome(self.alice, Due(None)).unwrap().unwrap();
+        self.world.outcome(self.alice, Checked(check, found, Vec::new())).unwrap();
         self.world.peer(self.alice, self.shop).domain.unwrap().state
     }
 }
@@ -88,8 +86,8 @@ fn leak(selector: &str) -> Tell {
 fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
     let mut night = Night::falls(22);
     let (terms, until) = ("SD-BASE-DP".to_owned(), Some(night.world.wall(night.alice).after(HOUR)));
-    night.world.task(night.shop, Sets::Accept(vec![terms.clone()])).unwrap();
-    night.world.task(night.alice, Propose { peer: "shop".to_owned(), terms, until }).unwrap();
+    night.world.outcome(night.shop, Sets::Accept(vec![terms.clone()])).unwrap();
+    night.world.outcome(night.alice, Propose { peer: "shop".to_owned(), terms, until }).unwrap();
     night.world.grant_on(night.alice, night.shop, [CITY], Terms { until: Some(HOUR / 4), ..Terms::default() });
     night.world.run_for(HOUR / 2);
     assert!(night.lends_again());
@@ -105,7 +103,7 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
     // It even had the same thing once, so only the rule's binding stands in its way.
     night.world.grant_on(alice, impostor, [CITY], Terms { until: Some(HOUR), ..Terms::default() });
     for (old, new) in [("shop", "old shop"), ("impostor", "shop")] {
-        night.world.done(alice, Command::Rename { old: old.to_owned(), new: new.to_owned() });
+        night.world.done(alice, command::Rename { old: old.to_owned(), new: new.to_owned() });
     }
     night.world.run_for(2 * HOUR);
     night.world.set(alice, CITY, "Nantes");
@@ -116,7 +114,7 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
 
     night.world.run_for(HOUR);
     assert!(night.world.read(shop, alice, CITY).is_err(), "it is lent for no longer than by hand");
-    let (_, deeds) = night.world.task(alice, List).unwrap();
+    let (_, deeds) = night.world.outcome(alice, List).unwrap();
     assert_eq!(Vec::from_iter(deeds.iter().map(|deed| (&*deed.peer, deed.unseen.is_some()))), [("old shop", true)]);
 }
 
@@ -142,10 +140,10 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
     let doubts: [fn(&mut Night); 5] = [
         |night| {
             let request = New { peer: "shop".to_owned(), right: Right::Erase, paths: Vec::new(), text: String::new() };
-            night.world.task(night.alice, request).unwrap();
+            night.world.outcome(night.alice, request).unwrap();
         },
         |night| drop(night.world.revoke_fields(night.alice, night.shop, &[CITY])),
-        |night| drop(night.world.task(night.shop, leak(IBAN))),
+        |night| drop(night.world.outcome(night.shop, leak(IBAN))),
         |night| {
             let copy = backup(&night.world, night.alice);
             night.world.put_back(night.alice, copy);
@@ -173,9 +171,9 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
 fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     let mut night = Night::falls(3);
     let prove = |name: &str| Ours::Prove(name.to_owned());
-    assert_eq!(night.world.task(night.alice, prove("alice.example")), Err(Refusal::OnlyCompaniesProve {}));
+    assert_eq!(night.world.outcome(night.alice, prove("alice.example")), Err(Refusal::OnlyCompaniesProve {}));
     for name in ["localhost", "203.0.113.7", "shop.example:8443", "shop.example/x", "a..example"] {
-        assert!(night.world.task(night.shop, prove(name)).is_err(), "{name}");
+        assert!(night.world.outcome(night.shop, prove(name)).is_err(), "{name}");
     }
     night.proves(prove("shop.example"));
     for (found, state, lends) in [
@@ -188,7 +186,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     ] {
         assert_eq!((night.finds(found), night.lends_again()), (state, lends));
     }
-    let wait = |night: &mut Night| night.world.task(night.alice, Due(None)).unwrap().unwrap().wait;
+    let wait = |night: &mut Night| night.world.outcome(night.alice, Due(None)).unwrap().unwrap().wait;
     assert!((143 * HOUR..168 * HOUR).contains(&wait(&mut night)));
     night.proves(Ours::Remove);
     assert!(!night.lends_again(), "hiding the proof does not help a thief");
@@ -206,7 +204,7 @@ fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
     night.proves(Ours::Prove("shop.example".to_owned()));
     night.world.fill_disk(night.alice);
     let rule = Rule { things: vec!["contact/*".to_owned()], ..Rule::default() };
-    assert_eq!(night.world.task(night.alice, Add(rule)).unwrap_err(), Refusal::DiskFull {});
+    assert_eq!(night.world.outcome(night.alice, Add(rule)).unwrap_err(), Refusal::DiskFull {});
     assert_eq!(night.finds(Found::Named), State::Proven);
 }
 
@@ -216,14 +214,14 @@ fn a_refusal_wins_and_no_rule_answers_an_assistant() {
     let (alice, shop, agent) = (night.alice, night.shop, night.world.node("agent", NodeKind::Agent, Reach::Anyone));
     night.world.pair(alice, agent);
     let refuse = |thing: &str| Add(Rule { things: vec![thing.to_owned()], ..Rule::default() });
-    night.world.task(alice, refuse("contact/*")).unwrap();
+    night.world.outcome(alice, refuse("contact/*")).unwrap();
     assert_eq!(night.asks(shop, &["contact/zoe/name"]), AskState::Declined);
     assert!(night.lends_again());
-    night.world.task(alice, refuse("phone")).unwrap();
+    night.world.outcome(alice, refuse("phone")).unwrap();
     assert_eq!(night.asks(shop, &["contact/me/phone_2"]), AskState::Declined);
-    night.world.task(alice, refuse(CITY)).unwrap();
+    night.world.outcome(alice, refuse(CITY)).unwrap();
     assert_eq!([shop, agent].map(|who| night.asks(who, &[CITY])), [AskState::Declined, AskState::Open]);
-    let named = night.world.task(alice, Add(Rule { peer: Some("agent".to_owned()), ..Rule::default() }));
+    let named = night.world.outcome(alice, Add(Rule { peer: Some("agent".to_owned()), ..Rule::default() }));
     assert!(matches!(named, Err(Refusal::NoRuleForAgent { .. })));
 }
 
@@ -233,13 +231,13 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
     world.stop(alice);
     for selector in [CITY, PHONE] {
         let ask = world.ask(shop, alice, &[selector], &[]);
-        world.done(shop, Command::WithdrawAsk { ask });
+        world.done(shop, command::WithdrawAsk { ask });
     }
     let ask = world.ask(shop, alice, &[CITY, PHONE, IBAN], &[]);
     world.start(alice);
     world.run_for(HOUR / 4);
     assert_eq!(world.grants(alice, Direction::Given).len(), 1);
-    let flags = world.task(alice, FlagsOf(ask)).unwrap();
+    let flags = world.outcome(alice, FlagsOf(ask)).unwrap();
     assert_eq!([flags.beyond_purpose, flags.beyond_before], [IBAN, PHONE].map(|one| vec![one.parse().unwrap()]));
 }
 
@@ -256,12 +254,12 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
     world.forget(ben, shop);
     world.settle();
     for _ in 0..2 {
-        assert_eq!(world.task(shop, Tell { since, ..leak(CITY) }).unwrap().0, ["ben"]);
-        assert_eq!(world.task(shop, leak("account/*/iban")).unwrap().0, ["alice"]);
+        assert_eq!(world.outcome(shop, Tell { since, ..leak(CITY) }).unwrap().0, ["ben"]);
+        assert_eq!(world.outcome(shop, leak("account/*/iban")).unwrap().0, ["alice"]);
     }
     world.run_for(HOUR / 4);
     let touched = |world: &mut World, node| {
-        let views = world.task(node, breach::List).unwrap();
+        let views = world.outcome(node, breach::List).unwrap();
         Vec::from_iter(views.iter().flat_map(|view| &view.breach.touched).map(|(_, selector)| selector.text()))
     };
     assert_eq!([alice, ben].map(|node| touched(&mut world, node)), [[IBAN], [CITY]]);

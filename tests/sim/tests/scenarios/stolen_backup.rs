@@ -9,7 +9,7 @@ use allod_protocol::{
     },
     peer::{log, relationship::Relationship},
     step::{
-        command::{Command, Delivery, GrantState, Mode, PeerState, Purge},
+        command::{self, Delivery, GrantState, Mode, PeerState, Purge},
         table::{Key, Table},
     },
     wire::session::Sync,
@@ -49,7 +49,7 @@ fn much_later(world: &mut World, span: Duration, starts: NodeId) {
 }
 
 fn accept_backup(world: &mut World, node: NodeId, peer: &str) {
-    world.done(node, Command::AcceptBackup { peer: peer.to_owned() });
+    world.done(node, command::AcceptBackup { peer: peer.to_owned() });
     world.run_for(A_WHILE);
 }
 
@@ -140,7 +140,7 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-replaced"]);
     assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-are-contested"]);
     assert!(matches!(world.read(shop, alice, CITY), Err(Refusal::Contested { .. })));
-    assert!(world.outcome(shop, Command::Resume { peer: "alice".to_owned() }).is_err());
+    assert!(world.outcome(shop, command::Resume { peer: "alice".to_owned() }).is_err());
 
     // However often she restores now, nothing is counted or taken without a yes.
     for _ in 0..=RESTORES_AHEAD_MAX {
@@ -173,7 +173,7 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-are-replaced"]);
     assert_eq!(world.peek(thief, alice, CITY), None);
     // Only the thief hears of a revocation now, so his signature confirms nothing.
-    assert_eq!(world.revoke(alice, &grant).told[0].state, Delivery::Queued);
+    assert_eq!(world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap().1[0].state, Delivery::Queued);
     world.run_for(A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
 }

@@ -16,7 +16,7 @@ use allod_protocol::{
             sets::Sets,
         },
     },
-    step::command::{Answer, Command, NodeKind},
+    step::command::{self, Command, NodeKind},
 };
 use allod_sim::{
     World,
@@ -44,19 +44,19 @@ fn paired(seed: u64) -> (World, NodeId, NodeId) {
 
 fn propose(world: &mut World, alice: NodeId, terms: &str) -> String {
     let task = Propose { peer: "shop".to_owned(), terms: terms.to_owned(), until: None };
-    world.task(alice, task).unwrap().proposal.shown.long()
+    world.outcome(alice, task).unwrap().proposal.shown.long()
 }
 
 fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Result<String, Refusal> {
-    world.task(node, Reply { id: id.to_owned(), response }).map(|view| view.proposal.shown.long())
+    world.outcome(node, Reply { id: id.to_owned(), response }).map(|view| view.proposal.shown.long())
 }
 
 fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
-    world.task(node, Show(id.to_owned())).unwrap().proposal
+    world.outcome(node, Show(id.to_owned())).unwrap().proposal
 }
 
 fn count(world: &mut World, node: NodeId) -> usize {
-    world.task(node, List { peer: None, state: None, page: all() }).unwrap().items.len()
+    world.outcome(node, List { peer: None, state: None, page: all() }).unwrap().items.len()
 }
 
 fn counter() -> Response {
@@ -64,14 +64,16 @@ fn counter() -> Response {
 }
 
 fn prefer(world: &mut World, alice: NodeId, name: &str, scope: &str) {
-    world.task(alice, Sets::Default { name: name.to_owned(), scope: scope.to_owned() }).unwrap();
+    world.outcome(alice, Sets::Default { name: name.to_owned(), scope: scope.to_owned() }).unwrap();
 }
 
 /// The agreement that a command lends under, or the id of its refusal.
-fn lent(world: &mut World, alice: NodeId, command: Command) -> Result<String, &'static str> {
-    let Answer::Granted(granted) = world.outcome(alice, command).map_err(|refusal| refusal.id())? else {
-        panic!("no grant")
-    };
+fn lent(
+    world: &mut World,
+    alice: NodeId,
+    command: impl Command<Output = command::GrantedView>,
+) -> Result<String, &'static str> {
+    let granted = world.outcome(alice, command).map_err(|refusal| refusal.id())?;
     Ok(world.grant_of(alice, &granted.grant).agreement)
 }
 
@@ -102,7 +104,7 @@ fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
 #[test]
 fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     let (mut world, alice, shop) = paired(2_202);
-    world.task(shop, Sets::Accept(vec![LAX.to_owned()])).unwrap();
+    world.outcome(shop, Sets::Accept(vec![LAX.to_owned()])).unwrap();
     let [lax, strict] = [LAX, STRICT].map(|terms| propose(&mut world, alice, terms));
     assert_eq!(world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().their_terms.0), [LAX]);
     reply(&mut world, shop, &strict, Response::Decline).unwrap();
@@ -114,7 +116,7 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     let posing = world.node("posing", NodeKind::Agent, Reach::Anyone);
     world.pair(alice, posing);
     assert_eq!(lend(&mut world, alice, posing), Err("terms-cannot-sign"));
-    world.task(alice, Sets::New { name: "mine".into(), clauses: vec!["no-ads".into()], replace: false }).unwrap();
+    world.outcome(alice, Sets::New { name: "mine".into(), clauses: vec!["no-ads".into()], replace: false }).unwrap();
     prefer(&mut world, alice, "mine", "delivery");
     world.remove(alice, "terms/mine");
     assert_eq!(lend(&mut world, alice, shop), Err("terms-default-gone"));
@@ -123,13 +125,11 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
 #[test]
 fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
     let (mut world, alice, shop) = paired(2_203);
-    let Command::Grant { mut lending, .. } = world.grant_command(shop, alice, &[CITY], &Terms::default()) else {
-        panic!()
-    };
+    let mut lending = world.grant_command(shop, alice, &[CITY], &Terms::default()).lending;
     lending.terms = Some(LAX.to_owned());
-    world.done(shop, Command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+    world.done(shop, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
     let ask = world.asks(alice).remove(0).ask;
-    let answer = || Command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
+    let answer = || command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
     assert_eq!(lent(&mut world, alice, answer()), Err("terms-differ"));
     let hers = reply(&mut world, alice, &ask, Response::Decline).unwrap();
     assert!(matches!(reply(&mut world, shop, &hers, counter()), Err(Refusal::OneCounterOffer { .. })));
@@ -174,9 +174,9 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
         assert_eq!(show(&mut world, alice, &id).body.state(), State::Accepted, "a yes is final");
     }
     let grant = world.grant(alice, shop, [CITY]);
-    let loan = world.task(alice, Issue(grant.clone())).unwrap().loan;
+    let loan = world.outcome(alice, Issue(grant.clone())).unwrap().loan;
     evil.tells(&mut world, &Body::LoanSigned(LoanSigned { grant: loan.grant, signature: vec![0; 64] }), None);
-    assert_eq!(world.task(alice, Issue(grant)).unwrap().signatures[1], None);
+    assert_eq!(world.outcome(alice, Issue(grant)).unwrap().signatures[1], None);
 }
 
 #[test]
@@ -203,11 +203,11 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     reply(&mut world, shop, &id, counter()).unwrap();
     reply(&mut world, alice, &id, Response::Accept).unwrap();
     let grant = world.grant(alice, shop, [CITY]);
-    let before = world.task(alice, Issue(grant.clone())).unwrap();
+    let before = world.outcome(alice, Issue(grant.clone())).unwrap();
     assert!(!before.signatures.contains(&None));
     world.put_back(shop, its);
     world.run_for(A_WHILE);
-    assert_eq!(world.task(shop, Issue(grant)).unwrap().signatures, before.signatures);
+    assert_eq!(world.outcome(shop, Issue(grant)).unwrap().signatures, before.signatures);
     world.put_back(alice, hers);
     world.run_for(A_WHILE);
     for node in [alice, shop] {

@@ -4,7 +4,7 @@ use std::fs::File;
 
 use allod_protocol::{
     model::refusal::Refusal,
-    step::command::{Answer, Command},
+    step::command::{self, Command, StatusView, downcast},
 };
 use tokio::sync::oneshot;
 
@@ -20,13 +20,15 @@ impl Running {
     /// Writes the backup. A file error goes to the caller, and a store error ends the thread.
     pub(super) fn backup(&mut self, file: File, settings: &Settings) -> Result<Result<Made, Failure>, ThreadExit> {
         let (told, mut answer) = oneshot::channel();
-        if let Some(event) = self.ticketed(Command::Status, told) {
+        if let Some(event) = self.ticketed(command::Status {}.erase(), told) {
             self.step_alone(event)?;
         }
-        let counts = match answer.try_recv() {
-            Ok(Ok(Answer::Status(counts))) => counts,
+        let counts = match answer.try_recv().map(|answer| answer.map(downcast::<StatusView>)) {
+            Ok(Ok(Some((counts, _)))) => counts,
             Ok(Err(failure)) => return Ok(Err(failure)),
-            Ok(Ok(_)) | Err(_) => return Ok(Err(NodeRefusal::Internal { what: "nothing was counted".into() }.into())),
+            Ok(Ok(None)) | Err(_) => {
+                return Ok(Err(NodeRefusal::Internal { what: "nothing was counted".into() }.into()));
+            }
         };
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
         let Driver { store, clock, rng, .. } = &mut self.driver;

@@ -12,7 +12,7 @@ use allod_platform::rng;
 use allod_protocol::{
     model::{id::InvitationId, value::Value},
     step::{
-        command::{PairingStage, SetItem},
+        command::{self, Command, PairingStage, SetItem},
         effect::Channel,
         store::Row,
     },
@@ -169,14 +169,14 @@ impl Rig {
     }
 }
 
-fn set() -> Command {
+fn set() -> command::Set {
     let item = SetItem {
         path: "contact/me/city".parse().unwrap(),
         explicit: None,
         schema: None,
         input: allod_protocol::step::command::Input::Typed(Value::text("Lyon")),
     };
-    Command::Set { items: vec![item], about: Vec::new() }
+    command::Set { items: vec![item], about: Vec::new() }
 }
 
 fn request(link: u64, exchange: u64, bytes: &[u8]) -> NetworkEvent {
@@ -196,13 +196,13 @@ async fn many_commands_that_wait_share_one_commit() {
     let mut asked: VecDeque<_> = (0..100)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command: set(), told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command: set().erase(), told }).unwrap();
             answer
         })
         .collect();
     drop(held);
     while let Some(answer) = asked.pop_front() {
-        assert!(matches!(answer.await.unwrap(), Ok(Answer::Written { .. })));
+        assert!(answer.await.unwrap().is_ok());
     }
     // The first may have been taken alone, before the second was there.
     assert!(rig.store.commits.load(Ordering::SeqCst) <= 2);
@@ -214,9 +214,9 @@ async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_
     let rig = Rig::open().await;
     let changes = &rig.event_buffer.changes;
     changes.take_records();
-    rig.engine.ask(set()).await.unwrap();
+    rig.engine.run(set()).await.unwrap();
     assert_eq!(changes.take_records(), Some([RecordChange::Record("contact/me".parse().unwrap())].into()));
-    rig.engine.ask(set()).await.unwrap();
+    rig.engine.run(set()).await.unwrap();
     rig.engine.lock().await.unwrap();
     assert_eq!(changes.take_records(), None);
 }
@@ -228,12 +228,12 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     let held = rig.script.events.lock().unwrap();
     for link in 0..20 {
         let (told, _) = oneshot::channel();
-        rig.engine.0.try_send(Order::Command { command: Command::Status, told }).unwrap();
+        rig.engine.0.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
         rig.events.try_send(NetworkEvent::LinkDown { link: Link(link) }).unwrap();
     }
     drop(held);
     for _ in 0..2 {
-        rig.engine.ask(Command::Status).await.unwrap();
+        rig.engine.run(command::Status {}).await.unwrap();
     }
     let seen = rig.script.seen();
     let of_callers = seen[..20].iter().filter(|seen| *seen == "Status").count();
@@ -243,12 +243,12 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_engine_that_runs_is_not_replaced_by_another_unlocking() {
     let rig = Rig::open().await;
-    rig.engine.ask(set()).await.unwrap();
+    rig.engine.run(set()).await.unwrap();
     rig.script.seen();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     // A second engine would have been told where the node listens, and would number its writes anew.
     assert!(rig.script.seen().is_empty());
-    let Ok(Answer::Written { written, .. }) = rig.engine.ask(set()).await else { panic!("it goes on") };
+    let Ok((written, _)) = rig.engine.run(set()).await else { panic!("it goes on") };
     assert_eq!(written[0].version, 2);
 }
 
@@ -260,7 +260,7 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
     let asked: Vec<_> = (0..20)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command: set(), told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command: set().erase(), told }).unwrap();
             answer
         })
         .collect();
@@ -281,7 +281,7 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
     let asked: Vec<_> = (0..3)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command: set(), told }).unwrap();
+            rig.engine.0.try_send(Order::Command { command: set().erase(), told }).unwrap();
             answer
         })
         .collect();
@@ -298,7 +298,7 @@ async fn each_of_several_orders_is_carried_out() {
     let rig = Rig::open().await;
     let held = rig.script.events.lock().unwrap();
     let (told, first) = oneshot::channel();
-    rig.engine.0.try_send(Order::Command { command: Command::Status, told }).unwrap();
+    rig.engine.0.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
     let (done, locked) = oneshot::channel();
     rig.engine.0.try_send(Order::Lock { done }).unwrap();
     let (told, state) = oneshot::channel();
@@ -381,14 +381,14 @@ async fn an_engine_hears_of_addresses_that_came_while_the_node_was_locked() {
 async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_thread() {
     let mut rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
-    let long = Command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.engine.0.try_send(Order::Command { command: long, told }).unwrap();
+    let long = command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
+    rig.engine.0.try_send(Order::Command { command: long.erase(), told }).unwrap();
     *rig.store.fault.lock().unwrap() = Some(StoreFault::Full);
     rig.events.send(request(1, 9, b"ask")).await.unwrap();
     assert_eq!((&mut rig.end).await.unwrap(), ThreadExit::Store(StoreFault::Full));
     assert_eq!(waiting.await.unwrap().unwrap_err().id, "node-outcome-unknown");
     assert!(rig.commands.recv().await.is_none(), "an effect left without its commit");
-    assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().id, "node-stopping");
+    assert_eq!(rig.engine.run(command::Status {}).await.unwrap_err().id, "node-stopping");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -400,7 +400,7 @@ async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
     ] {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
-        assert_eq!(rig.engine.ask(set()).await.unwrap_err().id, id);
+        assert_eq!(rig.engine.run(set()).await.unwrap_err().id, id);
         assert_eq!(rig.event_buffer.newest(), 0, "a watcher heard of what was not kept");
         assert!(rig.store.get(&row_key(1)).unwrap().is_none());
     }
@@ -414,9 +414,9 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
         // The first step waits for this lock, and an order that is no command ends its batch.
         let held = rig.script.write_bytes.lock().unwrap();
         let ((first, handled), (second, behind)) = (oneshot::channel(), oneshot::channel());
-        rig.engine.0.try_send(Order::Command { command: set(), told: first }).unwrap();
+        rig.engine.0.try_send(Order::Command { command: set().erase(), told: first }).unwrap();
         rig.engine.0.try_send(Order::Store { told: oneshot::channel().0 }).unwrap();
-        rig.engine.0.try_send(Order::Command { command: set(), told: second }).unwrap();
+        rig.engine.0.try_send(Order::Command { command: set().erase(), told: second }).unwrap();
         drop(held);
         assert_eq!(handled.await.unwrap().unwrap_err().id, "node-outcome-unknown");
         assert_eq!(behind.await.unwrap().unwrap_err().id, id);
@@ -434,7 +434,7 @@ async fn a_message_is_put_together_from_what_is_committed() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_step_that_panics_ends_the_thread_and_nobody_waits_for_ever() {
     let rig = Rig::open().await;
-    assert_eq!(rig.engine.ask(Command::CancelInvitations).await.unwrap_err().id, "node-engine-fault");
+    assert_eq!(rig.engine.run(command::CancelInvitations {}).await.unwrap_err().id, "node-engine-fault");
     assert!(matches!(rig.end.await.unwrap(), ThreadExit::Engine(_)));
 }
 
@@ -443,7 +443,7 @@ async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_a
     let endless = 1_000_000;
     let rig = Rig::counting(std::iter::repeat_n(Ok(Counted::SoFar), endless));
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
-    assert!(rig.engine.ask(set()).await.is_ok());
+    assert!(rig.engine.run(set()).await.is_ok());
     let left = || rig.store.pieces.lock().unwrap().len();
     assert!((1..endless).contains(&left()), "{} pieces are left when the first command is answered", left());
     rig.store.pieces.lock().unwrap().truncate(1_000);
@@ -453,7 +453,7 @@ async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_a
         }
     };
     tokio::time::timeout(HUNG, counted).await.expect("the count goes on");
-    assert!(rig.engine.ask(set()).await.is_ok());
+    assert!(rig.engine.run(set()).await.is_ok());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -474,7 +474,7 @@ async fn while_locked_commands_and_requests_are_refused_and_links_are_closed() {
     rig.engine.lock().await.unwrap();
     assert_eq!(rig.command().await, "close 3");
     assert_eq!(rig.command().await, "subscribe []");
-    assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().code.as_str(), "locked");
+    assert_eq!(rig.engine.run(command::Status {}).await.unwrap_err().code.as_str(), "locked");
     rig.events.send(NetworkEvent::LinkUp { link: Link(4), dialled: None }).await.unwrap();
     rig.events.send(request(4, 2, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "close 4");
@@ -501,8 +501,8 @@ async fn locking_overwrites_what_steps_left_on_the_stack() {
 async fn locking_tells_those_who_wait() {
     let rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
-    let long = Command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.engine.0.try_send(Order::Command { command: long, told }).unwrap();
+    let long = command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
+    rig.engine.0.try_send(Order::Command { command: long.erase(), told }).unwrap();
     rig.engine.lock().await.unwrap();
     assert_eq!(waiting.await.unwrap().unwrap_err().id, "locked");
 }
@@ -510,11 +510,11 @@ async fn locking_tells_those_who_wait() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
     let mut rig = Rig::open().await;
-    rig.engine.ask(Command::Sync { peer: None }).await.unwrap();
+    rig.engine.run(command::Sync { peer: None }).await.unwrap();
     let NetworkCommand::Dial { outbound_id: former, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
     rig.engine.lock().await.unwrap();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
-    rig.engine.ask(Command::Sync { peer: None }).await.unwrap();
+    rig.engine.run(command::Sync { peer: None }).await.unwrap();
     assert_eq!(rig.command().await, "subscribe []");
     let NetworkCommand::Dial { outbound_id, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
     assert_ne!(outbound_id, former);
@@ -522,8 +522,8 @@ async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
     for outbound_id in [former, outbound_id, OutboundId(5)] {
         rig.events.send(NetworkEvent::Answered { outbound_id, bytes: vec![0; 8].into() }).await.unwrap();
     }
-    rig.engine.ask(Command::Status).await.unwrap();
-    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
     let answered: Vec<_> = rig.script.seen().into_iter().filter(|seen| seen.starts_with("Answered")).collect();
     assert_eq!(answered.len(), 1);
     assert!(answered[0].starts_with("Answered { outbound_id: OutboundId(5),"));
@@ -534,13 +534,13 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     let rig = Rig::open().await;
     rig.free_bytes.store(1 << 24, Ordering::SeqCst);
     rig.events.send(request(1, 4, b"hello")).await.unwrap();
-    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
     // The two come over channels of their own, in any order.
     assert_eq!(rig.script.seen()[0], "Room { is_short: true }");
 
     rig.engine.lock().await.unwrap();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
-    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
     assert!(rig.script.seen().contains(&"Room { is_short: true }".to_owned()), "the next engine was not told");
 
     // Nothing comes in any more.
@@ -559,7 +559,7 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
     let soon = Clock::start().now().wall.after(Duration::from_millis(30));
     *rig.script.wake_at.lock().unwrap() = Some(soon);
     // The thread looks at the time again when something happens.
-    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
     let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
     while !rig.script.events.lock().unwrap().iter().any(|seen| seen == "Tick") {
         assert!(tokio::time::Instant::now() < deadline, "it was not woken");
@@ -572,9 +572,9 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
 async fn a_rotation_reaches_the_vault_file_before_the_engine_is_told() {
     let rig = Rig::open().await;
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
-    rig.engine.ask(Command::Remove { path }).await.unwrap();
+    rig.engine.run(command::Remove { path }).await.unwrap();
     // The reply goes out before the vault is replaced: the next answer comes after it.
-    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
     assert!(rig.script.seen().contains(&"VaultReplaced".to_owned()));
     let vault = rig.vault_file.open(&crate::daemon::vault_file::Key::None).unwrap();
     assert!(vault.bucket(1).previous().is_some());
@@ -586,7 +586,7 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
     // Nothing is put in the place of a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
-    assert_eq!(rig.engine.ask(Command::Remove { path }).await.unwrap_err().id, "node-outcome-unknown");
+    assert_eq!(rig.engine.run(command::Remove { path }).await.unwrap_err().id, "node-outcome-unknown");
     let seen = rig.script.seen();
     assert!(!seen.contains(&"VaultReplaced".to_owned()), "rows would be sealed under a key that is in no file");
     assert!(matches!(rig.end.await.unwrap(), ThreadExit::Vault(_)));
@@ -595,22 +595,22 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn callers_that_hung_up_make_room_for_others() {
     let rig = Rig::open().await;
-    let long = || Command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
+    let long = || command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
     for _ in 0..TICKETS_MAX {
         let (told, _) = oneshot::channel();
-        rig.engine.0.send(Order::Command { command: long(), told }).await.unwrap();
+        rig.engine.0.send(Order::Command { command: long().erase(), told }).await.unwrap();
     }
     // This order waits for space in the queue, where a command would be refused as busy.
     rig.engine.store().await.unwrap();
-    rig.engine.ask(Command::Status).await.unwrap();
+    rig.engine.run(command::Status {}).await.unwrap();
     let mut kept = Vec::new();
     for _ in 0..TICKETS_MAX {
         let (told, answer) = oneshot::channel();
-        rig.engine.0.send(Order::Command { command: long(), told }).await.unwrap();
+        rig.engine.0.send(Order::Command { command: long().erase(), told }).await.unwrap();
         kept.push(answer);
     }
     rig.engine.store().await.unwrap();
-    assert_eq!(rig.engine.ask(Command::Status).await.unwrap_err().id, "busy");
+    assert_eq!(rig.engine.run(command::Status {}).await.unwrap_err().id, "busy");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -621,7 +621,7 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
     let mut kept = Vec::new();
     for _ in 0..ORDERS_MAX + BATCH_EVENTS_MAX + 2 {
         let (told, answer) = oneshot::channel();
-        refused += usize::from(rig.engine.0.try_send(Order::Command { command: set(), told }).is_err());
+        refused += usize::from(rig.engine.0.try_send(Order::Command { command: set().erase(), told }).is_err());
         kept.push(answer);
     }
     drop(held);
@@ -633,7 +633,7 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_engine_writes_what_it_holds_before_it_goes() {
     let rig = Rig::open().await;
-    rig.engine.ask(set()).await.unwrap();
+    rig.engine.run(set()).await.unwrap();
     assert_eq!(rig.event_buffer.newest(), 1);
     rig.script.seen();
     rig.engine.lock().await.unwrap();
@@ -657,7 +657,7 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
     rig.script.seen();
     let held = rig.script.events.lock().unwrap();
     let path = || "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
-    let asked: Vec<_> = [Command::Status, Command::Remove { path: path() }, set()]
+    let asked: Vec<_> = [command::Status {}.erase(), command::Remove { path: path() }.erase(), set().erase()]
         .into_iter()
         .map(|command| {
             let (told, answer) = oneshot::channel();

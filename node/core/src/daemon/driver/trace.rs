@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use allod_protocol::step::{command::Command, effect, event};
+use allod_protocol::step::{command::AnyCommand, effect, event};
 
 /// An event, as a line of the log shows it.
 pub struct Event<'a>(pub &'a event::Event);
@@ -62,7 +62,7 @@ impl fmt::Display for Effect<'_> {
 }
 
 /// The name of a command's variant, without its fields.
-fn name(command: &Command) -> String {
+fn name(command: &AnyCommand) -> String {
     let shown = format!("{command:?}");
     shown.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
 }

@@ -8,7 +8,7 @@ use allod_protocol::{
         rights::{RequestId, Right},
     },
     model::refusal::Refusal,
-    step::command::{Answer, Command, Page},
+    step::command::{self, Page},
 };
 use axum::Json;
 use serde::Deserialize;
@@ -23,7 +23,7 @@ use super::{
     store,
 };
 use crate::{
-    api::{Api, Body, Items, PathPart, Reply, Routes, answered, bad_parameter, known_time, routes, unexpected},
+    api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, internal, known_time, routes},
     features::{
         companies::{who, who::Who},
         records::{
@@ -224,7 +224,7 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
 
 async fn new_id(api: &Api, wanted: Option<String>) -> Result<String, Failure> {
     let mut random = [0; 16];
-    getrandom::fill(&mut random).map_err(|_| unexpected("random"))?;
+    getrandom::fill(&mut random).map_err(|_| internal("random"))?;
     let bytes = wanted.map_or(Some(random), |id| RequestId::beginning(&id)?.try_into().ok());
     match bytes.map(|bytes| RequestId::from_bytes(bytes).long()) {
         Some(id) if find(api, &id).await.is_err() => Ok(id),
@@ -315,7 +315,7 @@ fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
 /// A request that went over Allod, told as steps so that a reminder or a complaint can be written about it.
 async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceeding, Failure> {
     let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
-    answered!(Answer::Peer(peer) = api.ask(Command::Peer { name: who.clone() }).await?);
+    let (peer, _) = api.run(command::Peer { name: who.clone() }).await?;
     let (sender, company, _) = parties(api, &peer.id.long(), right).await?;
     let day = |at: &str| parse_rfc3339(at).map(Day::of).unwrap_or_default();
     let step = |what, at: &str| Step { what, on: day(at), ..Step::default() };

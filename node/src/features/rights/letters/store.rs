@@ -9,14 +9,14 @@ use allod_protocol::{
         refusal::Refusal,
         value::{Type, Value},
     },
-    step::command::{Answer, Command, FieldView, Input, Page, SetItem},
+    step::command::{self, FieldView, Input, Page, SetItem},
 };
 use serde_json::Value as Json;
 
 use super::proceeding::Proceeding;
 use crate::{
     api::{
-        Api, answered,
+        Api,
         input::{field_path, read_kind},
     },
     features::records::sender::{fields, name, written},
@@ -27,7 +27,7 @@ pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
     let (mut parts, mut halfway) = (Vec::new(), None);
     for field in ["street", "postcode", "city"] {
         let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
-        let Ok(Answer::Versions(listing)) = api.ask(Command::History { path, page }).await else { return Ok(None) };
+        let Ok((listing, _)) = api.run(command::History { path, page }).await else { return Ok(None) };
         let mut versions = listing.items;
         versions.sort_by_key(|version| version.version);
         versions.dedup_by_key(|version| written(version));
@@ -48,7 +48,7 @@ pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure>
     let (mut found, mut after) = (Vec::new(), None);
     loop {
         let (kind, page) = (Some(read_kind("request")?), Page { limit: PAGE_MAX, after });
-        answered!(Answer::Records(listing) = api.ask(Command::List { kind, record: None, from: None, page }).await?);
+        let (listing, _) = api.run(command::List { kind, record: None, from: None, page }).await?;
         for record in &listing.items {
             let id = record.id.trim_start_matches("request/");
             if id.starts_with("r-") && id.starts_with(beginning) {
@@ -88,7 +88,7 @@ pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
         let input = Input::Typed(value.map_err(|error| Refusal::bad_value(&at, &error))?);
         items.push(SetItem { path: field_path(&at)?, explicit: None, schema: None, input });
     }
-    api.ask(Command::Set { items, about: Vec::new() }).await?;
+    api.run(command::Set { items, about: Vec::new() }).await?;
     Ok(())
 }
 
