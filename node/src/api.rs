@@ -4,7 +4,6 @@
 //! What each route takes and answers stands in the OpenAPI document that is made from the handlers themselves.
 
 use std::{
-    collections::BTreeSet,
     convert::Infallible,
     sync::{Arc, Mutex, PoisonError},
 };
@@ -18,10 +17,7 @@ use allod_core::{
     failure::Failure,
     index::Index,
 };
-use allod_protocol::step::{
-    command::{Answer, Command, DeliveryStatus},
-    task::Task,
-};
+use allod_protocol::step::command::{Answer, Command};
 use axum::{
     extract::FromRequestParts,
     http::{Extensions, Uri, request::Parts},
@@ -44,7 +40,7 @@ pub use self::{
     reply::{DoneJson, Items, Reply, ToldJson},
 };
 pub(crate) use self::{
-    errors::{read_time, unexpected},
+    errors::{internal, read_time},
     input::bad_parameter,
     reply::{known_time, time, told},
 };
@@ -60,14 +56,6 @@ macro_rules! routes {
 }
 pub(crate) use routes;
 
-/// Binds the engine's answer as `let` does. An answer of another variant is a bug, and fails the request.
-macro_rules! answered {
-    ($variant:pat = $answer:expr) => {
-        let $variant = $answer else { return Err($crate::api::unexpected(stringify!($variant)).into()) };
-    };
-}
-pub(crate) use answered;
-
 /// What handlers share.
 #[derive(Clone)]
 pub struct Api(Arc<Shared>);
@@ -78,8 +66,6 @@ struct Shared {
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
     index: tokio::sync::Mutex<Option<Index>>,
-    /// Separate from the index, so that a write does not wait while the index is built.
-    stale: tokio::sync::Mutex<BTreeSet<String>>,
     document: String,
 }
 
@@ -91,19 +77,13 @@ impl Api {
             watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
             backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
             index: tokio::sync::Mutex::default(),
-            stale: tokio::sync::Mutex::default(),
             document,
         }))
     }
 
-    pub(crate) async fn ask(&self, command: Command) -> Result<Answer, Failure> {
-        self.0.node.engine().ask(command).await
-    }
-
-    /// Runs a task in the engine. Returns its output, and who has received what it wrote.
-    pub async fn run<T: Task>(&self, task: T) -> Result<(T::Output, Vec<DeliveryStatus>), Failure> {
-        answered!(Answer::Task { output, told } = self.ask(Command::Task(Box::new(task))).await?);
-        Ok((*output.downcast().map_err(|_| unexpected("task"))?, told))
+    /// Runs a command in the engine. Returns its output, and who has received what it wrote.
+    pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
+        self.0.node.engine().run(command).await
     }
 
     pub(crate) fn node(&self) -> &Arc<Node> {
@@ -130,16 +110,6 @@ impl Api {
     /// The search index; none while the node is locked.
     pub(crate) fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
         &self.0.index
-    }
-
-    /// A record was written or removed: the index looks at it again before it answers.
-    pub(crate) async fn changed(&self, records: impl IntoIterator<Item = String>) {
-        self.0.stale.lock().await.extend(records);
-    }
-
-    /// Takes the records that changed since the index read them.
-    pub async fn take_stale(&self) -> BTreeSet<String> {
-        std::mem::take(&mut *self.0.stale.lock().await)
     }
 
     pub(crate) fn event_buffer(&self) -> Arc<EventBuffer> {

@@ -22,7 +22,7 @@ use crate::{
         value::Value,
     },
     step::{
-        answer::{FieldView, Gone, Outcome, Ticket, WatchEvent, Written},
+        answer::{AnyOutput, FieldView, Gone, Ticket, WatchEvent, Written},
         effect::Effect,
         store::{Batch, Overlay, StoreFault, View},
         table::{Key, Sealing, Table},
@@ -100,6 +100,15 @@ pub enum Note {
     Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, StepError>>> },
 }
 
+/// A change that a step makes to our own records. The keys of its writes are blinded, so they cannot tell it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RecordChange {
+    /// This record was written or removed, or its given values began to count as our own.
+    Record(RecordPath),
+    /// We said yes or no to all that this giver gave of this kind.
+    Gift(RelationshipId, Kind),
+}
+
 /// A step under way.
 pub struct Tx<'a> {
     view: &'a dyn View,
@@ -118,6 +127,8 @@ pub struct Tx<'a> {
     pub(crate) received: Vec<Written>,
     /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
     pub(crate) removed: Vec<Gone>,
+    /// What it changed of our records, for the search index.
+    pub(crate) changed: Vec<RecordChange>,
     /// Rows as they stand that were read.
     stood: InClear,
     /// Rows as they were put.
@@ -167,6 +178,7 @@ impl<'a> Tx<'a> {
             touched: BTreeSet::new(),
             received: Vec::new(),
             removed: Vec::new(),
+            changed: Vec::new(),
             erased: Vec::new(),
             started_job: false,
             notes: Vec::new(),
@@ -208,6 +220,11 @@ impl<'a> Tx<'a> {
         std::mem::take(&mut self.notes)
     }
 
+    /// Notes that a record has changed.
+    pub(crate) fn note_changed(&mut self, record: &RecordPath) {
+        self.changed.push(RecordChange::Record(record.clone()));
+    }
+
     /// Notes that there is long work to be done.
     pub fn note_job(&mut self) {
         self.started_job = true;
@@ -237,8 +254,8 @@ impl<'a> Tx<'a> {
     }
 
     /// Answers a command after the commit.
-    pub fn reply(&mut self, ticket: Ticket, outcome: Outcome) {
-        self.effect(Effect::Reply { ticket, outcome });
+    pub fn reply(&mut self, ticket: Ticket, output: Result<AnyOutput, Refusal>) {
+        self.effect(Effect::Reply { ticket, outcome: output.map(|output| (output, Vec::new())) });
     }
 
     /// Tells whoever watches, after the commit.

@@ -30,11 +30,12 @@ use allod_protocol::{
     engine::Step,
     model::refusal::Refusal,
     step::{
-        command::{Answer, Command, Ticket},
+        command::{Answer, AnyCommand, AnyOutput, Ticket},
         effect::{Effect, Message},
         event::Event,
         store::{Batch, Counted, Overlay, Store, StoreFault, View},
         table::Table,
+        tx::RecordChange,
     },
 };
 use rand_core::CryptoRng;
@@ -170,7 +171,7 @@ struct Running {
     driver: Driver,
     orders: mpsc::Receiver<Order>,
     runtime: Handle,
-    tickets: HashMap<Ticket, Reply<Answer>>,
+    tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,
     /// Alternates between orders and network events, so that neither starves the other.
     orders_first: bool,
@@ -198,6 +199,7 @@ struct Together {
     /// A step that found no room in `writes`: it gets a commit of its own, right after, and ends the batch.
     overflow: Option<Batch>,
     effects: Vec<Effect>,
+    changed: Vec<RecordChange>,
     /// A step asked to rewrite the vault file. That ends the batch, since no row may be sealed under a key that is not on disk yet.
     replaces_vault: bool,
 }
@@ -211,6 +213,7 @@ impl Together {
         }
         self.replaces_vault |= step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault));
         self.effects.extend(step.effects);
+        self.changed.extend(step.changed);
     }
 
     fn is_full(&self) -> bool {
@@ -276,7 +279,7 @@ impl Running {
         Ok(())
     }
 
-    fn ticketed(&mut self, command: Command, told: Reply<Answer>) -> Option<Event> {
+    fn ticketed(&mut self, command: AnyCommand, told: Reply<Answer<AnyOutput>>) -> Option<Event> {
         // Callers that disconnected, such as expired long polls, are dropped before a new one is refused.
         if self.tickets.len() >= TICKETS_MAX {
             self.tickets.retain(|_, told| !told.is_closed());
@@ -324,6 +327,7 @@ impl Running {
                 }
             }
         }
+        self.driver.event_buffer.changes.note_records(together.changed);
         self.perform_all(together.effects)
     }
 
@@ -428,6 +432,7 @@ impl Running {
         self.driver.bridge.close_all();
         // The recent events name fields and peers.
         self.driver.event_buffer.clear();
+        self.driver.event_buffer.changes.forget_records();
         Ok(())
     }
 

@@ -6,14 +6,14 @@ use allod_core::failure::Failure;
 use allod_protocol::{
     model::path::Kind,
     sharing::gift::acceptance::{Decide, Decided, Decision, Decisions},
-    step::command::{Answer, Command},
+    step::command::{self},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Items, Parameters, PathPart, Reply, Routes, ToldJson, answered, input::read_kind, routes, told},
+    api::{Api, Items, Parameters, PathPart, Reply, Routes, ToldJson, input::read_kind, routes, told},
     features::records::search::with_index,
 };
 
@@ -110,15 +110,14 @@ async fn refuse_gift(api: Api, PathPart(peer): PathPart, parameters: Parameters)
 
 async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
     let own = api.clone();
-    // The index must follow the decision even if the caller hangs up.
+    // Unwanted gifts must be given back even if the caller hangs up.
     let decided = api.node().to_its_end(|_| async move {
         let ((decision, unwanted), _) = own.run(decide).await?;
         let (giver, kind) = (decision.giver, decision.kind.to_string());
         let records = with_index(&own, move |index| index.given(giver, &kind)).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);
-        own.changed(records).await;
         for grant in unwanted {
-            answered!(Answer::GaveBack { told: peers, .. } = own.ask(Command::GiveBack { grant: grant.long() }).await?);
+            let (_, peers) = own.run(command::GiveBack { grant: grant.long() }).await?;
             gift.told = told(peers);
         }
         Ok(gift)

@@ -6,7 +6,7 @@ use allod_protocol::{
         rules::{Deed, Flags, Rule, View},
     },
     model::{path::Selector, refusal::Refusal},
-    step::command::Command,
+    step::command::{self},
 };
 use axum::Json;
 use clap::ValueEnum;
@@ -124,7 +124,6 @@ async fn add_rule(api: Api, Body(new): Body<RuleRequest>) -> Reply<RuleJson> {
     };
     let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
     let (view, _) = api.run(rules::Add(rule)).await?;
-    api.changed([format!("rule/{}", view.id)]).await;
     Ok(Json(shown(view, &[])))
 }
 
@@ -143,8 +142,7 @@ async fn remove_rule(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
         return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
     }
     let record = format!("rule/{id}");
-    api.ask(Command::Remove { path: path(&record)? }).await?;
-    api.changed([record]).await;
+    api.run(command::Remove { path: path(&record)? }).await?;
     Ok(Json(DoneJson::done()))
 }
 

@@ -56,16 +56,16 @@ pub fn routes() -> Routes {
 
 /// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that accepts them in
 /// advance has signed by the time it acknowledges them.
-pub async fn lend(
+pub async fn lend<C: Command>(
     api: &Api,
     loan: Loan,
     named: Option<String>,
-    command: impl Fn() -> Command,
-) -> Result<Answer, Failure> {
-    match api.ask(command()).await {
+    command: impl Fn() -> C,
+) -> Result<Answer<C::Output>, Failure> {
+    match api.run(command()).await {
         Err(failure) if failure.id == "terms-not-signed" => {
             api.run(Choose { loan, named, propose: true }).await?;
-            api.ask(command()).await
+            api.run(command()).await
         }
         other => other,
     }
@@ -130,13 +130,6 @@ pub struct AnswerTermsRequest {
     terms: Option<String>,
 }
 
-/// Runs a task that writes the record `terms/RECORD`.
-async fn change(api: &Api, record: &str, task: Sets) -> Result<Vec<sets::Listed>, Failure> {
-    let sets = api.run(task).await?.0;
-    api.changed([format!("terms/{record}")]).await;
-    Ok(sets)
-}
-
 /// The ready sets of terms, and our own.
 #[utoipa::path(get, path = "/v1/terms", responses((status = 200, body = Items<TermsJson>)))]
 async fn list_terms(api: Api) -> Reply<Items<TermsJson>> {
@@ -146,8 +139,8 @@ async fn list_terms(api: Api) -> Reply<Items<TermsJson>> {
 /// Writes a set of our own.
 #[utoipa::path(post, path = "/v1/terms", request_body = NewTermsRequest, responses((status = 200, body = TermsJson)))]
 async fn new_terms(api: Api, Body(new): Body<NewTermsRequest>) -> Reply<TermsJson> {
-    let task = Sets::New { name: new.name.clone(), clauses: new.clauses, replace: new.replace };
-    Ok(Json(change(&api, &new.name, task).await?.remove(0).into()))
+    let task = Sets::New { name: new.name, clauses: new.clauses, replace: new.replace };
+    Ok(Json(api.run(task).await?.0.remove(0).into()))
 }
 
 /// One set.
@@ -165,7 +158,7 @@ async fn default_terms(
     Body(request): Body<DefaultTermsRequest>,
 ) -> Reply<TermsJson> {
     let task = Sets::Default { name, scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()) };
-    Ok(Json(change(&api, sets::DEFAULTS, task).await?.remove(0).into()))
+    Ok(Json(api.run(task).await?.0.remove(0).into()))
 }
 
 /// A letter that proposes a set to a company without Allod. Nothing is sent or stored.
@@ -182,7 +175,7 @@ async fn terms_letter(api: Api, PathPart(name): PathPart, parameters: Parameters
 #[utoipa::path(post, path = "/v1/accepted-terms", request_body = AcceptTermsRequest,
     responses((status = 200, body = Items<TermsJson>)))]
 async fn accept_terms(api: Api, Body(request): Body<AcceptTermsRequest>) -> Reply<Items<TermsJson>> {
-    Ok(Json(Items::all(change(&api, sets::ACCEPTED, Sets::Accept(request.terms)).await?)))
+    Ok(Json(Items::all(api.run(Sets::Accept(request.terms)).await?.0)))
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
