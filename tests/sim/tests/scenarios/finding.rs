@@ -195,7 +195,7 @@ fn a_removal_that_has_not_arrived_is_shown_whether_or_not_it_was_sent() {
         }
         world.remove(alice, CITY);
         assert_eq!(world.text(shop, alice, CITY), "Paris");
-        let all = world.task(alice, allod_protocol::operations::view::AllUntold).unwrap();
+        let all = world.outcome(alice, allod_protocol::operations::view::AllUntold).unwrap();
         assert_eq!(all["shop"].selectors, [CITY.parse().unwrap()]);
         world.heal();
         world.run_for(Duration::from_secs(400));
