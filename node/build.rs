@@ -1,4 +1,5 @@
-//! Joins all catalogues of a language into one file, so that a noun brings its own sentences and `messages` names no noun.
+//! Joins all catalogues of a language into one file, so that a noun brings its own sentences and `messages` names no
+//! noun.
 
 use std::{env, fs, io, path::Path};
 

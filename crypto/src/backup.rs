@@ -1,12 +1,14 @@
-//! A backup file: a header that anybody can check, then parts that the recovery phrase opens.
+//! Seals and opens backup files (docs/PROTOCOL.md §21).
 //!
 //! ```text
-//! header = "ALLODBAK" ‖ version:u16 ‖ id:16 ‖ sealed nothing:75 ‖ SHA256(all before):32
+//! header = "ALLODBAK" ‖ version:u16 ‖ id:16 ‖ sealed empty plaintext:75 ‖ SHA256(all before):32
 //! part   = length:u32 ‖ sealed
 //! ```
-//! Everything is sealed under the owner's backup key. The header authenticates only the id, which distinguishes a wrong phrase from a
-//! modified file. Each part is bound to the id, its index, and whether it is the last. So parts can't be dropped, reordered, repeated or
-//! taken from another backup. The caller defines their content and does all I/O.
+//!
+//! Everything is sealed under the backup key, which comes from the recovery phrase. The header's hash needs no key and
+//! its seal authenticates only the id, which distinguishes a wrong phrase from a modified file. Each part is bound to
+//! the id, its index, and whether it is the last. So parts can't be dropped, reordered, repeated or taken from another
+//! backup. The caller defines their content and does all I/O.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -23,22 +25,22 @@ const VERSION: u16 = 1;
 const HASH_BYTES: usize = 32;
 const UNHASHED_BYTES: usize = 8 + 2 + 16 + SEAL_OVERHEAD_BYTES;
 
-/// The length of the header. It has the same shape in every later version, so that an old program can name a newer file.
+/// The length of the header. Later versions keep its layout, so that an old program can recognise a newer file.
 pub const BACKUP_HEADER_BYTES: usize = UNHASHED_BYTES + HASH_BYTES;
-/// The longest sealed part: beside the seal's own bytes, one tag for each chunk after the first.
+/// The maximum length of a sealed part. It includes the seal's overhead and one tag for each chunk after the first.
 pub const BACKUP_SEALED_MAX_BYTES: usize =
     BACKUP_PART_MAX_BYTES + SEAL_OVERHEAD_BYTES + (BACKUP_PART_MAX_BYTES / SEAL_CHUNK_BYTES - 1) * 16;
 
-/// Which part of a backup this is.
+/// Whether a part is the last of its backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartPlace {
-    /// More follow.
+    /// More parts follow.
     Inner,
-    /// The last one.
+    /// No part follows.
     Last,
 }
 
-/// Why a file is not read as a backup.
+/// Why a file cannot be read as a backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BackupError {
     #[error("this is no backup")]
@@ -68,7 +70,7 @@ impl BackupSealer {
         (BackupSealer { key, id, next: 0 }, header)
     }
 
-    /// The next part, with its length in front.
+    /// Seals the next part, and prefixes it with its length as a little-endian `u32`.
     ///
     /// # Panics
     /// If the plaintext is longer than [`BACKUP_PART_MAX_BYTES`].
@@ -83,7 +85,7 @@ impl BackupSealer {
     }
 }
 
-/// The header of a backup that was read and not opened yet.
+/// The parsed header of a backup that is not opened yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BackupHeader {
     id: [u8; 16],
@@ -110,10 +112,10 @@ impl BackupHeader {
         Ok(BackupHeader { id: *id, sealed: *sealed })
     }
 
-    /// Opens the backup.
+    /// Opens the backup with its recovery phrase.
     ///
     /// # Errors
-    /// [`OpenError`] if the phrase is another home's.
+    /// [`OpenError`] if the phrase belongs to another home.
     pub fn open(&self, phrase: &Phrase) -> Result<BackupOpener, OpenError> {
         let key = phrase.backup_key();
         open(&key, Domain::Backup, &header_aad(&self.id), &self.sealed, Padding::None)?;
@@ -129,10 +131,10 @@ pub struct BackupOpener {
 }
 
 impl BackupOpener {
-    /// Opens the next part, without the length in front of it.
+    /// Opens the next part. `sealed` excludes the length prefix.
     ///
     /// # Errors
-    /// [`OpenError`] if it was changed, or is not the one that belongs there.
+    /// [`OpenError`] if the part was modified or is out of order.
     pub fn part(&mut self, sealed: &[u8], place: PartPlace) -> Result<Zeroizing<Vec<u8>>, OpenError> {
         let plaintext = open(&self.key, Domain::Backup, &part_aad(&self.id, self.next, place), sealed, Padding::None)?;
         self.next += 1;

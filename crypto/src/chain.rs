@@ -1,7 +1,8 @@
-//! The one-way ratchet that yields the keys of a log's entries.
+//! The one-way ratchet that yields the keys of a log's entries (docs/PROTOCOL.md §3.3).
 //!
-//! Each step yields the next value and two keys, for the entry's body and for its payload. The step consumes the value, and
-//! the caller stores the next one in the commit that uses the keys: a thief of today's state learns no key of yesterday.
+//! Each step yields the next value and two keys, one for the entry's body and one for its payload. The step consumes
+//! the old value, and the caller stores the next one in the commit that uses the keys. A thief of the current value
+//! therefore cannot derive earlier keys.
 
 use zeroize::Zeroizing;
 
@@ -25,12 +26,12 @@ impl ChainValue {
         ChainValue(key)
     }
 
-    /// A second copy: both sides of a relationship hold the chain of each log, and a test may hold both sides.
+    /// Copies the value. Both sides of a relationship hold the chain of each log, and a test may hold both sides.
     pub fn duplicate(&self) -> ChainValue {
         ChainValue(self.0.duplicate())
     }
 
-    /// The value after this one, the body key and the payload key of entry `sequence` of this log.
+    /// Advances the ratchet. Returns the next value, and the body key and payload key of this log's entry `sequence`.
     pub fn step(self, log_id: &[u8; 16], sequence: u64) -> (ChainValue, SecretKey, SecretKey) {
         let mut okm = Zeroizing::new([0; 96]);
         let info: [&[u8]; 3] = [b"allod/chain/1", log_id, &sequence.to_le_bytes()];

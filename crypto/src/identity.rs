@@ -1,8 +1,8 @@
-//! Our two keys in one relationship: one for signing and one for key agreement.
+//! Our signing key and key-agreement key in one relationship (docs/PROTOCOL.md §3.2).
 //!
-//! Both are random and serve only this relationship, so two vendors cannot link us by them. Neither is ever converted into the other.
-//! Signatures include their domain and are verified strictly: small-order keys, non-canonical signatures and points off the curve are
-//! refused.
+//! Both are random and serve only this relationship, so two vendors cannot link us by them. Neither is ever converted
+//! into the other. Signatures include a domain separator and are verified strictly, which refuses small-order keys,
+//! non-canonical signatures and points off the curve.
 
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 use rand_core::CryptoRng;
@@ -11,17 +11,17 @@ use zeroize::Zeroizing;
 
 use crate::key::SecretKey;
 
-/// The signature is not one of this key over these bytes in this domain.
+/// The signature is not valid for this key, domain and message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the signature does not verify")]
 pub struct BadSignature;
 
-/// The other side's key yields a shared secret that everybody knows.
+/// The peer's key has small order, so it yields a shared secret that everybody knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the other side's agreement key contributes nothing")]
 pub struct NonContributory;
 
-/// Our Ed25519 key towards one relationship.
+/// Our Ed25519 key (RFC 8032) in one relationship.
 pub struct SigningIdentity(SigningKey);
 
 impl SigningIdentity {
@@ -43,12 +43,15 @@ impl SigningIdentity {
     }
 
     /// Signs `u8 length of domain ‖ domain ‖ bytes`.
+    ///
+    /// # Panics
+    /// If the domain is longer than 255 bytes.
     pub fn sign(&self, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         self.0.sign(&signed_bytes(domain, bytes)).to_bytes()
     }
 }
 
-/// Somebody's Ed25519 public key, as received: it is checked each time that a signature is.
+/// An Ed25519 public key as it was received. It is validated each time that it verifies a signature.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct VerifyKey([u8; 32]);
 
@@ -65,11 +68,13 @@ impl VerifyKey {
         &self.0
     }
 
-    /// Whether any signature could ever verify under it: it is a point of the curve, and not of small order.
+    /// Whether any signature could verify under it, which needs a curve point that is not of small order.
     pub fn is_usable(&self) -> bool {
         VerifyingKey::from_bytes(&self.0).is_ok_and(|key| !key.is_weak())
     }
 
+    /// Verifies a signature strictly.
+    ///
     /// # Errors
     /// [`BadSignature`] unless [`SigningIdentity::sign`] made it over these bytes in this domain.
     pub fn verify(&self, domain: &'static str, bytes: &[u8], signature: &[u8; 64]) -> Result<(), BadSignature> {
@@ -83,7 +88,7 @@ impl VerifyKey {
     }
 }
 
-/// Our X25519 key towards one relationship: the static key of its Noise handshakes.
+/// Our X25519 key (RFC 7748) in one relationship. It is the static key of its Noise handshakes.
 pub struct AgreementIdentity(StaticSecret);
 
 impl AgreementIdentity {
@@ -104,8 +109,10 @@ impl AgreementIdentity {
         PublicKey::from(&self.0).to_bytes()
     }
 
+    /// Computes the Diffie-Hellman secret with the peer's public key.
+    ///
     /// # Errors
-    /// [`NonContributory`] if their key is of small order, so that the secret would be the same for everybody.
+    /// [`NonContributory`] if that key is of small order.
     pub fn dh(&self, theirs: &[u8; 32]) -> Result<SecretKey, NonContributory> {
         let shared = self.0.diffie_hellman(&PublicKey::from(*theirs));
         if shared.was_contributory() { Ok(SecretKey::from_bytes(shared.to_bytes())) } else { Err(NonContributory) }
@@ -114,7 +121,8 @@ impl AgreementIdentity {
 
 opaque_debug!(SigningIdentity, VerifyKey, AgreementIdentity);
 
-/// Whether an X25519 public key contributes to a shared secret. One scalar tells, since all are multiples of the cofactor.
+/// Whether an X25519 public key contributes to a shared secret. Trying one scalar suffices, since every clamped scalar
+/// is a multiple of the cofactor.
 pub(crate) fn is_contributory(public: &[u8; 32]) -> bool {
     x25519_dalek::x25519([1; 32], *public) != [0; 32]
 }

@@ -1,4 +1,4 @@
-//! Secret keys, and the hash functions that make them.
+//! Secret keys, key derivation, MACs and hashes.
 //!
 //! A [`SecretKey`] is wiped on drop, hidden in `Debug`, and neither `Clone` nor comparable. A copy needs an explicit
 //! [`SecretKey::duplicate`]. The bytes are on the heap, since moving them would leave copies that nobody wipes.
@@ -23,7 +23,7 @@ impl SecretKey {
         key
     }
 
-    /// Takes over bytes that are a key already. The caller's own copy is the caller's to wipe.
+    /// Wraps existing key bytes. The caller must wipe its own copy.
     pub fn from_bytes(mut bytes: [u8; 32]) -> SecretKey {
         let mut key = SecretKey::empty();
         key.0.copy_from_slice(&bytes);
@@ -35,7 +35,7 @@ impl SecretKey {
         SecretKey(Box::new([0; 32]))
     }
 
-    /// Reads a key from the plaintext of something opened.
+    /// Copies a key from a slice. `None` unless it has exactly 32 bytes.
     pub fn from_slice(bytes: &[u8]) -> Option<SecretKey> {
         let bytes: &[u8; 32] = bytes.try_into().ok()?;
         let mut key = SecretKey::empty();
@@ -43,7 +43,7 @@ impl SecretKey {
         Some(key)
     }
 
-    /// A key for one purpose under this one: HKDF-SHA256 with `info`, which names the purpose.
+    /// Derives a subkey with HKDF-SHA256 and a zero salt. `info` names its purpose.
     pub fn derive(&self, info: &[u8]) -> SecretKey {
         self.derive_parts(&[info])
     }
@@ -64,14 +64,15 @@ impl SecretKey {
         ExtractedKey(key)
     }
 
-    /// A second copy, for the rare place where two owners hold one key.
+    /// Copies the key, for the rare case that it has two owners.
     pub fn duplicate(&self) -> SecretKey {
         let mut key = SecretKey::empty();
         key.0.copy_from_slice(self.0.as_slice());
         key
     }
 
-    /// The bytes, only to be sealed under another key or handed to a primitive; never to be kept, shown or sent.
+    /// The raw bytes, only for sealing under another key or passing to a primitive. They must never be kept, shown or
+    /// sent.
     pub fn expose(&self) -> &[u8; 32] {
         &self.0
     }
@@ -127,7 +128,7 @@ pub fn hmac32(key: &SecretKey, parts: &[&[u8]]) -> [u8; 32] {
     mac.finalize().into_bytes().into()
 }
 
-/// The first half of [`hmac32`]: for tags and pseudonyms.
+/// The first 16 bytes of [`hmac32`], for tags and pseudonyms.
 pub fn hmac16(key: &SecretKey, parts: &[&[u8]]) -> [u8; 16] {
     let whole = Zeroizing::new(hmac32(key, parts));
     let mut half = [0; 16];
@@ -186,7 +187,7 @@ mod tests {
 
     #[test]
     fn rfc_4231_agrees() {
-        // Test case 2 is keyed with "Jefe", which HMAC fills up with zeros.
+        // Test case 2 is keyed with "Jefe", which HMAC pads with zeros.
         let mut key = [0; 32];
         key[..4].copy_from_slice(b"Jefe");
         let tag = hmac32(&SecretKey::from_bytes(key), &[b"what do ya want ", b"for nothing?"]);

@@ -1,11 +1,37 @@
-//! Every piece of cryptography that Allod does, as functions from bytes to bytes.
+//! All of Allod's cryptography, as functions from bytes to bytes.
 //!
-//! Nothing here touches a file, a clock or a socket, and the caller supplies the random source. Start with [`seal()`] and [`open()`], which
-//! encrypt everything at rest and in transit, and with [`SecretKey`]. The [`Vault`] and its [`Phrase`] protect a home and its backups. An
-//! [`Invitation`] starts the pairing handshake, which yields a [`RelationshipSecret`]. Its [`KeySchedule`] has the keys for sessions, and
-//! the [`ChainValue`] of each log.
+//! Nothing here touches a file, a clock or a socket, and the caller supplies the random source.
+//!
+//! - [`seal()`] and [`open()`] encrypt and decrypt everything at rest and in transit, under a [`SecretKey`].
+//! - The [`Vault`] and its recovery [`Phrase`] protect a home and its backups.
+//! - An [`Invitation`] starts the pairing handshake, which yields a [`RelationshipSecret`].
+//! - That secret's [`KeySchedule`] has the keys for sessions, and the [`ChainValue`] of each log.
 //!
 //! `docs/PROTOCOL.md` specifies the exact layouts, and `vectors/*.json` tests them.
+//!
+//! A sealed value opens only with the same key, [`Domain`] and associated data:
+//!
+//! ```
+//! use allod_crypto::{CryptoRng, Domain, Padding, SecretKey, open, seal};
+//!
+//! fn round_trip(rng: &mut dyn CryptoRng) {
+//!     let key = SecretKey::random(rng);
+//!     let sealed = seal(&key, Domain::Row, b"row 1", b"Lyon", Padding::Padme, rng);
+//!     let plain = open(&key, Domain::Row, b"row 1", &sealed, Padding::Padme).unwrap();
+//!     assert_eq!(plain.as_slice(), b"Lyon");
+//!     assert!(open(&key, Domain::Row, b"row 2", &sealed, Padding::Padme).is_err());
+//! }
+//! # use std::convert::Infallible;
+//! # struct NotRandom;
+//! # impl rand_core::TryRng for NotRandom {
+//! #     type Error = Infallible;
+//! #     fn try_next_u32(&mut self) -> Result<u32, Infallible> { Ok(7) }
+//! #     fn try_next_u64(&mut self) -> Result<u64, Infallible> { Ok(7) }
+//! #     fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> { bytes.fill(7); Ok(()) }
+//! # }
+//! # impl rand_core::TryCryptoRng for NotRandom {}
+//! # round_trip(&mut NotRandom);
+//! ```
 
 #![forbid(unsafe_code)]
 

@@ -1,7 +1,7 @@
 //! A wrapper around `snow` that supplies our random source and our X25519.
 //!
-//! Ephemeral keys come from a stream whose seed mixes 32 random bytes with our static key, so a weak generator alone does not reveal them.
-//! X25519 refuses an all-zero shared secret. Hash and cipher come from `ring`.
+//! Ephemeral keys come from a stream whose seed mixes 32 random bytes with our static key, so a weak generator alone
+//! does not reveal them. X25519 refuses an all-zero shared secret. Hash and cipher come from `ring`.
 
 use rand_core::CryptoRng;
 use snow::{
@@ -32,7 +32,7 @@ pub(crate) enum Turn {
     Second,
 }
 
-/// A handshake under one psk, between our static key and one that is known already or is sent inside.
+/// A Noise handshake with a psk. The peer's static key is either known already or sent in the handshake.
 pub(crate) struct Handshake(HandshakeState);
 
 impl Handshake {
@@ -56,7 +56,7 @@ impl Handshake {
         psk: &SecretKey,
         prologue: &[u8],
     ) -> Result<Handshake, HandshakeError> {
-        // Neither key nor seed takes part: both would be used by the answer only.
+        // The key and the seed are dummies, since only the answer would use them.
         Handshake::build(pattern, Turn::Second, &[1; DH_BYTES], SecretKey::from_bytes([0; 32]), None, psk, prologue)
     }
 
@@ -118,7 +118,7 @@ impl Handshake {
 pub(crate) struct Split {
     pub(crate) from_first: SecretKey,
     pub(crate) from_second: SecretKey,
-    /// Public: context for what is derived, never key material.
+    /// The hash is public. It serves as context for derivations, and never as key material.
     pub(crate) hash: [u8; 32],
 }
 

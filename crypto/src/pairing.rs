@@ -1,4 +1,4 @@
-//! Pairing: two people at two screens make two nodes share a secret. It grants nothing.
+//! Pairing, by which two people give their nodes a shared secret (docs/PROTOCOL.md §6).
 //!
 //! ```text
 //! inviter                          scanner
@@ -10,7 +10,9 @@
 //!                  <-- message 5 --
 //! InviterAwaitsFifth::on_fifth  => Paired
 //! ```
-//! Each step consumes the one before, so that no message is answered twice. Then both persons compare [`Sas`] on two screens.
+//!
+//! Each step consumes the previous state, so no message is answered twice. Both people then compare the [`Sas`] on
+//! their screens. Pairing grants no access to data.
 
 pub mod bundle;
 pub mod handshake;

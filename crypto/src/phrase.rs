@@ -1,7 +1,7 @@
-//! The recovery phrase: the root, 32 random bytes, written as 24 words of the English BIP-39 list.
+//! The recovery phrase, which encodes the 32-byte root secret as 24 English BIP-39 words.
 //!
-//! It opens the vault when the passphrase is forgotten, and backup files. It brings no data back by itself. The list is
-//! always the English one, so that a phrase can be read on any node in any language; only the words around it are translated.
+//! It opens backup files, and the vault when the passphrase is forgotten. It cannot recover any data by itself. The
+//! word list is always the English one, so that a phrase works on any node in any language.
 
 use bip39::{Language, Mnemonic};
 use rand_core::CryptoRng;
@@ -11,12 +11,12 @@ use crate::{key::SecretKey, limits::PHRASE_TEXT_MAX_BYTES};
 
 const WORDS: usize = 24;
 
-/// Why a text is not a recovery phrase. The words themselves are not repeated: most of them are right, and secret.
+/// Why a text is not a recovery phrase. The errors never quote the words, since most of them are correct and secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PhraseError {
     #[error("a recovery phrase has 24 words, this one has {found}")]
     WordCount { found: usize },
-    /// `position` counts from 1, as a person does.
+    /// `position` counts from 1.
     #[error("word {position} is not in the list of recovery words")]
     UnknownWord { position: usize },
     #[error("all 24 words are known, but together they are not a phrase: one is another word, or two are swapped")]
@@ -25,7 +25,7 @@ pub enum PhraseError {
     TooLong,
 }
 
-/// The root, as the words that its owner wrote down.
+/// The root secret, which its owner writes down as words.
 pub struct Phrase(SecretKey);
 
 impl Phrase {
@@ -78,7 +78,6 @@ impl Phrase {
         self.0.derive(b"allod/root/backup/1")
     }
 
-    /// The key of the vault slot that the phrase opens.
     pub(crate) fn slot_key(&self) -> SecretKey {
         self.0.derive(b"allod/root/vault-slot/1")
     }

@@ -1,4 +1,4 @@
-//! Reading the fixed layouts of vaults, invitations and pairing messages.
+//! A reader for the fixed layouts of vaults, invitations and pairing messages.
 
 /// Takes parts from the front of a byte string.
 pub(crate) struct Reader<'a, E> {
@@ -22,7 +22,6 @@ impl<E: Clone> Reader<'_, E> {
         self.array().map(|[byte]| byte)
     }
 
-    /// Fails if any byte is left.
     pub(crate) fn end(&self) -> Result<(), E> {
         if self.rest.is_empty() { Ok(()) } else { Err(self.error.clone()) }
     }

@@ -1,10 +1,12 @@
-//! The secret that two paired nodes share, and the keys that come from it.
+//! The secret that two paired nodes share, and the keys derived from it (docs/PROTOCOL.md §7).
 //!
 //! ```text
 //! pairing -> RS_0 -> KeySchedule of generation 0 -- rekey --> RS_1 -> KeySchedule of generation 1 -> ...
 //! ```
-//! [`RelationshipSecret::schedule`] consumes the secret: once its keys are out, it is gone. The next one comes from the rekey
-//! key *and* from two fresh X-Wing secrets, so that a thief who copied a state and then only listens is shut out.
+//!
+//! [`RelationshipSecret::schedule`] consumes the secret, so it is wiped once its keys are derived. The next secret
+//! depends on both the rekey key and two fresh X-Wing secrets. This shuts out a thief who copied a state and then only
+//! listens.
 
 use crate::{
     chain::ChainValue,
@@ -41,16 +43,17 @@ pub struct RelationshipSecret(SecretKey);
 /// The keys of one generation.
 #[derive(Debug)]
 pub struct KeySchedule {
-    /// The psk of this generation's sessions.
+    /// The pre-shared key (psk) of this generation's sessions.
     pub session_psk: SecretKey,
     /// The salt of the next generation's secret.
     pub rekey_key: SecretKey,
-    /// First chain value of the inviter's log, and of the scanner's, in this generation.
+    /// The first chain value of the inviter's log in this generation.
     pub chain_inviter: ChainValue,
+    /// The first chain value of the scanner's log in this generation.
     pub chain_scanner: ChainValue,
-    /// The tags of gossip hints.
+    /// The key for the tags of gossip hints.
     pub hint_key: SecretKey,
-    /// The psk of a session after a restore. Only that of generation 0 is ever used: it is in every backup.
+    /// The psk of a session after a restore. Only that of generation 0 is used, because it is in every backup.
     pub restore_psk: SecretKey,
     /// Seals the names that both sides send with the last messages of a pairing.
     pub profile_key: SecretKey,
@@ -58,8 +61,9 @@ pub struct KeySchedule {
     pub rights_key: SecretKey,
     /// Reserved for frames that a third node forwards.
     pub forward_key: SecretKey,
-    /// MACs by which each side shows that it arrived at the same secret.
+    /// The MAC key with which the inviter proves that it derived the same secret.
     pub confirm_inviter: SecretKey,
+    /// The corresponding MAC key of the scanner.
     pub confirm_scanner: SecretKey,
 }
 
@@ -68,8 +72,9 @@ impl RelationshipSecret {
         RelationshipSecret(key)
     }
 
-    /// The secret of the next generation. `for_inviter` was encapsulated to the inviter's fresh X-Wing key, `for_scanner` to
-    /// the scanner's; `context` holds all that both sides said, byte for byte.
+    /// Derives the secret of the next generation (docs/PROTOCOL.md §7.1). `for_inviter` was encapsulated to the
+    /// inviter's fresh X-Wing key, and `for_scanner` to the scanner's. `context` is the exact transcript of the
+    /// rotation.
     pub fn next(
         rekey_key: &SecretKey,
         for_inviter: SecretKey,
@@ -83,8 +88,8 @@ impl RelationshipSecret {
         ))
     }
 
-    /// The secret with which a relationship resumes after a restore. It is derived from the restore psk of the pairing and the first chain
-    /// values of both new logs. `context` names the two logs, the inviter's first.
+    /// The secret with which a relationship resumes after a restore. It is derived from the restore psk of the pairing
+    /// and the first chain values of both new logs. `context` names the two logs, the inviter's first.
     pub fn resumed(
         restore_psk: &SecretKey,
         inviter: &ChainValue,
@@ -98,7 +103,7 @@ impl RelationshipSecret {
         ))
     }
 
-    /// All keys of this generation; the secret itself is wiped.
+    /// Derives all keys of this generation, and wipes the secret.
     pub fn schedule(self) -> KeySchedule {
         KeySchedule {
             session_psk: self.0.derive(b"allod/rs/session-psk/1"),
@@ -124,7 +129,7 @@ impl RelationshipSecret {
 }
 
 impl KeySchedule {
-    /// First chain value of the logs that the side with this role writes.
+    /// The first chain value of the log that the side with this role writes.
     pub fn chain_of(&self, role: Role) -> &ChainValue {
         match role {
             Role::Inviter => &self.chain_inviter,

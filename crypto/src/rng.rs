@@ -1,4 +1,4 @@
-//! Random sources for tests: a stream that one seed fixes, bytes given beforehand, and a generator that is stuck.
+//! Random sources for tests: a seeded stream, predefined bytes, and a stuck generator.
 
 use std::convert::Infallible;
 
@@ -41,7 +41,6 @@ impl TryRng for SeededRng {
 
 impl TryCryptoRng for SeededRng {}
 
-/// Hands out the bytes that it was given, in order.
 pub(crate) struct GivenRng(pub(crate) Vec<u8>);
 
 impl TryRng for GivenRng {
@@ -64,7 +63,7 @@ impl TryRng for GivenRng {
 
 impl TryCryptoRng for GivenRng {}
 
-/// A generator that broke, or a machine woken again and again from one snapshot.
+/// Returns only zeros. It models a broken generator, or a machine that is resumed repeatedly from one snapshot.
 pub(crate) struct StuckRng;
 
 impl TryRng for StuckRng {

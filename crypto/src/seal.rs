@@ -1,18 +1,21 @@
-//! Sealing: the one way in which anything is encrypted, at rest and in transit.
+//! Key-committing authenticated encryption ("sealing"), used at rest and in transit (docs/PROTOCOL.md §3.1).
 //!
-//! ChaCha20-Poly1305 alone does not commit to its key: a ciphertext that opens under two keys takes one try to make. So each
-//! sealed thing carries `com`, a hash that binds key, nonce, domain, suite and AAD; [`open`] recomputes it and refuses before
-//! it decrypts. The nonce is a hash of fresh randomness *and* of what is sealed, so that a stuck generator, or a virtual
-//! machine woken twice from one snapshot, repeats a nonce only for the same message.
+//! ChaCha20-Poly1305 alone does not commit to its key, so it is easy to make a ciphertext that opens under two keys.
+//! Each sealed value therefore carries `com`, a hash that binds key, nonce, domain, suite and AAD, which [`open`]
+//! checks before it decrypts.
+//!
+//! The nonce is a hash of both fresh randomness and the plaintext. A stuck generator, or a virtual machine that is
+//! resumed twice from one snapshot, repeats a nonce only for the same message.
 //!
 //! ```text
 //! sealed = version:1 ‖ suite:2 ‖ nonce:24 ‖ com:32 ‖ ciphertext
 //! ```
-//! A padded plaintext above 64 KiB is cut into chunks that share key and commitment (suite `Suite::Chunked`); each chunk's
-//! index and "this is the last" stand in its AAD, so that dropping, swapping or repeating chunks refuses.
 //!
-//! The AAD says what is sealed and where it belongs. The opener *builds* it with [`Aad`] from what it asked for, and never
-//! reads it from the message: that is what keeps a cell from being moved to another field.
+//! A padded plaintext above 64 KiB is split into chunks that share key and commitment. Each chunk's AAD holds its index
+//! and whether it is the last, so dropped, swapped or repeated chunks are detected.
+//!
+//! The AAD says what is sealed and where it belongs. The opener builds it with [`Aad`] from what it asked for, and
+//! never reads it from the message. This keeps a cell from being moved to another field.
 
 use chacha20poly1305::{AeadInOut, ChaCha20Poly1305, KeyInit, Nonce, Tag};
 use rand_core::CryptoRng;
@@ -30,7 +33,7 @@ const TAG_BYTES: usize = 16;
 const HEADER_BYTES: usize = 1 + 2 + NONCE_BYTES + COMMITMENT_BYTES;
 const LENGTH_BYTES: usize = 4;
 
-/// By how much a sealed thing of one piece is longer than its (padded) plaintext.
+/// How much longer an unchunked sealed value is than its padded plaintext.
 pub const SEAL_OVERHEAD_BYTES: usize = HEADER_BYTES + TAG_BYTES;
 
 /// The purpose of a seal. A ciphertext from one domain never opens in another.
@@ -38,28 +41,28 @@ pub const SEAL_OVERHEAD_BYTES: usize = HEADER_BYTES + TAG_BYTES;
 pub enum Domain {
     /// The vault key, under the key that is derived from the passphrase or the phrase.
     VaultSlot,
-    /// All that the vault holds, under the vault key.
+    /// The vault's content, under the vault key.
     VaultContent,
     /// A data key at rest, under the key of its bucket.
     BucketKeys,
     /// One stored row, under its data key.
     Row,
-    /// The kept part of an entry, under its body key.
+    /// An entry's body, which is kept, under its body key.
     EntryBody,
-    /// The delivered part of an entry, under its payload key.
+    /// An entry's payload, which is only delivered, under its payload key.
     EntryPayload,
     /// One field's value, under its field key or, for a `*` selector, under the key of its record.
     Cell,
     /// Requests and answers of one session, under the key of one direction.
     SessionMessage,
-    /// The last two messages of a pairing, and what each side calls itself beside them, each under a key of its own.
+    /// The last two messages of a pairing and the profiles sent with them, each under a key of its own.
     PairingMessage,
     /// A part of a backup file.
     Backup,
 }
 
 impl Domain {
-    /// Every domain there is, for tests and documents.
+    /// All domains, for tests and documents.
     pub const ALL: [Domain; 10] = [
         Domain::VaultSlot,
         Domain::VaultContent,
@@ -90,13 +93,14 @@ impl Domain {
     }
 }
 
-/// How the length of a plaintext is hidden. Sealer and opener agree on it by the kind of thing; it is never in the message.
+/// How the length of a plaintext is hidden. The choice is not in the message, so sealer and opener must use the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Padding {
-    /// To the next Padmé size, 256 bytes at least: the length leaks O(log log n) bits and grows by 12 % at most.
+    /// Pads to the next Padmé size, and to at least 256 bytes. Padmé leaks O(log log n) bits of the length and adds at
+    /// most 12 %.
     Padme,
-    /// To one of a few sizes, and as Padmé above them: for messages, whose size shows on the network. Any number of zeros opens, so that a later
-    /// version may choose other sizes.
+    /// Pads to one of a few sizes, and as Padmé above them. It is for messages, whose size shows on the network.
+    /// Opening accepts any number of zeros, so that a later version may choose other sizes.
     Steps,
     /// No padding, for keys and for content that is already padded.
     None,
@@ -107,15 +111,18 @@ pub enum Padding {
 #[error("this does not open with this key in this place")]
 pub struct OpenError;
 
-/// Builds the AAD of one kind of thing: the kind, then parts that each have a fixed width or a length in front.
+/// Builds associated data (AAD) from a kind and parts that each have a fixed width or a length prefix.
 ///
-/// Two kinds never share a name, and one kind always has the same parts in the same order.
+/// Integers are little-endian. Two kinds must never share a name, and one kind must always have the same parts in the
+/// same order.
 #[derive(Clone, Debug)]
 pub struct Aad(Vec<u8>);
 
 impl Aad {
+    /// Starts the AAD of this kind.
+    ///
     /// # Panics
-    /// If the kind is longer than 255 bytes; kinds are short words in the source.
+    /// If the kind is longer than 255 bytes.
     pub fn new(kind: &[u8]) -> Aad {
         let length = u8::try_from(kind.len()).expect("kinds are short words in the source");
         let mut bytes = Vec::with_capacity(192);
@@ -154,13 +161,15 @@ impl Aad {
         self
     }
 
+    /// Appends a part of variable length, with a `u32` length prefix.
+    ///
     /// # Panics
-    /// If the part is 4 GiB or longer; nothing that the protocol names is.
+    /// If the part is 4 GiB or longer.
     pub fn bytes(self, part: &[u8]) -> Aad {
         self.joined(&[part])
     }
 
-    /// One part that is made of pieces.
+    /// Appends the concatenation of these pieces as one part.
     ///
     /// # Panics
     /// As [`Aad::bytes`].
@@ -179,10 +188,10 @@ impl Aad {
     }
 }
 
-/// Seals `plaintext` so that it opens under this key, in this domain and with this AAD, and nowhere else.
+/// Seals `plaintext` so that it opens only with this key, domain and AAD.
 ///
 /// # Panics
-/// If the plaintext is 4 GiB or longer; the largest thing that is ever sealed is one message of 1 MiB.
+/// If the plaintext is 4 GiB or longer. The largest thing that is ever sealed is a message of 1 MiB.
 pub fn seal(
     key: &SecretKey,
     domain: Domain,
@@ -246,7 +255,7 @@ pub fn seal_behind(
 /// Opens what [`seal`] made with the same key, domain, AAD and padding.
 ///
 /// # Errors
-/// [`OpenError`] if any of them differs or any byte was changed, added or taken away.
+/// [`OpenError`] if the key, domain or AAD differs, the padding is invalid, or the ciphertext was modified.
 pub fn open(
     key: &SecretKey,
     domain: Domain,
@@ -257,7 +266,8 @@ pub fn open(
     SealedKey::of(key, domain, aad, sealed)?.open(sealed, padding)
 }
 
-/// The derived key of one ciphertext. Caching it halves the cost of opening that ciphertext again, and keeps no plaintext.
+/// The derived key of one ciphertext. Caching it halves the cost of opening that ciphertext again, and keeps no
+/// plaintext.
 pub struct SealedKey {
     /// The ciphertext's header, with nonce and commitment, so that this key opens no other.
     header: [u8; HEADER_BYTES],
@@ -300,7 +310,7 @@ impl SealedKey {
 
 opaque_debug!(SealedKey);
 
-/// How many bytes a plaintext of this length becomes before it is encrypted.
+/// The padded length of a plaintext of this length.
 pub fn body_length(plaintext_bytes: usize, padding: Padding) -> usize {
     match padding {
         Padding::None => plaintext_bytes,
@@ -312,7 +322,7 @@ pub fn body_length(plaintext_bytes: usize, padding: Padding) -> usize {
     }
 }
 
-/// The algorithms behind a sealed thing. Both are HKDF-SHA256 with ChaCha20-Poly1305; they differ in how the body is cut.
+/// The cipher suite. Both suites use HKDF-SHA256 with ChaCha20-Poly1305, and differ only in how the body is split.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Suite {
     /// A body of at most 64 KiB, in one piece.
@@ -349,7 +359,6 @@ impl Suite {
     }
 }
 
-/// The position of a chunk in its body.
 struct ChunkPlace {
     index: u32,
     is_last: bool,

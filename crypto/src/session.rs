@@ -1,9 +1,11 @@
-//! A session: one round trip that proves both sides' keys, then sealed requests and answers.
+//! The session handshake and the encryption of session messages (docs/PROTOCOL.md §8).
 //!
-//! The handshake is Noise KKpsk0: both static keys are known from pairing, the psk is the relationship's. Message 1 is empty
-//! and causes nothing; message 2 carries the answerer's payload. After it each direction has a key; messages carry explicit
-//! counters and arrive in any order, and a [`ReplayWindow`] refuses a counter seen before. Each message's AAD holds the hash
-//! of the handshake, its direction's kind and its counter, so that none passes for another.
+//! The handshake is one round trip of Noise KKpsk0, with the static keys from the pairing and the relationship's psk.
+//! Message 1 is empty and has no effects, and message 2 carries the responder's payload.
+//!
+//! Each direction then has its own key. Messages carry explicit counters and may arrive in any order, and a
+//! [`ReplayWindow`] refuses a counter that was seen before. Each message's AAD holds the handshake's hash, the
+//! message's kind and its counter, so that no message can pass for another.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -24,7 +26,7 @@ pub const FIRST_MESSAGE_BYTES: usize = DH_BYTES + TAG_BYTES;
 /// The kind of a session message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MessageKind {
-    /// Carries a counter of the sender's own.
+    /// Carries a new counter of the sender.
     Request,
     /// Carries the counter of the request that it answers.
     Answer,
@@ -44,8 +46,10 @@ impl MessageKind {
 pub struct SessionInitiator(Handshake);
 
 impl SessionInitiator {
+    /// Starts a handshake, and returns the first message.
+    ///
     /// # Errors
-    /// [`HandshakeError`] if their static key contributes nothing.
+    /// [`HandshakeError`] if the peer's static key has small order.
     pub fn start(
         mine: &AgreementIdentity,
         theirs: &[u8; 32],
@@ -61,7 +65,7 @@ impl SessionInitiator {
     /// Reads the answer, and returns the session's keys and the peer's payload.
     ///
     /// # Errors
-    /// [`HandshakeError`] unless the answerer holds its static key and the psk, and saw the same prologue.
+    /// [`HandshakeError`] unless the responder holds its static key and the psk, and used the same prologue.
     pub fn finish(mut self, second: &[u8]) -> Result<(SessionKeys, Zeroizing<Vec<u8>>), HandshakeError> {
         let payload = self.0.read(second)?;
         let split = self.0.finish()?;
@@ -69,11 +73,11 @@ impl SessionInitiator {
     }
 }
 
-/// Answers a first message, if it proves the keys of this relationship.
+/// Answers a first message. Returns the second message and the session's keys.
 ///
 /// # Errors
-/// [`HandshakeError`] unless the initiator holds its static key and the psk, and saw the same prologue; or if `payload` is
-/// longer than [`SESSION_PAYLOAD_MAX_BYTES`].
+/// [`HandshakeError`] unless the initiator holds its static key and the psk, and used the same prologue. It is also
+/// returned if `payload` is longer than [`SESSION_PAYLOAD_MAX_BYTES`].
 pub fn answer(
     mine: &AgreementIdentity,
     theirs: &[u8; 32],
@@ -92,7 +96,7 @@ pub fn answer(
     Ok((second, SessionKeys::new(handshake.finish()?, Turn::Second)))
 }
 
-/// The keys of one live session. They are in memory only, and die with it.
+/// The keys of one live session. They are never stored.
 pub struct SessionKeys {
     send: SecretKey,
     receive: SecretKey,
@@ -110,7 +114,7 @@ impl SessionKeys {
         SessionKeys { send, receive, hash: split.hash }
     }
 
-    /// The hash of the handshake: it names this session on both sides, and is not secret.
+    /// The handshake's hash, which identifies this session on both sides. It is not secret.
     pub fn hash(&self) -> &[u8; 32] {
         &self.hash
     }
@@ -142,13 +146,13 @@ fn direction_key(split: &SecretKey, hash: &[u8; 32]) -> SecretKey {
     split.derive_parts(&[b"allod/session/1", hash])
 }
 
-/// Which counters of the other side's requests were seen: each is accepted once, in any order, and never when it is more than
-/// 1,024 behind the newest.
+/// A sliding window over the counters of the peer's requests.
 ///
-/// Ask only *after* the message opened, or a forger moves the window.
+/// Each counter is accepted once, in any order, unless it is 1,024 or more behind the newest. Check a counter only
+/// after its message has been decrypted, or a forger could move the window.
 #[derive(Clone, Debug, Default)]
 pub struct ReplayWindow {
-    /// One above the highest counter accepted; 0 while none was.
+    /// One above the highest accepted counter, or 0 if there is none.
     end: u64,
     seen: [u64; ReplayWindow::WORDS],
 }
@@ -156,8 +160,9 @@ pub struct ReplayWindow {
 impl ReplayWindow {
     const WORDS: usize = (REPLAY_WINDOW_MESSAGES / 64) as usize;
 
+    /// Records a counter. Returns `false` if it is a replay or too old.
     pub fn accept(&mut self, counter: u64) -> bool {
-        // The last counter has no successor to mark the window's end with; no session sends so many.
+        // `u64::MAX` has no successor to mark the window's end. No session sends that many messages.
         let Some(after) = counter.checked_add(1) else { return false };
         if after > self.end {
             for skipped in self.end.max(after.saturating_sub(REPLAY_WINDOW_MESSAGES))..counter {
@@ -200,7 +205,6 @@ mod tests {
     use super::*;
     use crate::rng::{SeededRng, StuckRng};
 
-    /// Two nodes that paired: their static keys and their psk.
     struct World {
         phone: AgreementIdentity,
         shop: AgreementIdentity,

@@ -1,17 +1,21 @@
-//! The vault: the small file with the keys to everything that is stored.
+//! The vault, a small file with the keys to everything that is stored (docs/PROTOCOL.md §21).
 //!
 //! ```text
 //! passphrase ─Argon2id─┐
 //!                      ├─ slot ─> vault key ─> root, index key, 256 bucket keys ─> data keys (in the store) ─> rows
 //! phrase (root) ─HKDF──┘
 //! ```
-//! [`Vault::read`] yields a [`LockedVault`], which the passphrase or the phrase opens. Without a passphrase, the vault key is in the file
-//! in the clear. An open vault keeps the passphrase's derived key, so it can change the vault key without asking again. Changing the
-//! passphrase also changes the vault key, or the old passphrase and an old file would open the current vault.
 //!
-//! A removal rotates its bucket: [`Vault::begin_rotation`] draws the new bucket key and keeps the old one beside it while data
-//! keys are rewrapped; [`Vault::finish_rotation`] drops it and draws a new vault key, so that no old file helps. Between the
-//! two the vault is saved, and a crash loses nothing. The caller writes the bytes to disk; nothing here touches a file.
+//! [`Vault::read`] yields a [`LockedVault`], which the passphrase or the recovery phrase opens. Without a passphrase,
+//! the vault key is in the file in the clear. An open vault keeps the passphrase's derived key, so it can change the
+//! vault key without asking again. Changing the passphrase also changes the vault key, or the old passphrase and an old
+//! file would open the current vault.
+//!
+//! Removing data rotates its bucket's key. [`Vault::begin_rotation`] generates the new key and keeps the old one while
+//! the data keys are rewrapped. [`Vault::finish_rotation`] drops the old key and generates a new vault key. The vault
+//! is saved between the two, so a crash loses nothing.
+//!
+//! Nothing here touches a file. The caller writes the bytes to disk.
 
 mod file;
 mod passphrase;
@@ -32,19 +36,18 @@ use crate::{
 
 pub const BUCKETS: usize = 256;
 
-/// The number of cached signing keys.
 const SIGNERS_MAX: usize = 16;
 
-/// How the owner wants the vault to open.
+/// How the vault is to be protected.
 #[derive(Clone, Copy)]
 pub enum Protection<'a> {
-    /// The passphrase's bytes: UTF-8 in NFC, so that each keyboard gives the same.
+    /// The passphrase as UTF-8 in NFC, so that every keyboard yields the same bytes.
     Passphrase(&'a [u8]),
-    /// Whoever reads the file opens the vault.
+    /// Anybody who can read the file can open the vault.
     None,
 }
 
-/// How a vault on disk opens, apart from the phrase.
+/// How an existing vault is protected. The recovery phrase opens either kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProtectionKind {
     Passphrase,
@@ -69,14 +72,14 @@ pub enum UnlockError {
     TooLittleMemory { kib: u32 },
 }
 
-/// A rotation of this bucket is under way: finish it first, or its data keys under the older bucket key are lost.
+/// A rotation of this bucket is in progress. Starting another would lose the data keys under the older bucket key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("bucket {bucket} is being rotated already")]
 pub struct RotationUnderWay {
     pub bucket: u8,
 }
 
-/// The keys of one 256th of all data keys.
+/// The wrapping keys for one 256th of all data keys.
 pub struct Bucket {
     generation: u32,
     key: SecretKey,
@@ -88,7 +91,7 @@ impl Bucket {
         Bucket { generation: 0, key: SecretKey::random(rng), previous: None }
     }
 
-    /// How often the key was changed: stored beside each wrapped data key.
+    /// How often the key has been rotated. It is stored beside each wrapped data key.
     pub fn generation(&self) -> u32 {
         self.generation
     }
@@ -98,12 +101,12 @@ impl Bucket {
         &self.key
     }
 
-    /// The key that a rotation under way is replacing.
+    /// The generation and key that a rotation in progress is replacing.
     pub fn previous(&self) -> Option<(u32, &SecretKey)> {
         self.previous.as_ref().map(|(generation, key)| (*generation, key))
     }
 
-    /// The key under which a data key of this generation was wrapped, if it is still there.
+    /// The wrapping key of this generation, if the bucket still has it.
     pub fn key_of(&self, generation: u32) -> Option<&SecretKey> {
         if generation == self.generation {
             return Some(&self.key);
@@ -120,13 +123,13 @@ pub struct Vault {
     index_key: SecretKey,
     store_created: bool,
     buckets: Vec<Bucket>,
-    /// Recently used signing keys, newest first. Expanding one costs as much as a signature. They are boxed so that reordering copies no
-    /// key.
+    /// Recently used signing keys, newest first. Expanding one costs as much as a signature. They are boxed so that
+    /// reordering copies no key.
     signers: RefCell<VecDeque<Box<SigningIdentity>>>,
 }
 
 impl Vault {
-    /// A vault for a new home, and the phrase that its owner must write down.
+    /// Creates a vault for a new home, and the recovery phrase that its owner must write down.
     ///
     /// # Panics
     /// If the 64 MiB for Argon2 can't be allocated.
@@ -152,7 +155,7 @@ impl Vault {
         VaultFile::decode(bytes).map(LockedVault)
     }
 
-    /// Changes how the vault opens. The phrase stays as it is.
+    /// Changes or removes the passphrase, and replaces the vault key. The recovery phrase stays the same.
     ///
     /// # Panics
     /// If the 64 MiB for Argon2 can't be allocated.
@@ -161,10 +164,10 @@ impl Vault {
         self.vault_key = SecretKey::random(rng);
     }
 
-    /// Draws a new key for the bucket and keeps the old one until [`Vault::finish_rotation`].
+    /// Generates a new key for the bucket and keeps the old one until [`Vault::finish_rotation`].
     ///
     /// # Errors
-    /// [`RotationUnderWay`] if the one before was not finished.
+    /// [`RotationUnderWay`] if the bucket's previous rotation is not finished.
     pub fn begin_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) -> Result<(), RotationUnderWay> {
         let slot = &mut self.buckets[usize::from(bucket)];
         if slot.previous.is_some() {
@@ -177,14 +180,14 @@ impl Vault {
         Ok(())
     }
 
-    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither old vault files nor old rows. Calling
-    /// it twice is harmless.
+    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither old vault files nor
+    /// old rows. Calling it twice is harmless.
     pub fn finish_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) {
         self.buckets[usize::from(bucket)].previous = None;
         self.vault_key = SecretKey::random(rng);
     }
 
-    /// Notes that a store was made, so that one found missing later is known to be lost and not just new.
+    /// Records that the store exists, so that a missing store is later recognised as lost and not as new.
     pub fn set_store_created(&mut self) {
         self.store_created = true;
     }
@@ -224,7 +227,7 @@ impl Vault {
         signature
     }
 
-    /// The key of backup files, which the phrase opens without this vault.
+    /// The key of backup files. The recovery phrase yields the same key without this vault.
     pub fn backup_key(&self) -> SecretKey {
         self.root.backup_key()
     }
@@ -256,7 +259,7 @@ impl Vault {
     }
 }
 
-/// A vault file that was read and not opened yet. A wrong passphrase may be followed by another try.
+/// A parsed vault file that is not unlocked yet. Unlocking can be retried after a wrong passphrase.
 pub struct LockedVault(VaultFile);
 
 impl LockedVault {

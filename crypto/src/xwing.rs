@@ -1,7 +1,8 @@
-//! X-Wing, the key encapsulation that holds if either ML-KEM-768 or X25519 does.
+//! X-Wing, a hybrid key encapsulation that is secure if either ML-KEM-768 or X25519 is.
 //!
-//! A key pair serves one exchange: [`XWingSecret::decapsulate`] consumes it. Only the seed is stored, since the expanded key does not bind
-//! its ciphertexts. A foreign or modified ciphertext is rejected implicitly: it yields another secret, and a later seal or MAC fails.
+//! A key pair serves one exchange, so [`XWingSecret::decapsulate`] consumes it. Only the seed is stored, since the
+//! expanded key does not bind its ciphertexts. A foreign or modified ciphertext is rejected implicitly: it yields
+//! another secret, and a later seal or MAC fails.
 
 use rand_core::CryptoRng;
 use x_wing::{
@@ -46,8 +47,11 @@ impl XWingSecret {
         self.expanded().encapsulation_key().to_bytes().into()
     }
 
+    /// Recovers the shared secret from a ciphertext. A ciphertext for another key yields a different secret and no
+    /// error.
+    ///
     /// # Errors
-    /// [`BadXWing`] if the X25519 half contributes nothing. A ciphertext made for another key yields another secret.
+    /// [`BadXWing`] if the X25519 half has small order.
     pub fn decapsulate(self, ciphertext: &[u8; CIPHERTEXT_BYTES]) -> Result<SecretKey, BadXWing> {
         let ciphertext = Ciphertext::from(*ciphertext);
         let mut shared = self.expanded().try_decapsulate(&ciphertext).map_err(|_| BadXWing)?;
@@ -63,10 +67,10 @@ impl XWingSecret {
 
 opaque_debug!(XWingSecret);
 
-/// Makes a secret that only the holder of `public`'s seed can take out of the ciphertext.
+/// Generates a shared secret, and a ciphertext from which only the owner of `public` can recover it.
 ///
 /// # Errors
-/// [`BadXWing`] if `public` is not canonical, or if its X25519 half contributes nothing.
+/// [`BadXWing`] if `public` is not canonical, or if its X25519 half has small order.
 pub fn encapsulate(
     public: &[u8; PUBLIC_BYTES],
     rng: &mut dyn CryptoRng,
@@ -78,7 +82,7 @@ pub fn encapsulate(
     Ok((ciphertext.into(), secret))
 }
 
-/// Whether [`encapsulate`] would take this public key.
+/// Whether [`encapsulate`] would accept this public key.
 pub fn is_usable(public: &[u8; PUBLIC_BYTES]) -> bool {
     usable_key(public).is_ok()
 }

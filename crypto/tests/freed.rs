@@ -1,4 +1,6 @@
-//! What is given back to the allocator holds no secret: freed memory is read by whoever gets it next, and by whoever reads a core.
+//! Tests that freed memory holds no secrets.
+//!
+//! Freed memory can be read by its next user, or from a core dump.
 
 #![allow(
     unsafe_code,
@@ -26,23 +28,23 @@ thread_local! {
 
 struct Looking;
 
-// SAFETY: each call goes to the system's allocator unchanged. What is given back is looked at before, as bytes that this thread owns still, and
-// was zeroed when it was taken.
+// SAFETY: each call is forwarded to the system allocator. A block is inspected before it is freed, while this thread
+// still owns it, and it is initialised because it was zeroed on allocation.
 unsafe impl GlobalAlloc for Looking {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        // SAFETY: the caller's promise is passed on.
+        // SAFETY: the caller upholds the same contract.
         unsafe { System.alloc_zeroed(layout) }
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
         if let Ok(Some(wanted)) = WANTED.try_with(Cell::get) {
-            // SAFETY: it is as long as the layout says, and nobody else has it.
+            // SAFETY: the block has the layout's size, and nobody else uses it.
             let bytes = unsafe { std::slice::from_raw_parts(pointer, layout.size()) };
             if bytes.windows(wanted.len()).any(|window| window == wanted) {
                 let _ = FOUND.try_with(|found| found.set(found.get() + 1));
             }
         }
-        // SAFETY: the caller's promise is passed on.
+        // SAFETY: the caller upholds the same contract.
         unsafe { System.dealloc(pointer, layout) }
     }
 }
@@ -50,7 +52,7 @@ unsafe impl GlobalAlloc for Looking {
 #[global_allocator]
 static LOOKING: Looking = Looking;
 
-/// In how many pieces of memory that were given back meanwhile these bytes stood.
+/// Counts the blocks freed during `work` that contain the first 12 bytes of `wanted`.
 fn left_by<T>(wanted: &[u8], work: impl FnOnce() -> T) -> usize {
     FOUND.set(0);
     WANTED.set(Some(*wanted.first_chunk().expect("twelve bytes")));
@@ -59,7 +61,6 @@ fn left_by<T>(wanted: &[u8], work: impl FnOnce() -> T) -> usize {
     FOUND.get()
 }
 
-/// 1, 2, 3, …
 struct Counting(u8);
 
 impl TryRng for Counting {
@@ -136,7 +137,7 @@ fn a_vault_that_was_written_leaves_no_key_behind() {
 fn a_passphrase_that_was_tried_leaves_nothing_of_the_work_behind() {
     let (vault, _) = Vault::create(Protection::None, &mut Counting(0));
     let clear = vault.to_bytes(&mut Counting(0));
-    // The same behind a passphrase, at the least cost that there is: 8 KiB, one pass, one lane.
+    // This rebuilds the file with a passphrase at the minimum cost of 8 KiB, one pass and one lane.
     let (cost, salt) = ([8_u32, 1, 1], [7; 32]);
     let slot = [&[1][..], cost.map(u32::to_le_bytes).as_flattened(), &salt, &[0; 107]].concat();
     let mut file = [&clear[..10], &slot, &clear[43..clear.len() - 32]].concat();
@@ -149,7 +150,7 @@ fn a_passphrase_that_was_tried_leaves_nothing_of_the_work_behind() {
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
         .hash_password_into_with_memory(b"open sesame", &salt, &mut [0; 32], work.as_mut_slice())
         .expect("eight blocks are enough");
-    // Whoever has the last one has the key: it is a hash of that.
+    // The key is a hash of Argon2's last block, so that block is as secret as the key.
     let last: &[u64] = work[7].as_ref();
     let last: Vec<u8> = last.iter().flat_map(|word| word.to_ne_bytes()).collect();
     assert_eq!(left_by(&last, || locked.unlock_passphrase(b"open sesame")), 0);

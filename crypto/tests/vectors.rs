@@ -1,8 +1,8 @@
-//! Holds the code to the published vectors in `vectors/`, which another implementation can be held to as well.
+//! Checks the code against the published test vectors in `vectors/` (docs/PROTOCOL.md §23).
 //!
-//! Each test makes its vectors afresh from fixed dice and compares them with the file; with `ALLOD_WRITE_VECTORS=1` it writes
-//! the file instead. A difference means that what was sealed yesterday does not open today: change a layout's version, never
-//! a vector.
+//! Each test regenerates its vectors from a fixed random source and compares them with the file. With
+//! `ALLOD_WRITE_VECTORS=1` it writes the file instead. A difference means that existing data would no longer open, so
+//! change the layout's version and never a vector.
 
 use std::{
     convert::Infallible,
@@ -22,7 +22,7 @@ use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use rand_core::{TryCryptoRng, TryRng, utils};
 use serde_json::{Value, json};
 
-/// Dice that hand out given bytes and end, or go on with SHA256(seed ‖ n).
+/// A random source that returns given bytes, or the stream SHA256(seed ‖ n).
 struct TestRng {
     bytes: Vec<u8>,
     seed: u8,
@@ -156,7 +156,7 @@ fn sealing_keeps_to_its_vectors() {
     refuse("another place", key, Domain::Cell, &elsewhere, &good);
     let older = Aad::new(b"cell").id(&[0x11; 16]).u64(6).bytes(b"contact/me/city").finish();
     refuse("another version", key, Domain::Cell, &older, &good);
-    // Sealed as it stands, so that key, commitment and tag are right and only the padding is wrong.
+    // The padding is built by hand, so that key, commitment and tag are valid and only the padding is wrong.
     let padded = |length: u32, body: usize, mark: Option<usize>| {
         let mut plaintext = vec![0; body];
         plaintext[..4].copy_from_slice(&length.to_le_bytes());

@@ -1,7 +1,8 @@
-//! The control API: HTTP/1.1 and JSON over the Unix socket of the home. The command line is one client of it, and has no other door.
+//! The shared parts of the control API, which is HTTP/1.1 and JSON over the home's Unix socket.
 //!
-//! A handler reads a request strictly, turns it into one [`Command`], waits for the engine's answer and shows it; it decides nothing.
-//! What each route takes and answers stands in the OpenAPI document that is made from the handlers themselves.
+//! It is the command line's only way to reach a running node. A handler validates a request, turns it into one
+//! [`Command`], and returns the engine's answer. It decides nothing. The OpenAPI document, which is generated from the
+//! handlers, describes what each route takes and returns.
 
 use std::{
     convert::Infallible,
@@ -56,7 +57,7 @@ macro_rules! routes {
 }
 pub(crate) use routes;
 
-/// What handlers share.
+/// The state that all handlers share.
 #[derive(Clone)]
 pub struct Api(Arc<Shared>);
 
@@ -90,7 +91,7 @@ impl Api {
         &self.0.node
     }
 
-    /// What a noun keeps in memory between requests, found by its type.
+    /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.
     pub(crate) fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
         Arc::clone(self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_default::<Arc<T>>())
     }
@@ -107,7 +108,7 @@ impl Api {
         Arc::clone(&self.0.backups)
     }
 
-    /// The search index; none while the node is locked.
+    /// The search index, which is `None` while the node is locked.
     pub(crate) fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
         &self.0.index
     }

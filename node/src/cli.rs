@@ -1,8 +1,9 @@
-//! What all verbs of the command line share.
+//! The parts that all commands of the command line share.
 //!
-//! A verb is a function: arguments and a `Session` in, `Done` out. It reads and writes nothing but through the session: the node
-//! through `Client`, the person through `Screen`. Whatever ends a command early, wrong usage and faults included, goes through one
-//! printer. All but `init`, `restore`, `run`, `demo` and the offline half of `passphrase` and `doctor` talk to the running node.
+//! A command is a function that takes its arguments and a [`Session`], and returns [`Done`]. It reaches the node
+//! through the session's `Client`, and the person through its [`Screen`]. Every error goes through one printer,
+//! including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`, `demo`
+//! and the offline parts of `passphrase` and `doctor`.
 
 pub mod answers;
 pub mod arguments;
@@ -38,7 +39,7 @@ use crate::{
 /// How long a cancelled command may take to tell the node so.
 const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
 
-/// What a verb works with.
+/// The context of a running command.
 pub struct Session {
     pub home: PathBuf,
     pub screen: Screen,
@@ -75,7 +76,7 @@ impl Session {
         ["vault", "config.toml", "store"].iter().any(|part| self.home.join(part).exists())
     }
 
-    /// The two lines for a request without an answer.
+    /// Converts a client error into the error that the user sees.
     pub fn explain(&self, error: ClientError) -> CliError {
         let home = Facts::none().text("home", self.home.display().to_string());
         match error {
@@ -100,7 +101,7 @@ impl Session {
 pub async fn give_up(session: &Session) {
     let told = session.on_interrupt.take();
     if let Some((url, body)) = told {
-        // The command ends whatever the node says.
+        // The command ends whatever the node answers.
         let _ = session.client.call(hyper::Method::POST, &url, Body::Json(body), CLEANUP_DEADLINE).await;
     }
 }

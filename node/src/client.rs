@@ -1,7 +1,7 @@
-//! The control API as a client sees it: HTTP and JSON over the Unix socket in the home.
+//! The client of the control API, which sends HTTP and JSON over the home's Unix socket.
 //!
-//! One connection carries one request, so that nothing waits on a connection that the node has closed meanwhile. Every wait has an end:
-//! a node that does not answer is reported, never waited for. Streams (`/v1/watch`) have none but the node's own keep-alive.
+//! Each request gets its own connection, so that none waits on one that the node has closed meanwhile. Every request
+//! has a timeout. A stream (`/v1/watch`) times out only if the node's keep-alives stop.
 
 use std::{
     collections::VecDeque,
@@ -44,35 +44,35 @@ use crate::{
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);
 /// The pause before another attempt when the socket's backlog is full.
 const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
-/// The longest wait for an answer that computes: a large removal or a live read. A long poll ends after 25 s by itself.
+/// The timeout for an answer, enough for a large removal or a live read. A long poll ends after 25 s by itself.
 pub const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
 // The client must not time out during a long poll.
 const _: () = assert!(LONG_POLL.as_secs() < ANSWER_DEADLINE.as_secs());
-/// An import of the largest file.
+/// The timeout for an import, enough for the largest file.
 pub const IMPORT_DEADLINE: Duration = Duration::from_secs(3_600);
-/// A backup of the largest home, until its first byte.
+/// The timeout for the first byte of a download, enough for a backup of the largest home.
 const DOWNLOAD_DEADLINE: Duration = IMPORT_DEADLINE;
-/// The node sends something at least every 15 s on a stream.
+/// The longest silence on a stream. The node sends something at least every 15 s.
 const STREAM_SILENCE: Duration = Duration::from_secs(60);
-/// One answer: a page of a thousand values of the usual size fits many times over. Bytes.
+/// The largest answer, many times a page of a thousand values of the usual size.
 const ANSWER_MAX_BYTES: usize = 512 * 1024 * 1024;
-/// One line of a stream: an event names paths, never values. Bytes.
+/// The longest line of a stream. An event names paths, never values.
 const LINE_MAX_BYTES: usize = 1024 * 1024;
-/// What a connection in memory holds before the writer waits: about as much as a socket. Bytes.
+/// The buffer of an in-memory connection, about as large as a socket's.
 const INSIDE_BUFFER_BYTES: usize = 256 * 1024;
 
-/// Why there is no answer.
+/// Why a request failed.
 #[derive(Debug)]
 pub enum ClientError {
     /// Nobody listens on the socket.
     NotRunning,
     /// The socket exists, but connecting failed.
     Refused(io::Error),
-    /// No answer in time.
+    /// No answer came within this time.
     Silent(Duration),
-    /// The connection broke, or what came is not an answer.
+    /// The connection broke, or the response is invalid.
     Broken(String),
-    /// The node's own error object.
+    /// The node refused the request with this error object.
     Answered(Box<ErrorBody>),
 }
 
@@ -84,7 +84,7 @@ impl ClientError {
     }
 }
 
-/// What a request carries.
+/// The body of a request.
 pub enum Body {
     None,
     Json(Value),
@@ -92,11 +92,10 @@ pub enum Body {
     Raw(UnsyncBoxBody<Bytes, io::Error>),
 }
 
-/// How the node is reached.
 #[derive(Clone)]
 enum Way {
     Socket(PathBuf),
-    /// From its own process, once it has started.
+    /// In memory from the node's own process, once the node has started.
     Inside(Arc<OnceLock<mpsc::Sender<DuplexStream>>>),
 }
 
@@ -127,11 +126,11 @@ impl Way {
     }
 }
 
-/// A node's control API.
+/// A client of one node's control API.
 #[derive(Clone)]
 pub struct Client {
     way: Way,
-    /// Goes with each request, in Base64.
+    /// The passphrase in Base64, which is sent with each request.
     passphrase: OnceLock<Zeroizing<String>>,
     from_file: bool,
     /// The language in which values are typed.
@@ -151,7 +150,7 @@ impl Client {
         Self::by(Way::Socket(socket))
     }
 
-    /// A client inside the daemon. No node runs for it until [`Client::attach`].
+    /// A client inside the daemon. Its requests fail as not running until [`Client::attach`] is called.
     #[must_use]
     pub fn inside() -> Self {
         Self::by(Way::Inside(Arc::default()))
@@ -179,13 +178,13 @@ impl Client {
         Self { from_file, ..self.clone() }
     }
 
-    /// The same for a person of that language.
+    /// The same client, which tells the node that typed values are in this language.
     #[must_use]
     pub fn speaking(self, lang: Lang) -> Self {
         Self { lang, ..self }
     }
 
-    /// `GET`, and its JSON.
+    /// Sends a `GET` request, and returns the JSON answer.
     pub async fn get(&self, url: &Url) -> Result<Value, ClientError> {
         self.call(Method::GET, url, Body::None, ANSWER_DEADLINE).await
     }
@@ -195,18 +194,18 @@ impl Client {
         read(self.get(url).boxed().await?)
     }
 
-    /// `POST`, and its JSON.
+    /// Sends a `POST` request, and returns the JSON answer.
     pub async fn post(&self, url: &Url, body: Value) -> Result<Value, ClientError> {
         self.call(Method::POST, url, Body::Json(body), ANSWER_DEADLINE).await
     }
 
-    /// One request, and its JSON.
+    /// Sends a request, and returns the JSON answer. An empty answer is `null`.
     pub async fn call(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Value, ClientError> {
         let answer = async { read_json(self.send(Request::builder().method(method), url, body).await?).await };
         timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline)))
     }
 
-    /// The node's events, from the one after `last` if the node still has it.
+    /// Opens the stream of events. It resumes after the event `last`, if the node still has that.
     pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
         let builder = Request::builder().header(ACCEPT, "text/event-stream");
         let builder = last.iter().fold(builder, |builder, id| builder.header("last-event-id", *id));
@@ -253,7 +252,7 @@ impl Client {
     }
 }
 
-/// Connects, and retries while the backlog is full: that error does not mean that no node runs.
+/// Connects, and retries while the backlog is full, since that error does not mean that no node runs.
 async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
     loop {
         match local_socket::connect(socket).await {
@@ -283,13 +282,13 @@ async fn read_json(response: Response<Incoming>) -> Result<Value, ClientError> {
 pub struct Url(String);
 
 impl Url {
-    /// A path without anything to escape.
+    /// Begins with a path that needs no escaping.
     #[must_use]
     pub fn new(path: &str) -> Self {
         Self(path.to_owned())
     }
 
-    /// One more part of the path, escaped.
+    /// Appends a path segment, and escapes it.
     #[must_use]
     pub fn part(mut self, part: &str) -> Self {
         self.0.push('/');
@@ -297,7 +296,7 @@ impl Url {
         self
     }
 
-    /// One more part of the path that needs no escaping.
+    /// Appends a path segment that needs no escaping.
     #[must_use]
     pub fn word(mut self, word: &'static str) -> Self {
         self.0.push('/');
@@ -305,7 +304,7 @@ impl Url {
         self
     }
 
-    /// One more parameter.
+    /// Appends a query parameter, and escapes its value.
     #[must_use]
     pub fn with(mut self, name: &str, value: &str) -> Self {
         self.0.push(if self.0.contains('?') { '&' } else { '?' });
@@ -315,7 +314,7 @@ impl Url {
         self
     }
 
-    /// One more parameter, if there is a value for it.
+    /// Appends a query parameter if it has a value.
     #[must_use]
     pub fn with_some(self, name: &str, value: Option<&str>) -> Self {
         match value {
@@ -324,7 +323,7 @@ impl Url {
         }
     }
 
-    /// As it stands in the request.
+    /// The path and query as they are sent.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -341,7 +340,7 @@ fn escape(text: &str, into: &mut String) {
     }
 }
 
-/// A file that the node hands over.
+/// A file that is being downloaded from the node.
 pub struct Download(Response<Incoming>);
 
 impl Download {
@@ -351,7 +350,7 @@ impl Download {
         self.0.headers().get(name)?.to_str().ok()
     }
 
-    /// The next piece; none once it is whole.
+    /// Returns the next chunk, or `None` once the file is complete.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
             let frame = timeout(STREAM_SILENCE, self.0.frame()).await;
@@ -383,7 +382,7 @@ impl Events {
         self.ready.clear();
     }
 
-    /// The next event; none once the node ended the stream.
+    /// Returns the next event, or `None` once the stream has ended.
     pub async fn next(&mut self) -> Result<Option<Event>, ClientError> {
         while self.ready.is_empty() {
             match self.body.next().await {
@@ -396,7 +395,7 @@ impl Events {
     }
 }
 
-/// Server-sent events out of bytes, however they are cut: a field a line, an empty line ends an event.
+/// An incremental parser of server-sent events. Each line is a field, and an empty line ends an event.
 #[derive(Default)]
 struct Lines {
     line: Vec<u8>,
@@ -452,7 +451,7 @@ mod tests {
         let node = async {
             for end in ["0\r\n\r\n", ""] {
                 let (mut caller, _) = listener.accept().await.unwrap();
-                // Read, so that closing takes nothing of the answer with it.
+                // Read the request first, so that closing the connection discards nothing of the answer.
                 while !caller.read_u8().await.is_ok_and(|byte| byte == b'\r') {}
                 let answer = format!("HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n4\r\nhalf\r\n{end}");
                 caller.write_all(answer.as_bytes()).await.unwrap();

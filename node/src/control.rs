@@ -1,4 +1,4 @@
-//! The whole control API: the routes of all nouns, and the OpenAPI document that describes them.
+//! Assembles the control API from the routes of all features, with the OpenAPI document that describes them.
 
 use std::sync::{Arc, OnceLock};
 
@@ -17,8 +17,7 @@ use crate::{
         errors::{ErrorBody, ErrorJson},
         shown,
     },
-    features,
-    features::records::search,
+    features::{self, records::search},
     page::Page,
 };
 
@@ -46,7 +45,7 @@ pub fn openapi() -> serde_json::Value {
     document::completed(&with_routes().into_openapi())
 }
 
-/// All routes, for this node.
+/// Builds the router for this node, and starts the features' background tasks.
 pub fn router(node: Arc<Node>, page: Page) -> Router {
     let (router, openapi) = with_routes().split_for_parts();
     let document = document::completed(&openapi);

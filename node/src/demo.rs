@@ -1,7 +1,7 @@
 //! A demonstration with two real daemons, which uses only the public commands.
 //!
-//! Each step is announced, run with this binary, and checked. A failed check ends the demo with its reason. Both homes are in a temporary
-//! directory, which is removed unless the nodes are kept.
+//! Each step is announced, run with this binary, and checked. A failed check ends the demo with its reason. Both homes
+//! are in a temporary directory, which is removed unless the nodes are kept.
 
 use std::{
     fs::File,
@@ -34,7 +34,7 @@ pub enum Afterwards {
 /// A step that failed.
 #[derive(Debug)]
 pub struct DemoFailed {
-    /// The step's own line.
+    /// The step's heading.
     pub step: String,
     /// What happened instead.
     pub why: String,
@@ -46,7 +46,6 @@ pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> 
     on_two_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
 }
 
-/// The reason why a step failed.
 type Why = Box<dyn std::error::Error>;
 
 fn on_two_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> {
@@ -178,7 +177,6 @@ fn value_of(read: &Value) -> Option<String> {
     read["items"][0]["value"].as_str().map(str::to_owned)
 }
 
-/// The demo's output.
 struct Show<'a> {
     messages: &'a Messages,
     out: &'a mut dyn Write,
@@ -232,7 +230,7 @@ struct Node {
     home: PathBuf,
     program: PathBuf,
     daemon: Option<Child>,
-    /// Kept open: a daemon that writes into a closed pipe would end.
+    /// The daemon's stdout. It stays open, since a daemon that writes into a closed pipe would end.
     output: Option<BufReader<ChildStdout>>,
 }
 

@@ -1,9 +1,10 @@
-//! The things that a node offers, one folder each.
+//! The program's features, with one folder each.
 //!
-//! `NOUN.rs` lists the noun's verbs. `NOUN/routes.rs` has its part of the control API with the JSON types, `NOUN/verbs.rs` its commands
-//! with their options, and `NOUN/{en,fr}.ftl` its sentences. The table at the end of this file joins them into one program.
+//! `FEATURE.rs` lists the feature's commands. `FEATURE/routes.rs` has its part of the control API with the JSON types,
+//! `FEATURE/commands.rs` its commands with their options, and `FEATURE/{en,fr}.ftl` its messages. The table at the end
+//! of this file joins them into one program.
 
-// These stand outside the table because rustfmt does not follow modules that a macro declares.
+// These are declared outside the table because rustfmt does not follow modules that a macro declares.
 pub mod agents;
 pub mod asks;
 pub mod backup;
@@ -35,7 +36,7 @@ use crate::{
     page::Page,
 };
 
-/// Declares a noun's verbs: `Name(its options) => its function, its notes;`.
+/// Declares a feature's commands, each as `Name(its options) => its function, its notes;`.
 macro_rules! commands {
     ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
         #[derive(clap::Subcommand, Debug)]
@@ -58,8 +59,8 @@ macro_rules! commands {
 }
 use commands;
 
-/// Joins the nouns' verbs and routes. `allod --help` lists the verbs in this order.
-/// `NOUN + page` adds the screens of `NOUN/page.rs` to the page.
+/// Joins the features' commands and routes. `allod --help` lists the commands in this order. `FEATURE + page` adds the
+/// screens of `FEATURE/page.rs` to the page.
 macro_rules! features {
     ($($feature:ident $(+ $page:ident)?,)+) => {
         #[derive(clap::Subcommand, Debug)]

@@ -16,11 +16,11 @@ use tokio::net::UnixStream;
 pub use self::scripted::*;
 use crate::run::{Daemon, Parts};
 
-/// All tests of this crate share one process, which may be larger than a node that is about to take a connection.
+/// A memory limit that is never reached. All tests share one process, which may exceed a node's real limit.
 pub const SHARED_MEMORY_MAX_BYTES: usize = 1 << 40;
 
 impl TestHome {
-    /// What it takes to start a daemon there, on ports of this machine alone.
+    /// The inputs for starting a daemon in this home, on loopback ports.
     pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Parts {
         allod_platform::sandbox::start_children_as_test(&crate::program::JOBS);
         let file = passphrase.map(|text| {
@@ -75,7 +75,7 @@ impl Caller {
         self.try_call(method, path, body).await.expect("an answer")
     }
 
-    /// The body of an answer that does not end, as it comes.
+    /// Requests an endless answer, and returns its body as a stream.
     pub async fn stream(&mut self, path: &str, last_id: Option<&str>) -> Body {
         let mut request = Request::builder().uri(path).header("host", "allod");
         if let Some(last_id) = last_id {
@@ -92,7 +92,7 @@ pub async fn call(socket: &Path, method: &str, path: &str, body: Value) -> (u16,
     Caller::connect(socket).await.call(method, path, &body).await
 }
 
-/// A connection that says nothing by itself.
+/// Opens a connection that sends nothing.
 pub fn silent(socket: &Path) -> Plain {
     Plain::connect(socket).unwrap()
 }

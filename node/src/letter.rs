@@ -1,4 +1,4 @@
-//! A letter in the person's name: as plain text, as a PDF, as a mail draft and on the page.
+//! Renders a letter in the person's name as plain text, PDF, mail draft or HTML.
 //!
 //! Allod never sends one. The person does, from their own address.
 
@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::messages::{Lang, Messages, plain};
 
-/// The endings of the files that a letter can be.
+/// The file extensions in which a letter can be saved.
 pub const FORMATS: [&str; 3] = ["pdf", "eml", "txt"];
 
 /// The whole text of a letter, and its recipient.
@@ -59,7 +59,7 @@ impl Letter {
         pdf::missing(&self.text())
     }
 
-    /// The letter on the page. What it says about the sender is marked.
+    /// The letter as HTML, with the details about the sender highlighted.
     pub fn markup(&self) -> Markup {
         let lines = |lines: &[String]| {
             html! {
@@ -104,7 +104,7 @@ impl Letter {
         mail.write_to_vec().expect("writing to memory does not fail")
     }
 
-    /// One of its files for a browser to save.
+    /// A response that makes a browser save the letter in one of the [`FORMATS`].
     pub fn download(&self, stem: &str, format: &str, enclosed: &[Self]) -> Response {
         let (ending, media) = match format {
             "pdf" => ("pdf", "application/pdf"),
@@ -115,7 +115,7 @@ impl Letter {
     }
 }
 
-/// A file that a browser saves and does not show.
+/// A response that a browser saves as a file instead of showing it.
 pub fn attachment(name: &str, media: &str, bytes: impl IntoResponse) -> Response {
     let name = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
     ([(CONTENT_TYPE, media.to_owned()), (CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))], bytes)
@@ -133,7 +133,7 @@ pub fn month_name(date: Date, lang: Lang) -> String {
     months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
 }
 
-/// `1 February 2027`, `1er février 2027`.
+/// Formats a date as `1 February 2027` or `1er février 2027`.
 pub fn long_date(date: Date, lang: Lang) -> String {
     let month = month_name(date, lang);
     let first = if lang == Lang::French && date.day() == 1 { "er" } else { "" };

@@ -1,4 +1,28 @@
-//! The node: the only part of Allod that touches the world.
+//! The `allod` program: its control API, its command line and its page in the browser.
+//!
+//! - [`program`] parses the command line and runs a command. [`run`] starts a node from the parts in `allod-core`.
+//! - [`control`] assembles the control API, which is HTTP and JSON over a Unix socket. [`api`] has what its routes
+//!   share, and [`client`] calls it.
+//! - [`page`] serves the browser interface. Like the command line, it reaches the engine only through the control API.
+//! - [`messages`] has every sentence in English and French, [`typed`] parses what people type, and [`letter`] writes
+//!   letters.
+//! - [`demo`] runs the demonstration with two nodes.
+//!
+//! Each feature has one folder in `features/`, with its routes, commands, screens and messages.
+//!
+//! # Example
+//!
+//! A failure carries a message id and facts. They give two lines, which say what happened and what to try:
+//!
+//! ```
+//! use allod_node::messages::{Facts, Lang, Messages};
+//!
+//! let facts = Facts::none().text("home", "/srv/allod");
+//! let (what, attempt) = Messages::of(Lang::English).two_lines("node-no-home", &facts);
+//!
+//! assert!(what.contains("/srv/allod"));
+//! assert!(attempt.contains("allod"));
+//! ```
 
 pub mod api;
 mod cli;

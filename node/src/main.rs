@@ -1,4 +1,4 @@
-//! The program `allod`. Everything it does is in the library, where tests reach it.
+//! The entry point of `allod`. Everything else is in the library, where tests can reach it.
 
 use std::process::ExitCode;
 

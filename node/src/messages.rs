@@ -1,9 +1,9 @@
-//! What the program says, in English and in French.
+//! Formats the program's messages in English and French.
 //!
-//! Each language has a built-in Fluent catalogue. A refusal is two lines: the message is what happened, its attribute `try` is
-//! what can be typed next. Facts that come from elsewhere (names, reasons) are stripped of everything that could move a terminal's
-//! cursor or turn its text around before they reach a sentence. French spaces before `: ; ! ?` and inside « » are put in here, so that
-//! nobody has to type them.
+//! Each language has a built-in Fluent catalogue. A refusal has two lines. Its message says what happened, and its
+//! attribute `try` says what to type next. Text facts are stripped of everything that could move a terminal's cursor or
+//! reverse its text. The French no-break spaces before `: ; ! ?` and inside « » are inserted here, so that nobody has
+//! to type them.
 
 use std::{borrow::Cow, io, sync::LazyLock};
 
@@ -17,7 +17,7 @@ use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
 use serde_json::Value;
 
-/// The facts of a sentence, by name.
+/// The named arguments of a message.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Facts(Vec<(Cow<'static, str>, Fact)>);
 
@@ -35,7 +35,7 @@ impl Facts {
         self
     }
 
-    /// The facts of a message in JSON. A text in exactly the form in which the control API writes times is shown as a time.
+    /// Reads facts from a JSON object. A text in exactly the control API's time format becomes a time.
     #[must_use]
     pub fn of_json(object: &Value) -> Self {
         object.as_object().map_or_else(Self::none, Self::of_map)
@@ -71,7 +71,6 @@ impl Facts {
         self
     }
 
-    /// A copy without the facts of that name.
     fn without(&self, name: &str) -> Self {
         Self(self.0.iter().filter(|(known, _)| known != name).cloned().collect())
     }
@@ -107,7 +106,7 @@ fn source(lang: Lang) -> String {
     }
 }
 
-/// The events that a node reports: each has a sentence `event-NAME` in its noun's catalogue.
+/// The names of the events that a node reports. Each has a message `event-NAME` in its feature's catalogue.
 #[must_use]
 pub fn events() -> Vec<String> {
     let name = |line: &str| Some(line.strip_prefix("event-")?.split_once(' ')?.0.replace('-', "_"));
@@ -129,7 +128,7 @@ impl Messages {
             .map_err(|(_, errors)| errors)
             .expect("the catalogue is built in, and a test reads all of it");
         let mut bundle = FluentBundle::new_concurrent(vec![lang.as_str().parse().expect("a language tag")]);
-        // Marks around each fact would show as boxes in some terminals; `plain` keeps facts from turning the text around.
+        // Isolation marks would show as boxes in some terminals. `plain` already keeps facts from reversing the text.
         bundle.set_use_isolating(false);
         match lang {
             Lang::English => bundle.set_formatter(Some(|value, _| grouped(value, ','))),
@@ -160,19 +159,19 @@ impl Messages {
         self.bundle.has_message(id)
     }
 
-    /// The message with its facts put in. A message that does not exist shows as its id: a test keeps that from happening.
+    /// Formats a message. A missing one is shown as its id, which a test prevents.
     #[must_use]
     pub fn text(&self, id: &str, facts: &Facts) -> String {
         self.format(id, None, facts).unwrap_or_else(|| id.to_owned())
     }
 
-    /// A message without facts: a column's name, a word for a state.
+    /// Formats a message without facts, such as a column title or a state.
     #[must_use]
     pub fn word(&self, id: &str) -> String {
         self.text(id, &Facts::none())
     }
 
-    /// What happened, and what to try.
+    /// Formats a message and its `try` line.
     #[must_use]
     pub fn two_lines(&self, id: &str, facts: &Facts) -> (String, String) {
         let attempt = self.format(id, Some("try"), facts).unwrap_or_else(|| "allod --help".to_owned());
@@ -206,12 +205,12 @@ impl Messages {
     /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for a terminal.
     fn text_fact(&self, name: &str, text: &str, attribute: Option<&str>, facts: &Facts) -> String {
         let purpose = |term: &str| self.format(&format!("purpose-{term}"), None, &Facts::none());
-        // In a list the term stays beside its words, since --purpose takes the term.
+        // A list shows each term next to its translation, since `--purpose` takes the term.
         let listed = |term: &str| purpose(term).map_or_else(|| plain(term), |words| format!("{words} ({term})"));
         let translated = match name {
             "purpose" if attribute.is_none() => purpose(text),
             "purposes" => Some(text.split(", ").map(listed).collect::<Vec<_>>().join(", ")),
-            // The reason why an import left something out is a message itself, made of the same facts.
+            // The reason for a skip is itself a message, with the same facts.
             "skip" if text.starts_with("import-skip-") => self.format(text, None, &facts.without(name)),
             "why" | "detail" => system_reason(text).map(|id| self.word(id)),
             _ => None,
@@ -249,10 +248,11 @@ fn system_reason(text: &str) -> Option<&'static str> {
 
 /// These numbers identify rather than count, so they get no thousands separators.
 const PLACES: [&str; 7] = ["line", "last_line", "column", "item", "process", "owner", "port"];
-/// Facts that are command lines already. Every other text is quoted for a shell in what to try; elsewhere, `SHELL($fact)` quotes one.
+/// The facts that are already command lines. Every other text is quoted for a shell in a `try` line. Elsewhere,
+/// `SHELL($fact)` quotes one.
 const COMMANDS: [&str; 3] = ["help", "example", "lent"];
 
-/// A name or a path as a shell takes it: quoted where it must be.
+/// Quotes a name or a path for a shell, if it needs that.
 #[must_use]
 pub fn for_shell(text: &str) -> String {
     let safe = |character: char| character.is_alphanumeric() || "_./@:+,%=-".contains(character);
@@ -292,7 +292,7 @@ fn grouped(value: &FluentValue, separator: char) -> Option<String> {
     Some(text)
 }
 
-/// No-break spaces where French wants them: a line never begins with a colon.
+/// Inserts the no-break spaces of French typography, so that no line begins with a colon.
 pub(crate) fn french_spaces(text: &str) -> Cow<'_, str> {
     const PAIRS: [(&str, &str); 6] = [
         (" :", "\u{a0}:"),
@@ -318,7 +318,7 @@ mod tests {
 
     use super::*;
 
-    /// What a catalogue says under each id, and under `ID.try`: which facts it uses.
+    /// The facts that each message of a catalogue uses, under its id and under `ID.try`.
     fn facts_used(lang: Lang) -> BTreeMap<String, BTreeSet<String>> {
         let mut used: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let mut id = String::new();
@@ -517,7 +517,7 @@ mod tests {
                 assert!(!source(lang).contains(word), "{lang:?} says {word}");
             }
         }
-        // What is gone elsewhere is what others say.
+        // A deletion elsewhere may only be reported as the other side's claim.
         for line in source(Lang::French).lines().filter(|line| line.contains("supprimé")) {
             assert!(line.contains("dit"), "{line}");
         }
@@ -530,7 +530,7 @@ mod tests {
             [(Lang::English, &english[..]), (Lang::French, &["nœud", "pair", "champ", "sélecteur", "appairage"])]
         {
             for line in source(lang).lines().filter(|line| !line.starts_with('#')) {
-                // What follows `allod` is a command, and options and facts have a sign in front.
+                // Skip commands, which follow `allod`. Options and facts begin with a sign, so they never match.
                 let words: Vec<String> = line.split(' ').map(str::to_lowercase).collect();
                 for pair in words.windows(2).filter(|pair| !pair[0].ends_with("allod")) {
                     assert!(!jargon.contains(&pair[1].trim_end_matches(['s', '.', ',', ':', ';', '?'])), "{line}");

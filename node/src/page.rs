@@ -1,12 +1,12 @@
-//! The page: Allod in a browser of this computer, for people who will never open a terminal. This module has its server and the parts
-//! that screens are made of. The screens themselves are in `nouns` and `screens`.
+//! The server of the page, which is Allod's interface in a local browser, and the parts that screens are made of.
 //!
-//! It decides nothing and knows no way to the engine of its own: each screen asks the control API, as the command line does, and shows the
-//! answer. Screens are made here, whole; one script adds what can't be had without it (the camera, what happens by itself), and everything
-//! else works with scripts off.
+//! The screens themselves are in `features` and `screens`. The page decides nothing. Like the command line, each screen
+//! calls the control API and shows the answer. Screens are rendered on the server. One script adds the camera and live
+//! updates, and everything else works with scripts off.
 //!
-//! Every web site and every program on this computer can reach a port of it. So the page has a name that nobody can guess and a port of its
-//! own, both kept in `page.toml`; a visitor needs a one-time link from `allod open`; and `door` checks each request first.
+//! Every web site and every program on this computer can reach a local port. So the page has an unguessable host name
+//! and its own port, both kept in `page.toml`. A visitor needs a one-time link from `allod open`, and `auth` checks
+//! each request first.
 
 pub(crate) mod auth;
 mod calls;
@@ -39,8 +39,7 @@ use std::{
 };
 
 use allod_core::{
-    daemon,
-    daemon::keyring,
+    daemon::{self, keyring},
     failure::{Failure, NodeRefusal},
 };
 use allod_platform::{
@@ -93,24 +92,23 @@ use crate::{
     messages::Lang,
 };
 
-/// Where the page is, in the home.
 const FILE: &str = "page.toml";
-/// Connections at once: a browser makes six.
+/// Simultaneous connections. A browser opens six.
 const CONNECTIONS_MAX: usize = 64;
 /// How long a caller may take for its headers.
 const HEADERS_WITHIN: Duration = Duration::from_secs(10);
 
-/// Where the page is, and how it speaks: the same at each start, so that a bookmark stays good.
+/// The page's address, language and saved state. The address is kept across restarts, so that bookmarks stay valid.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Place {
-    /// In front of `.localhost`. A browser keeps cookies apart by this name, but not by port.
+    /// The label before `.localhost`. A browser separates cookies by host name, but not by port.
     name: String,
     port: u16,
     lang: String,
-    /// When a copy of everything was saved last, RFC 3339.
+    /// When the last backup was saved, in RFC 3339.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) copied: Option<String>,
-    /// Whether the person chose that the keyring opens Allod.
+    /// Whether the person chose to unlock Allod with the keyring.
     #[serde(default)]
     keyring: bool,
     /// When the weekly notification was last sent, RFC 3339.
@@ -134,7 +132,7 @@ impl Place {
         replace_file(&home.join(FILE), toml::to_string(self).unwrap_or_default().as_bytes())
     }
 
-    /// As a browser names it in `Host`.
+    /// The value of a browser's `Host` header.
     fn host(&self) -> String {
         format!("{}.localhost:{}", self.name, self.port)
     }
@@ -149,7 +147,7 @@ struct Inner {
     client: Client,
     auth: Auth,
     place: Mutex<Place>,
-    /// The tasks that listen; none until the page is opened for the first time.
+    /// The listener tasks. There are none until the page is opened for the first time.
     listening: AsyncMutex<JoinSet<()>>,
     /// Each request holds this for reading until it has its answer.
     answering: RwLock<()>,
@@ -160,7 +158,7 @@ struct Inner {
 }
 
 impl Page {
-    /// The page of this home, which nobody can open yet.
+    /// Creates the page of this home. It does not listen yet.
     #[must_use]
     pub fn of(home: &Path, first: FirstVisit, screens: fn() -> Router<Self>) -> Self {
         let lang = Lang::of_environment(|name| std::env::var(name).ok());
@@ -199,10 +197,10 @@ impl Page {
         }
     }
 
-    /// A link to it that is good once, for a minute.
+    /// Starts listening, and returns a link that works once within a minute.
     ///
     /// # Errors
-    /// The failure to show: no port is free.
+    /// No port is free.
     pub async fn link(&self) -> Result<String, Failure> {
         self.listen()
             .await
@@ -218,7 +216,7 @@ impl Page {
         }
     }
 
-    /// Drops everything of the person that the page keeps in memory. The node calls it when it is locked.
+    /// Drops all personal data that the page keeps in memory. The node calls it when it is locked.
     pub async fn forget(&self) {
         locked(&self.0.kept).clear();
         self.0.auth.forget_said();
@@ -231,7 +229,7 @@ impl Page {
         drop(self.0.answering.write().await);
     }
 
-    /// Takes no more callers.
+    /// Stops listening.
     pub async fn close(&self) {
         self.0.listening.lock().await.shutdown().await;
     }
@@ -252,7 +250,7 @@ impl Page {
         &self.0.first
     }
 
-    /// What a screen keeps in memory until the node is locked, found by its type.
+    /// Returns a screen's in-memory state, which is looked up by its type and lasts until the node is locked.
     pub(crate) fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
         Arc::clone(locked(&self.0.kept).get_or_insert_default::<Arc<T>>())
     }
@@ -274,7 +272,6 @@ impl Page {
         }
     }
 
-    /// A copy of everything was saved now.
     pub(crate) fn copied(&self) {
         self.place().copied = Some(allod_formats::time_text::rfc3339(allod_formats::time_text::now()));
         self.settle();
@@ -286,7 +283,8 @@ impl Page {
         self.place().keyring
     }
 
-    /// Puts the passphrase into the keyring, or with `None` takes it out. Returns whether the keyring did so; it is not used otherwise.
+    /// Stores the passphrase in the keyring, or removes it if given `None`. Returns whether that succeeded. After a
+    /// failure the keyring is not used.
     pub async fn set_keyring(&self, passphrase: Option<Zeroizing<String>>) -> bool {
         let (home, wanted) = (self.0.home.clone(), passphrase.is_some());
         let done = spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
@@ -297,7 +295,7 @@ impl Page {
         done
     }
 
-    /// Returns whether the node is open now.
+    /// Unlocks the node with the keyring's passphrase, if the person chose that. Returns whether it succeeded.
     pub(crate) async fn open_by_keyring(&self) -> bool {
         let (home, chosen) = (self.0.home.clone(), self.uses_keyring());
         let Ok(Some(passphrase)) = spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await else {
@@ -340,7 +338,8 @@ impl Page {
     }
 }
 
-/// Both addresses that `localhost` means, on one port. A browser may try either first, and whoever had the other one would get our cookie.
+/// Binds both addresses of `localhost` on one port. A browser may try either first, and whoever had the other one would
+/// get our cookie.
 async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
     const TRIES: usize = 16;
     let mut taken = io::ErrorKind::AddrInUse.into();
@@ -407,7 +406,7 @@ pub(crate) fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
     Mutex::lock(state).unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Random letters, as many as 160 bits take.
+/// Returns 160 random bits in lowercase Base32.
 pub(crate) fn letters() -> String {
     let mut bytes = [0; 20];
     allod_platform::rng().fill_bytes(&mut bytes);

@@ -1,4 +1,4 @@
-//! The program: from what was typed to an exit code.
+//! Parses the command line, runs the command, and returns the exit code.
 
 mod help;
 mod usage;
@@ -6,8 +6,7 @@ mod usage;
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
 
 use allod_platform::{
-    sandbox,
-    sandbox::Job,
+    sandbox::{self, Job},
     signals::{Farewell, Signals, StopSignal},
 };
 use allod_protocol::model::refusal::Code;
@@ -15,23 +14,26 @@ use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
 
 use crate::{
     cli::{
-        Session, asking,
-        asking::passphrase_question,
+        Session,
+        asking::{self, passphrase_question},
         error::{CliError, Done},
         give_up,
         screen::{Form, Screen},
     },
     client::Client,
-    demo, features,
+    demo,
     features::{
-        asks, backup, node,
-        node::commands::{RunArgs, older_than},
+        self, asks, backup,
+        node::{
+            self,
+            commands::{RunArgs, older_than},
+        },
     },
     messages::{Facts, Lang, Messages},
     run::RunOptions,
 };
 
-/// All that parses a stranger's file.
+/// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 5] = [
     &allod_formats::import::confined::RECORDS,
     &allod_formats::import::opening::OPEN,
@@ -75,7 +77,7 @@ enum CliCommand {
     Man(help::Man),
 }
 
-/// The program.
+/// Runs the program with the process's arguments.
 #[must_use]
 pub fn main() -> ExitCode {
     if let [verb, job] = &std::env::args_os().skip(1).collect::<Vec<_>>()[..]
@@ -92,7 +94,7 @@ pub fn main() -> ExitCode {
     }
     let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
     let lang = usage::names_lang(&typed).unwrap_or_else(|| Lang::of_environment(|name| std::env::var(name).ok()));
-    // The fault is printed once, in the form that was asked for, by what catches it.
+    // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
     let outcome = std::panic::catch_unwind(|| start(typed, form, lang)).unwrap_or_else(|fault| {
         Err(CliError::failed(Code::Failed, "cli-fault", Facts::none().text("why", words(&fault))))
@@ -111,7 +113,7 @@ fn words(fault: &Box<dyn std::any::Any + Send>) -> String {
     text.or_else(|| fault.downcast_ref::<&str>().map(|text| (*text).to_owned())).unwrap_or_default()
 }
 
-/// Two lines, or one JSON object, on stderr.
+/// Prints an error on stderr, as two lines or as one JSON object.
 fn print_ending(ending: &CliError, form: Form, lang: Lang) {
     let mut err = std::io::stderr().lock();
     // Nothing is left to tell anyone if stderr is closed.
@@ -129,7 +131,6 @@ fn print_ending(ending: &CliError, form: Form, lang: Lang) {
     };
 }
 
-/// Reads what was typed, and does it.
 fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     let mut command = if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
     let parsed = command
@@ -234,9 +235,8 @@ fn home(global: &Global) -> Done<PathBuf> {
     allod_platform::home::usual().ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))
 }
 
-/// What the daemon needs to know.
 fn run_options(session: &Session, args: RunArgs) -> RunOptions {
-    // From here on a fault is for the log, with its place.
+    // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
     if let Some(file) = &args.passphrase_file {
         asking::warn_of_open_file(&session.screen, file);
@@ -255,12 +255,12 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     }
 }
 
-/// Tells the person beside the log, which is in English and names nobody.
+/// Prints the warning about an older copy for the person, since the log is in English and names nobody.
 fn warn_in(lang: Lang) -> crate::run::Warn {
     Box::new(move |peers| {
         let messages = Messages::of(lang);
         let (what, attempt) = messages.two_lines("doctor-peers-older", &older_than(peers));
-        // Nobody may be reading.
+        // Stderr may be closed.
         let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.word("label-try"));
     })
 }

@@ -1,8 +1,9 @@
-//! Starting and ending a node: one home, one engine, one network, one control socket.
+//! Starts and stops a node with its home, engine, network and control socket.
 //!
-//! [`run`] hardens the process, reads the settings, locks the home, opens the vault and the store, starts the network and the engine's
-//! thread, and binds the socket. It then reports readiness on stdout and to systemd. On shutdown the engine finishes its batch, the store
-//! and the connections are closed, callers get their last answers, and the socket is removed.
+//! [`run`] hardens the process, reads the settings, locks the home, opens the vault and the store, starts the network
+//! and the engine's thread, and binds the socket. It then reports readiness on stdout and to systemd. On shutdown the
+//! engine finishes its batch, the store and the connections are closed, callers get their last answers, and the socket
+//! is removed.
 
 mod notice;
 use std::{
@@ -18,8 +19,7 @@ use allod_core::{
         LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
         background::Background,
         bridge::{Bridge, Listening},
-        clock,
-        clock::Clock,
+        clock::{self, Clock},
         disk_reserve::Reserve,
         disk_space::{DiskWatch, Space},
         driver::{Driver, ThreadExit},
@@ -57,8 +57,10 @@ use tokio::{
 };
 
 use crate::{
-    api,
-    api::server::{Pace, Socket},
+    api::{
+        self,
+        server::{Pace, Socket},
+    },
     messages::{Lang, Messages},
     page::{FirstVisit, Page},
     screens,
@@ -67,7 +69,7 @@ use crate::{
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
 
-/// A start writes sled's snapshot, which is smaller than one part in this many of the store. Count.
+/// A start writes sled's snapshot, which is smaller than the store's size divided by this.
 const SNAPSHOT_SHARE: u64 = 64;
 
 /// How the daemon is started.
@@ -93,7 +95,7 @@ pub struct RunOptions {
 /// A callback that receives the names of peers.
 pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
 
-/// A node that runs.
+/// A running node.
 pub struct Daemon {
     node: Arc<Node>,
     pub(crate) page: Page,
@@ -115,9 +117,9 @@ pub struct Parts {
     pub passphrase: Ways,
     /// Whether it starts without its keys.
     pub locked: bool,
-    /// The page, if somebody is on it already.
+    /// The page, if it is already open for a first visit.
     pub page: Option<Page>,
-    /// Resident memory over which the network makes and takes no connection.
+    /// While resident memory exceeds this, the network makes and accepts no connection.
     pub memory_max_bytes: usize,
     pub make_opener: Box<dyn FnOnce(&Settings) -> MakeOpener + Send>,
 }
@@ -267,7 +269,7 @@ impl Daemon {
         let ended = ended.inspect_err(logged);
         service::report_stopping();
         if ended.is_err() {
-            // Whoever was changing something on the page is told what became of it.
+            // Let the page's pending requests get their answers.
             let _ = timeout(GOODBYE, self.page.answered()).await;
         }
         self.page.close().await;
@@ -312,7 +314,8 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     let in_window = io::stdout().is_terminal() && !json;
     let telling =
         in_window.then(|| tokio::spawn(notice::tell(daemon.node().event_buffer(), Messages::of(lang), locked)));
-    // `open` and the service start a node locked; one that a program runs for its JSON stays silent.
+    // Notify on the desktop if `open` or the service started the node, which they do locked. A node that a program runs
+    // with `--json` stays silent.
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_bus();
     let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
@@ -398,14 +401,15 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
     }
 }
 
-/// A store, and the vault where there was a key for it.
+/// The open store, and the vault if a key was given.
 struct Opened {
     vault: Option<Vault>,
     store: Box<dyn Store>,
     store_is_new: bool,
 }
 
-/// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead of recreated.
+/// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead
+/// of recreated.
 fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
     let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
     if let Some(found) = allod_store::kept_by_other(engine, &store_dir) {
@@ -455,12 +459,11 @@ fn end_failure(ended: ThreadExit) -> Failure {
     }
 }
 
-/// The network configuration for these settings.
 fn network_config(settings: &Settings, listen: Vec<String>, memory_max_bytes: usize) -> NetworkConfig {
     NetworkConfig { listen, carry_for_others: settings.carries(), memory_max_bytes, ..NetworkConfig::default() }
 }
 
-/// Starts the network on the addresses, with ports that were remembered, and remembers those that were chosen.
+/// Starts the network on the remembered ports, and saves any that were newly chosen.
 fn start_network(
     background: &Handle,
     dir: &Path,

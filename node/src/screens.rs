@@ -1,4 +1,6 @@
-//! The screens that show several nouns together, and the router of the whole page. A screen of one noun is in its folder.
+//! The screens that combine several features, and the router of the whole page.
+//!
+//! A screen of a single feature is in that feature's folder.
 
 mod bring;
 mod companies;

@@ -1,6 +1,6 @@
-//! Dates, numbers, yes and no as a person types them: in the order and with the signs of the person's language, as screens show them.
+//! Parses dates, numbers, yes and no as people type them in their language.
 //!
-//! Ambiguous input is refused: an English `3/4/2026` is a day in March for some and in April for others.
+//! Ambiguous input is refused. An English `3/4/2026` is a day in March for some and in April for others.
 
 use allod_protocol::model::value::{Type, Value};
 
@@ -34,7 +34,7 @@ fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
     if is(yes) { Some("true") } else { is(no).then_some("false") }
 }
 
-/// `31/12/2026`, also with points or hyphens.
+/// Converts `31/12/2026`, also with points or hyphens.
 fn day_first(text: &str) -> Option<String> {
     let parts: Vec<&str> = text.split(['/', '.', '-']).collect();
     let [day, month, year] = parts[..] else { return None };
@@ -44,7 +44,7 @@ fn day_first(text: &str) -> Option<String> {
         .then(|| format!("{year}-{month:0>2}-{day:0>2}"))
 }
 
-/// `1 234,50` or `1,234.50`: digits are grouped by threes, or not at all.
+/// Converts `1 234,50` or `1,234.50`. Digits must be grouped by threes, or not at all.
 fn number(text: &str, lang: Lang) -> Option<String> {
     let (apart, point): (&[char], char) = match lang {
         Lang::English => (&[','], '.'),

@@ -1,13 +1,16 @@
-//! The engine: it takes events, and returns writes and effects.
+//! The protocol engine, a state machine that turns events into writes and effects.
 //!
 //! ```text
 //! Event -> handle(event, now, rng, &view) -> Step { writes, effects } -> commit -> effects
 //! ```
-//! It never sends and never waits: the driver commits a step's writes and performs its effects after that. A message that depends on a log
-//! is named by an effect and put together by [`Engine::message_bytes`] when it is sent. In memory it keeps live sessions, handshakes and
-//! answers that wait; nothing here grows with records, entries or relationships but the tags of hints.
 //!
-//! This type routes. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
+//! The engine never sends and never waits. The driver commits a step's writes and then performs its effects. An effect
+//! only names a message that depends on a log, and [`Engine::message_bytes`] builds it when it is sent.
+//!
+//! The engine keeps live sessions, handshakes and pending answers in memory. Apart from the tags of hints, that state
+//! does not grow with the number of records, entries or relationships.
+//!
+//! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
 
 mod blame;
 mod command;
@@ -67,7 +70,11 @@ use crate::{
         pairing::{Pairings, erase_unconfirmed},
         relationship::{PeerRef, Relationship},
     },
-    sharing::{reading::ReadCache, reassign, usage, usage::Uses},
+    sharing::{
+        reading::ReadCache,
+        reassign,
+        usage::{self, Uses},
+    },
     step::{
         command::{NodeKind, PeerState},
         effect::{Channel, Effect, Message},
@@ -80,7 +87,7 @@ use crate::{
     wire::hint::MAILBOXES,
 };
 
-/// What a step writes, and what is done once that is durable.
+/// The result of a step. The driver performs the effects once the writes are durable.
 #[derive(Debug, Default)]
 pub struct Step {
     pub writes: Batch,
@@ -97,7 +104,7 @@ impl Step {
     }
 }
 
-/// What the person set for this node.
+/// The user's settings for this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     pub name: String,
@@ -112,7 +119,7 @@ pub struct Engine {
     live: Live,
 }
 
-/// What is only in memory.
+/// The engine's state that is not stored.
 struct Live {
     settings: Settings,
     sessions: Sessions,
@@ -126,32 +133,32 @@ struct Live {
     uses: Uses,
     hints: Hints,
     probes: Probes,
-    /// By the errand of the dial, and then by that of the hello.
+    /// Keyed by the outbound id of the dial, and later by that of the hello.
     searches: BTreeMap<OutboundId, Search>,
     listening: Vec<String>,
-    /// When peers are told where we listen, if that changed.
+    /// When to tell peers about a change of our listening addresses.
     settles_at: Option<Duration>,
     links: BTreeSet<Link>,
     /// The links that we opened, and the peers that we greeted over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
-    /// Errands that end a pairing, and their links.
+    /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
     next_outbound_id: u64,
-    /// The network has said where we listen.
+    /// Whether the network has reported our listening addresses.
     is_network_up: bool,
     /// There may be jobs in the store.
     jobs: bool,
-    /// The job that had a step last.
+    /// The job that ran most recently.
     last_job: Option<Key>,
     hints_stale: bool,
-    /// The cursor of the search for peers that know an outdated address of ours; none if it is done.
+    /// The cursor of the search for peers that know an outdated address of ours. `None` once the search is done.
     looked_through: Option<RelationshipId>,
     rotation: Rotation,
-    /// The disk is nearly full, and the rest is reserved for our own side.
+    /// The disk is nearly full, so the remaining space is reserved for our own writes.
     is_short_of_room: bool,
-    /// What the entries of all peers have written since then.
+    /// The bytes that all peers' entries have written since the disk became nearly full.
     quotas_used_bytes: u64,
-    /// The disk is full, and what is held in reserve is for taking back.
+    /// The disk is full, and the reserve is kept for revocations.
     is_disk_full: bool,
     /// The next stored deadline.
     ends_at: Option<Timestamp>,
@@ -161,8 +168,8 @@ struct Live {
     next_rekey: Duration,
 }
 
-/// Where the rotation of a bucket's key stands. The vault file is replaced before a row is sealed under the new key, and the old key goes
-/// only after the last row was.
+/// The state of a bucket key's rotation. The vault file is replaced before any row is sealed under the new key, and the
+/// old key is removed only after the last row has been resealed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Rotation {
     Idle,
@@ -220,10 +227,10 @@ impl Engine {
         Ok((engine, step))
     }
 
-    /// Takes in one event.
+    /// Handles one event. A refusal or a misbehaving peer yields a step without writes.
     ///
     /// # Errors
-    /// [`StoreFault`]: the process says so and stops.
+    /// [`StoreFault`] if the store fails or is damaged. The driver must report it and stop.
     pub fn handle(
         &mut self,
         event: Event,
@@ -259,7 +266,7 @@ impl Engine {
         }
     }
 
-    /// The bytes of a message that goes out now; none if there is nothing to say any more.
+    /// Builds the bytes of a message that is about to be sent. `None` if there is no longer anything to send.
     pub fn message_bytes(
         &mut self,
         message: Message,
@@ -279,7 +286,8 @@ impl Engine {
         }
     }
 
-    /// How long the engine can sleep if nothing comes in.
+    /// How long the driver may wait for other events before it sends [`Event::Tick`]. `None` means that no tick is
+    /// needed.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
         if self.live.rotation == Rotation::Replacing {
@@ -288,23 +296,23 @@ impl Engine {
         self.live.next_timer(now)
     }
 
-    /// How many keys of what is lent to us are kept unwrapped, ready for the next read.
+    /// How many keys of held grants are in the read cache.
     #[must_use]
     pub fn cached_keys(&self) -> usize {
         self.live.cache.keys()
     }
 
-    /// The vault file as it should stand on the disk.
+    /// The current contents of the vault file, for the driver to write to disk.
     pub fn vault_bytes(&self, rng: &mut dyn CryptoRng) -> allod_crypto::Zeroizing<Vec<u8>> {
         self.vault.to_bytes(rng)
     }
 
-    /// The vault, for what the daemon does to it while no step is under way: a new passphrase.
+    /// The vault, so that the daemon can change its passphrase between steps.
     pub fn vault_mut(&mut self) -> &mut Vault {
         &mut self.vault
     }
 
-    /// Begins or ends the rotation of a bucket, where it is time for that. These steps write nothing and stand alone.
+    /// Begins or ends the rotation of a bucket's key if that is due. Such a step writes nothing and does no other work.
     fn rotate(
         &mut self,
         event: &Event,
@@ -465,7 +473,8 @@ impl Live {
         Ok(())
     }
 
-    /// Subscribes to all mailboxes or to none, since any other set would identify this node. A person dials every peer anyway and needs none.
+    /// Subscribes to all mailboxes or to none, since any other set would identify this node. A person dials every peer
+    /// anyway and needs none.
     fn subscribe(&mut self, tx: &mut Tx<'_>) {
         let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Vendor;
         if !std::mem::replace(&mut self.is_network_up, true) && needs_hints {
@@ -478,14 +487,14 @@ impl Live {
             self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
             self.unreached(tx, id)?;
             self.release_reads_of(tx, id)?;
-        } else if let Some(id) = self.pairings.take_errand(outbound_id) {
+        } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
             self.pairings.unanswered(tx, id);
         }
         Ok(())
     }
 
     fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> Result<(), StepError> {
-        // A machine that slept may be hours past its tags.
+        // After a system sleep, the hint tags may be hours out of date.
         self.hints_stale = self.hints.refresh(tx)?;
         let Some(id) = self.hints.heard(tx, bytes)? else { return Ok(()) };
         match self.sessions.of(id).and_then(|session| self.sessions.get_mut(session)) {
@@ -498,7 +507,7 @@ impl Live {
         Ok(())
     }
 
-    /// Ends a step: sends new entries to connected peers, and dials and hints at the others.
+    /// Ends a step. It sends new entries to connected peers, and dials the others and publishes hints for them.
     fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.read_notes(tx)?;
         for id in tx.take_erased() {
@@ -536,7 +545,8 @@ impl Live {
         for (session, peer, link) in self.sessions.take_wanted() {
             let lends_for_a_time = self.sessions.get_mut(session).is_some_and(|session| session.renew_every.is_some());
             if lends_for_a_time && let Some(relationship) = Relationship::find(tx, peer)? {
-                // The head that leaves now lengthens its lease, also if a crash keeps us from hearing that it arrived.
+                // The head that we send now extends the peer's lease, even if a crash keeps us from learning that it
+                // arrived.
                 crate::peer::log::heard(tx, &relationship)?;
             }
             let outbound_id = self.outbound_id();

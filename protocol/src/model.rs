@@ -1,4 +1,4 @@
-//! The values that all other layers use: ids, paths, values, times, purposes, limits and refusals.
+//! Basic types that all other layers use: ids, paths, values, times, purposes, limits and refusals.
 
 pub mod address;
 pub mod codec;

@@ -1,7 +1,7 @@
-//! Our own records: written, read, listed, remembered, removed.
+//! Reads, lists and writes our own records and their history.
 //!
-//! A record is one row with its present fields; each superseded version is a row of its own; values too long for a row stand apart. A
-//! version number is given once per record, also if the record is removed and made again.
+//! A record is one row with its current fields. Each superseded version and each long value has a row of its own. A
+//! version number is never reused within a record, even if the record is removed and created again.
 
 pub(crate) mod import_digests;
 pub(crate) mod writing;
@@ -23,10 +23,7 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    peer::{
-        about,
-        about::{AmongRow, is_companys},
-    },
+    peer::about::{self, AmongRow, is_companys},
     step::{
         command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
         store::StoreFault,
@@ -35,10 +32,10 @@ use crate::{
     },
 };
 
-/// An id never changes: one version for as long as the record stands.
+/// The version of the built-in field `id`, which never changes.
 pub const ID_VERSION: u64 = 1;
 
-/// What a person typed.
+/// The source of values that a person typed.
 pub const SOURCE_TYPED: &str = "typed";
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,7 +116,8 @@ fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, StepError> {
     Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?)
 }
 
-/// Notes that a record stops being about a peer. Its versions up to here were about that peer, except those just `written`.
+/// Notes that a record stops being about a peer. Its versions up to here were about that peer, except those just
+/// `written`.
 pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Written]) -> Result<(), StoreFault> {
     let Some(row) = row_of(tx, record)? else { return Ok(()) };
     let new = written.iter().filter(|one| !one.unchanged && one.path.record == *record);
@@ -145,7 +143,7 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Va
     }
 }
 
-/// A field's present value, if there is one. The built-in field `id` holds the record's id, at the version of the record's first field.
+/// A field's current value, if there is one. The built-in field `id` holds the record's id, at [`ID_VERSION`].
 pub fn present(tx: &Tx<'_>, path: &FieldPath) -> Result<Option<Present>, StoreFault> {
     let Some(row) = row_of(tx, &path.record)? else { return Ok(None) };
     present_in(tx, &row, &path.field)
@@ -266,7 +264,7 @@ fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>,
     Ok(found)
 }
 
-/// Records of a kind, after this one. Which of them a `*` covers for a peer is said by [`covered`].
+/// Up to `limit` records of a kind, after this one. [`covered`] selects those that a `*` covers for a peer.
 pub(crate) fn chunk(
     tx: &Tx<'_>,
     kind: &Kind,
@@ -279,8 +277,8 @@ pub(crate) fn chunk(
     Ok(rows)
 }
 
-/// Up to `most` values of each of these columns, from the records that a `*` covers for a peer. One scan serves all columns, since a peer
-/// chooses how many it asks for.
+/// Up to `most` values of each of these columns, from the records that a `*` covers for a peer. One scan serves all
+/// columns, since a peer chooses how many it asks for.
 pub fn columns(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -393,7 +391,7 @@ pub fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
     }
 }
 
-/// The records of a kind that a `*` covers for a peer, after this one. Where no peer is named it is what anybody may have.
+/// The records of a kind that a `*` covers for a peer, after this one. Without a peer, those that anybody may have.
 pub(crate) fn covered(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,

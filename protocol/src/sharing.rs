@@ -1,4 +1,4 @@
-//! Lending: requests, grants, the delivery of values, reading them, and the revocation that ends it.
+//! Lending: asks, grants, delivery and reading of values, and revocation (docs/PROTOCOL.md §10).
 
 pub mod agent;
 pub mod agreement;

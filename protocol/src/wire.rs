@@ -1,4 +1,4 @@
-//! What travels: the byte layouts of `docs/PROTOCOL.md`, and nothing that acts on them.
+//! The wire formats of `docs/PROTOCOL.md`, without the logic that acts on them.
 
 pub mod body;
 pub mod doubt;

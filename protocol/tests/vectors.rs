@@ -1,8 +1,9 @@
-//! Holds the code to the published vectors in `vectors/`, which another implementation can be held to as well.
+//! Checks the code against the published vectors in `vectors/`, which other implementations can use too.
 //!
-//! Each module makes its vectors afresh from fixed dice and compares them with its file; with `ALLOD_WRITE_VECTORS=1` it writes the file
-//! instead. A difference means that two nodes of two versions do not understand each other: change a layout's version, never a vector. The
-//! broken ones go through the code that a message of another node goes through, and the file names what that code answers.
+//! Each module rebuilds its vectors from a fixed random source and compares them with its file, or writes the file if
+//! `ALLOD_WRITE_VECTORS=1`. A difference means that two versions would not understand each other, so change a layout's
+//! version and never a vector. Invalid vectors go through the code that receives a peer's messages, and the file
+//! records its verdict.
 //!
 //! `tests/vectors/check.py` computes all of it again from `docs/PROTOCOL.md` alone.
 
@@ -47,7 +48,7 @@ use rand_core::{TryCryptoRng, TryRng, utils};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-/// Dice that hand out given bytes and end, or go on with SHA256(seed ‖ n).
+/// A random source that yields given bytes and then ends, or continues with SHA256(seed ‖ n).
 pub struct TestRng {
     bytes: Vec<u8>,
     seed: Option<u8>,
@@ -94,7 +95,7 @@ impl TryRng for TestRng {
 
 impl TryCryptoRng for TestRng {}
 
-/// A generator that is stuck: whatever is drawn from it is the same byte again and again, in whatever order it is drawn.
+/// A stuck random source that always yields the same byte, so that the order of draws does not matter.
 pub struct Stuck(pub u8);
 
 impl TryRng for Stuck {

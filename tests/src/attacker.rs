@@ -1,13 +1,13 @@
-//! Somebody who got hold of everything that a node ever had, and tries every key on every sealed thing.
+//! An attacker who has everything that a node ever had, and tries every key on every ciphertext.
 //!
 //! ```text
 //! Loot { rows, vaults, frames, draws, keys } -> plunder -> Spoils { plaintexts, cells, keys }
 //! ```
-//! It knows the layouts of rows, entries and cells and the primitives of `allod-crypto`, and asks nobody whether it may: no engine, no
-//! door, no holding, no clock. What it opens, anybody with the same bytes opens; what it can't open is what the keys protect.
+//! It knows the layouts of rows, entries and cells and the primitives of `allod-crypto`, and uses none of the engine's
+//! access or time checks. So what it cannot open is protected by the keys alone.
 //!
-//! It is stronger than a thief: it has each row that was ever written, not just those that a disk happens to keep; each random number that
-//! the node ever drew, and so the keys of all its sessions; and it knows where each sealed thing belongs.
+//! It is stronger than a thief. It has every row that was ever written, and every random number that the node drew,
+//! which gives it all session keys. It also knows the associated data of each ciphertext.
 
 mod carving;
 mod entries;
@@ -55,9 +55,9 @@ pub struct Loot {
 /// Which bytes are taken for keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Search {
-    /// What stands where keys stand.
+    /// Only the bytes at the known positions of keys.
     Keys,
-    /// Each 32 bytes in a row of anything that was opened.
+    /// Every 32-byte window of anything that was opened.
     Everything,
 }
 
@@ -88,7 +88,7 @@ fn padding(record: Option<Pseudonym>) -> Padding {
     if record.is_some() { Padding::None } else { Padding::Padme }
 }
 
-/// The keys that a key may stand for: itself, and under a column that of the record.
+/// The candidate keys for a cell: the key itself, and under a column the record key derived from it.
 fn cell_keys(key: &SecretKey, record: Option<Pseudonym>) -> Vec<SecretKey> {
     let of_record = record.map(|record| key.derive_parts(&[b"allod/record-key/1", record.as_bytes()]));
     of_record.into_iter().chain([key.duplicate()]).collect()
@@ -103,7 +103,7 @@ pub struct Spoils {
     pub cells: BTreeSet<(SealedCell, Vec<u8>)>,
     /// All sealed values that were found, opened or not.
     pub sealed: BTreeSet<SealedCell>,
-    /// Where values belonged that entries tell of, whether or not they were found: record and AAD.
+    /// The record and AAD of each value that entries mention, whether or not it was found.
     expected: BTreeSet<(Option<Pseudonym>, Vec<u8>)>,
     /// All that was taken for a key of a value.
     pub keys: BTreeSet<[u8; 32]>,
@@ -111,7 +111,7 @@ pub struct Spoils {
     pub key_rows: usize,
     /// Sessions whose keys could be worked out.
     pub sessions: usize,
-    /// What was told to this side in them.
+    /// The messages that this side received in them.
     pub syncs: Vec<Sync>,
     /// How often a key was tried on a value.
     pub tries: u64,
@@ -124,7 +124,7 @@ impl Spoils {
         self.plaintexts.iter().any(|plain| holds(plain, text.as_bytes()))
     }
 
-    /// How many sealed values were found. Where the attacker can't tell who lent, one counts as one all the same.
+    /// How many distinct sealed values were found, even where the lender is unknown.
     #[must_use]
     pub fn sealed_values(&self) -> usize {
         self.sealed.iter().map(|cell| &cell.sealed).collect::<BTreeSet<_>>().len()
@@ -137,13 +137,13 @@ impl Spoils {
     }
 }
 
-/// Whether bytes stand in others.
+/// Whether `plain` contains `wanted`.
 #[must_use]
 pub fn holds(plain: &[u8], wanted: &[u8]) -> bool {
     plain.windows(wanted.len()).any(|window| window == wanted)
 }
 
-/// A place that cells of a grant belong to, but for what the cell's own reference says.
+/// The part of a cell's AAD that comes from its grant.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct GrantPlace {
     relationship: Hash,
@@ -321,7 +321,7 @@ fn held_cells(loot: &Loot, relationships: &[Relationship], places: &BTreeSet<Gra
     found
 }
 
-/// Each 32 bytes in a row.
+/// Every 32-byte window.
 fn windows(bytes: &[u8]) -> impl Iterator<Item = [u8; 32]> {
     bytes.windows(32).map(|window| window.try_into().expect("a window of 32 bytes"))
 }

@@ -1,8 +1,9 @@
-//! The benchmark: how fast the parts that people wait for are, as ratios that another machine can repeat.
+//! The benchmark, which reports the speed of what people wait for as ratios that another machine can reproduce.
 //!
-//! W1 reading what is lent, W2 a change until the other side has it, W3 taking back, W5 import, W6 memory at rest, W7 start, W8 lending
-//! a column, W9 bytes on the wire and on the disk, W10 the binary. All of it below the control API, through the engine, the store and the
-//! order of steps that the daemon has. Each workload prints what its figure and its floor hold.
+//! The workloads are W1 reading a lent value, W2 delivering a change, W3 revoking, W5 import, W6 idle memory, W7 start,
+//! W8 lending a column, W9 bytes on the wire and on disk, and W10 the binary's size. The timed ones run below the
+//! control API, through the daemon's engine and store, in its order of steps. Each prints its figure and its floor
+//! ([`measure`]).
 
 pub mod bank;
 pub mod binary;
@@ -31,7 +32,8 @@ pub const ENGINES: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 /// A workload's name, and what runs it.
 type Workload = (&'static str, fn());
 
-/// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a slow disk.
+/// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a
+/// slow disk.
 const WORKLOADS: [Workload; 12] = [
     ("W9", bytes::run),
     ("W10", binary::run),
@@ -50,7 +52,7 @@ const WORKLOADS: [Workload; 12] = [
 /// Runs the named workloads, or all.
 ///
 /// # Errors
-/// The first name that is none.
+/// The first unknown name.
 pub fn run(names: &[String]) -> Result<(), String> {
     if let Some(stranger) = names.iter().find(|name| !WORKLOADS.iter().any(|(known, _)| known == name)) {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
@@ -65,7 +67,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
     Ok(())
 }
 
-/// A row that floors write: in a table that the protocol does not have.
+/// The key of a row that floors write, in a table that the protocol does not use.
 pub fn floor_key(number: u64) -> Vec<u8> {
     [b"~".as_slice(), &number.to_be_bytes(), &[0; 8]].concat()
 }

@@ -1,8 +1,8 @@
-//! What fuzzers call, and what their inputs are replayed through.
+//! The fuzz targets.
 //!
-//! Each target takes any bytes and holds up one promise: no panic, and what is read means exactly the bytes that it was read from. The
-//! fuzzers are a workspace of their own (`tests/fuzz`), since they need a nightly toolchain; here the same functions run as an ordinary test
-//! over the corpora that are kept (`scenarios::corpus`). `docs/FUZZING.md` has the commands and the numbers.
+//! Each takes any bytes, must not panic, and checks that what it decodes encodes to the same bytes. The fuzzers are a
+//! separate workspace (`tests/fuzz`), since they need a nightly toolchain. An ordinary test replays the saved corpora
+//! through the same functions. `docs/FUZZING.md` has the commands and the numbers.
 
 pub mod engines;
 pub mod files;

@@ -1,9 +1,13 @@
-//! The whole system from outside.
+//! Harnesses that test and measure the whole system from outside.
 //!
-//! [`allod_sim::world::World`] runs whole worlds of nodes: the engine of the daemon with clocks, random source, disks and a network that one seed fixes.
-//! [`story`] says in whole sentences what people do in them. [`process`] types commands at the real binary and reads what it says;
-//! [`real`] puts it under faults; [`mod@bench`] measures it. [`attacker`] opens what it can of what fell into its hands, and [`fuzz`] is what
-//! fuzzers call.
+//! - [`process`] runs commands of the real binary, and drives its control socket and a browser.
+//! - [`real`] injects faults into real nodes: kills, power cuts, full disks, damage, wrong clocks and attacks.
+//! - [`attacker`] decrypts all that it can of a stolen home or of recorded traffic.
+//! - [`fuzz`] has the fuzz targets, which ordinary tests also replay.
+//! - [`planted`] applies the bugs of `tests/planted`, to check that the suites catch them.
+//! - [`mod@bench`] has the benchmark's workloads.
+//!
+//! Tests that need no real process use the simulator, [`allod_sim::World`], instead.
 
 pub mod attacker;
 pub mod bench;

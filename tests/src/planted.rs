@@ -1,5 +1,7 @@
-//! The planted bugs of `tests/planted`. Each says which text it changes and into what, so that it finds its place wherever that text is
-//! moved, however it is laid out there, and whatever the comments beside it say.
+//! Loads and applies the planted bugs of `tests/planted`.
+//!
+//! Each bug names a text and its replacement. Matching ignores files, layout and comments, so a bug still applies after
+//! the code is moved or reformatted.
 
 use std::{
     collections::BTreeMap,
@@ -8,7 +10,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// Where the defences stand.
+/// The directories in which bugs are planted.
 const SOURCES: [&str; 8] = [
     "crypto/src",
     "protocol/src",
@@ -26,7 +28,7 @@ pub struct Planted {
     pub takes_out: String,
     /// The words that follow `cargo test --release`.
     pub suite: Vec<String>,
-    /// What is there, and what stands in its place with the bug.
+    /// Pairs of the original text and its replacement.
     changes: Vec<(String, String)>,
 }
 
@@ -70,10 +72,10 @@ impl Planted {
         })
     }
 
-    /// The files that change with the bug, as they are then.
+    /// The new contents of the files that the bug changes.
     ///
     /// # Errors
-    /// Which text of it is gone, or stands where.
+    /// If a text to replace is missing or ambiguous.
     pub fn put_into(&self, sources: &Sources) -> Result<BTreeMap<PathBuf, String>, String> {
         let mut places = BTreeMap::<&Path, Vec<(Range<usize>, &str)>>::new();
         for (old, new) in &self.changes {

@@ -1,8 +1,8 @@
-//! Real nodes, driven from outside: the release binary, its commands and its control socket, and nothing else.
+//! Drives real nodes from outside, through the release binary's commands and control socket.
 //!
-//! A [`World`] is a directory and a loopback address of its own, so that any number of tests run beside each other. It makes
-//! [`Node`]s; a node runs commands (`does`, `items`, `refused`) and is started, stopped and killed. What goes on beside a command, such
-//! as an invitation that waits, is a [`Running`]. Everything ends with the world.
+//! A [`World`] has its own directory and loopback address, so that tests can run in parallel. It makes [`Node`]s, which
+//! run commands (`does`, `items`, `refused`) and are started, stopped and killed. A background command, such as a
+//! waiting invitation, is a [`Running`]. Everything ends with the world.
 
 use std::{
     path::{Path, PathBuf},
@@ -42,7 +42,8 @@ pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the project")
 }
 
-/// Cargo, as if a person had called it: what it tells the tests that it runs would make it build ring and all that needs it anew.
+/// A cargo command without the variables that cargo sets for tests, which would make it rebuild ring and its
+/// dependents.
 #[must_use]
 pub fn cargo() -> Command {
     const TOLD: [&str; 5] = ["CARGO_MANIFEST_", "CARGO_PKG_", "CARGO_CRATE_", "CARGO_BIN_", "CARGO_PRIMARY_"];
@@ -73,7 +74,7 @@ pub fn binary() -> &'static Path {
     })
 }
 
-/// Whether a program is there; says what is skipped if not.
+/// Whether a program is installed. If not, it prints that the test is skipped.
 #[must_use]
 pub fn has_tool(tool: &str) -> bool {
     let paths = std::env::var_os("PATH").unwrap_or_default();
@@ -84,10 +85,10 @@ pub fn has_tool(tool: &str) -> bool {
     found
 }
 
-/// What `check` finds as soon as it finds something, looked for until the time is over.
+/// Polls `check` until it returns a value.
 ///
 /// # Panics
-/// When it did not happen in that time.
+/// If the time runs out.
 pub fn eventually<T>(what: &str, seconds: u64, mut check: impl FnMut() -> Option<T>) -> T {
     let end = Instant::now() + Duration::from_secs(seconds);
     loop {
@@ -99,10 +100,10 @@ pub fn eventually<T>(what: &str, seconds: u64, mut check: impl FnMut() -> Option
     }
 }
 
-/// Waits until it is so.
+/// Polls `check` until it returns true.
 ///
 /// # Panics
-/// When it did not become so in that time.
+/// If the time runs out.
 pub fn until(what: &str, seconds: u64, mut check: impl FnMut() -> bool) {
     eventually(what, seconds, || check().then_some(()));
 }

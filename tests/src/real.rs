@@ -1,9 +1,9 @@
-//! Faults done on purpose to the real binary: kills, power cuts, full and broken disks, damage, clocks, hostile peers, bad networks.
+//! Fault injection into the real binary: kills, power cuts, bad disks, damage, clocks, hostile peers and bad networks.
 //!
-//! A [`process::Node`] is the release binary in a home of its own, driven through its control socket alone by [`api::Api`]. What it
-//! acknowledges is noted outside it in an [`oracle::Oracle`], which knows after any fault what must still be there, what may be
-//! there, and what must never come back. Each other module does one family of faults, in a short form and in a long one, prints
-//! what it did, and says what it found as [`Findings`]: none is a pass, unless it was noted as [`LeftOut`].
+//! A [`process::Node`] is the release binary in its own home, driven only through its control socket by [`api::Api`].
+//! An [`oracle::Oracle`] records what it acknowledges, and so knows after any fault what must exist, what may exist,
+//! and what must never come back. Each other module runs one family of faults in a short or a long form, and returns
+//! its [`Findings`]. No findings is a pass, unless the family was noted as [`LeftOut`].
 
 pub mod api;
 pub mod clock;
@@ -30,7 +30,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-/// The engines that hold the same tests.
+/// The storage engines that all families run on.
 pub const ENGINES: [&str; 2] = ["sled", "redb"];
 
 /// How much is done.
@@ -71,7 +71,7 @@ pub struct Plan {
     pub left_out: LeftOut,
 }
 
-/// What could not be done here: none of it is a pass.
+/// What could not be run here, which does not count as a pass.
 #[derive(Clone, Debug, Default)]
 pub struct LeftOut(Arc<Mutex<Vec<(Extent, String)>>>);
 
@@ -118,7 +118,7 @@ pub fn is_root() -> bool {
     std::fs::metadata("/proc/self").is_ok_and(|metadata| std::os::unix::fs::MetadataExt::uid(&metadata) == 0)
 }
 
-/// Whether a program is at hand.
+/// Whether a program is installed.
 #[must_use]
 pub fn has_program(name: &str) -> bool {
     let path = std::env::var_os("PATH").unwrap_or_default();

@@ -1,4 +1,4 @@
-//! One test and more for each claim of the design, each of which fails when the defence is taken out (`tests/planted`).
+//! Tests for each security claim of the design, which fail when its defence is removed (`tests/planted`).
 
 mod claims {
     mod binary;

@@ -1,4 +1,4 @@
-//! Every input that a fuzzer kept is read again, in every run of the tests.
+//! Replays every input that the fuzzers saved.
 
 use std::{collections::BTreeSet, fs, path::Path};
 

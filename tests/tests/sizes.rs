@@ -1,5 +1,4 @@
-//! Sizes that do not depend on the machine: bytes on the wire, rows of a revocation, what reading keeps at hand, and what is taken on a
-//! disk that is nearly full.
+//! Tests of machine-independent sizes: bytes on the wire, rows of a revocation, the read cache, and disk quotas.
 
 use std::time::Duration;
 
@@ -150,7 +149,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
 fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     const STRANGER: &str = "somebody else";
     let columns = (0..SELECTORS_MAX).map(|number| column(&format!("contact/*/f{number}"))).collect();
-    // Of each of two peers more than half of what there is room for; then of each more than that.
+    // Each of two peers first lends more than half of the cache's size, and then more than all of it.
     for (wide, kept) in [(200, 1), (300, 0)] {
         let mut pair = change::lent();
         lent(&mut pair, Vec::clone(&columns));
@@ -181,7 +180,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     }
 }
 
-/// A read of the vendor's while nothing is carried.
+/// A read by the vendor while no messages are carried.
 fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let command = command::Get::new(vec![Path::Field(field.clone())], Some(prepared::owner()));
     let (_, event) = pair.vendor.event_of(command);
@@ -224,11 +223,11 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
         world.settle();
     }
     assert_eq!(world.height_of(alice, shop).0, before, "entries of another were taken");
-    // Neither side says it again and again.
+    // Neither side keeps resending.
     let steps = world.steps;
     world.run_for(Duration::from_secs(300));
     assert!(world.steps - steps < 100, "{} steps in five minutes", world.steps - steps);
-    // The own side goes on, and is heard.
+    // Our own side still writes, and its changes arrive.
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
@@ -238,7 +237,7 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
     // What may have been taken back meanwhile is not read for longer than its lease.
     world.run_for(Duration::from_secs(700));
     assert_eq!(world.refused(alice, shop, "offer/1/price"), Code::LeaseOver);
-    // Whoever starts again with such a disk does not take anything either.
+    // A restart on such a disk accepts nothing more either.
     world.stop(alice);
     world.start(alice);
     world.run_for(Duration::from_secs(400));

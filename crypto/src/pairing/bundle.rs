@@ -1,7 +1,7 @@
-//! A bundle: the keys and ids that one side draws for one relationship, and shows to the other side of it.
+//! Bundles, which hold the keys and ids that one side generates for one relationship (docs/PROTOCOL.md §6.1).
 //!
-//! A bundle is fresh for each invitation and each scan, so no two relationships share a key or an id. Parsing refuses any bundle with an
-//! unusable key.
+//! A bundle is fresh for each invitation and each scan, so no two relationships share a key or an id. Parsing refuses
+//! any bundle with an unusable key.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -17,11 +17,12 @@ use crate::{
 #[derive(Clone, PartialEq, Eq)]
 pub struct Bundle {
     pub verify_key: VerifyKey,
+    /// The X25519 public key, which is the static key of Noise handshakes.
     pub agreement: [u8; 32],
     pub xwing_public: [u8; PUBLIC_BYTES],
     /// The id by which the peer names this relationship when it opens a session.
     pub route_id: [u8; 16],
-    /// The log that this side writes.
+    /// The id of the log that this side writes.
     pub log_id: [u8; 16],
 }
 
@@ -47,6 +48,8 @@ impl Bundle {
         parts.concat().try_into().expect("`BYTES` is the sum of these lengths")
     }
 
+    /// Parses the output of [`Bundle::to_bytes`].
+    ///
     /// # Errors
     /// [`BundleError`] if the length or version is wrong, or a key is unusable.
     pub fn from_bytes(bytes: &[u8]) -> Result<Bundle, BundleError> {
@@ -68,6 +71,7 @@ impl Bundle {
         if is_usable { Ok(bundle) } else { Err(BundleError) }
     }
 
+    /// SHA-256 of the encoded bundle, by which an invitation names it.
     pub fn hash(&self) -> [u8; 32] {
         sha256(&[&self.to_bytes()])
     }
@@ -114,7 +118,7 @@ impl BundleSecrets {
         }
     }
 
-    /// To be sealed while an invitation is open.
+    /// The secret bytes, to be sealed at rest while an invitation is open.
     pub fn to_bytes(&self) -> Zeroizing<Vec<u8>> {
         let mut bytes = Zeroizing::new(Vec::with_capacity(BundleSecrets::BYTES));
         for key in [self.signing.to_bytes(), self.agreement.to_bytes(), self.xwing.to_bytes()] {

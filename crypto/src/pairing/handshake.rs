@@ -1,4 +1,4 @@
-//! The pairing handshake: five messages, after which two nodes share a secret and each knows the other's keys.
+//! The five-message handshake that gives two nodes a shared secret and each other's keys (docs/PROTOCOL.md §6.2).
 //!
 //! ```text
 //! 1 S→I  psk,e        SHA256("allod/sas/1" ‖ n_S ‖ bundle_S)
@@ -7,10 +7,13 @@
 //! 4 I→S               X-Wing ciphertext to S, signature, MAC
 //! 5 S→I               signature, MAC
 //! ```
-//! Messages 1 to 3 are Noise XXpsk0. The psk comes from the invitation's secret, and the prologue is the invitation's hash and the
-//! roles. Both sides check that the Noise static key is the bundle's agreement key. 4 and 5 are sealed under the handshake's keys.
+//!
+//! S is the scanner and I the inviter. Messages 1 to 3 are Noise XXpsk0. The psk comes from the invitation's secret,
+//! and the prologue is the invitation's hash and the roles. Both sides check that the Noise static key is the bundle's
+//! agreement key. Messages 4 and 5 are sealed under the handshake's keys.
+//!
 //! - The hash in the QR code binds the inviter's bundle.
-//! - The commitment in 1 keeps a man in the middle from trying shares until both screens agree.
+//! - The commitment in message 1 keeps a man in the middle from trying nonces until both screens agree.
 //! - X-Wing in both directions protects the secret even if X25519 is broken and the QR code was photographed.
 //! - Signature and MAC cover the transcript and the role, which prevents misbinding and reflection.
 //!
@@ -40,7 +43,7 @@ const NONCE_BYTES: usize = 32;
 const SIGNATURE_BYTES: usize = 64;
 const MAC_BYTES: usize = 32;
 
-/// Why the other side was refused. It is logged and scored here, and never told to the other side.
+/// Why a pairing message was refused. The reason stays local and is never sent to the other side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PairingRefused {
     #[error("a message does not fit this handshake: other invitation, other role, changed, or out of turn")]
@@ -87,7 +90,7 @@ impl From<BadXWing> for PairingRefused {
     }
 }
 
-/// Our keys and ids towards the new relationship.
+/// Our keys and ids in the new relationship.
 #[derive(Debug)]
 pub struct RelationshipKeys {
     pub signing: SigningIdentity,
@@ -99,7 +102,7 @@ pub struct RelationshipKeys {
 /// A finished pairing. Nothing may be granted until both people have compared [`Paired::sas`].
 #[derive(Debug)]
 pub struct Paired {
-    /// RS of generation 0.
+    /// The relationship secret of generation 0.
     pub rs: RelationshipSecret,
     pub role: Role,
     pub my: RelationshipKeys,
@@ -110,8 +113,8 @@ pub struct Paired {
     pub transcript: [u8; 32],
 }
 
-/// Whether a first message was made by somebody who holds this invitation. Only such a message is an attempt, and uses the
-/// invitation up; checking takes no key agreement, so that junk costs little.
+/// Whether a first message was made by somebody who holds this invitation. Only such a message counts as an attempt and
+/// uses up the invitation. The check needs no key agreement, so junk is cheap to reject.
 pub fn first_message_is_genuine(invitation: &Invitation, first: &[u8]) -> bool {
     let prologue = prologue(&invitation.hash());
     Handshake::only_to_read(PATTERN, &invitation.psk(), &prologue)
@@ -119,7 +122,7 @@ pub fn first_message_is_genuine(invitation: &Invitation, first: &[u8]) -> bool {
         .is_ok_and(|commitment| commitment.len() == 32)
 }
 
-/// The side that showed the QR, waiting for message 1.
+/// The inviter's state before message 1. The inviter is the side that shows the QR code.
 #[derive(Debug)]
 pub struct Inviter {
     handshake: Handshake,
@@ -130,7 +133,7 @@ pub struct Inviter {
 }
 
 impl Inviter {
-    /// Begins with the secrets whose bundle the invitation names.
+    /// Starts the handshake with the secrets of the bundle that the invitation names.
     ///
     /// # Errors
     /// [`PairingRefused::NotTheInviter`] if it names another bundle.
@@ -150,7 +153,7 @@ impl Inviter {
         Ok(Inviter { handshake, secrets, my_bundle, nonce: fresh_nonce(rng), invitation_hash })
     }
 
-    /// Takes message 1, and answers with message 2. Send it only once the commit that used the invitation up is durable.
+    /// Takes message 1, and returns message 2. Send it only after the invitation is durably marked as used.
     pub fn on_first(mut self, first: &[u8]) -> Result<(InviterAwaitsThird, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(first)?;
         let commitment = payload.as_slice().try_into().map_err(|_| PairingRefused::Malformed)?;
@@ -159,7 +162,7 @@ impl Inviter {
     }
 }
 
-/// The inviter, after it showed its bundle.
+/// The inviter's state after it sent its bundle in message 2.
 #[derive(Debug)]
 pub struct InviterAwaitsThird {
     inviter: Inviter,
@@ -203,7 +206,7 @@ impl InviterAwaitsThird {
     }
 }
 
-/// The inviter, after it proved itself.
+/// The inviter's state after it sent its proof in message 4.
 #[derive(Debug)]
 pub struct InviterAwaitsFifth {
     paired: Paired,
@@ -211,7 +214,7 @@ pub struct InviterAwaitsFifth {
 }
 
 impl InviterAwaitsFifth {
-    /// Takes message 5: the scanner arrived at the same secret, and signed for it.
+    /// Takes message 5, and verifies that the scanner derived the same secret and signed the transcript.
     pub fn on_fifth(self, fifth: &[u8]) -> Result<Paired, PairingRefused> {
         let proof = self.said.open(Role::Scanner, fifth)?;
         check_proof(&proof, Role::Scanner, &self.paired.rs, &self.paired.transcript, &self.paired.their_bundle)?;
@@ -219,15 +222,16 @@ impl InviterAwaitsFifth {
     }
 }
 
-/// The side that read the QR.
+/// The side that scans the QR code.
 #[derive(Debug)]
 pub struct Scanner;
 
 impl Scanner {
-    /// Begins with message 1.
+    /// Starts the handshake, and returns message 1.
     ///
     /// # Errors
-    /// [`PairingRefused::NotGenuine`] cannot come from a parsed invitation and secrets of our own; it is the caller's bug.
+    /// [`PairingRefused::NotGenuine`] if Noise fails. With a parsed invitation and our own secrets, that indicates a
+    /// bug.
     pub fn start(
         invitation: &Invitation,
         secrets: BundleSecrets,
@@ -245,7 +249,7 @@ impl Scanner {
     }
 }
 
-/// The scanner, after it committed to its bundle.
+/// The scanner's state after it committed to its bundle in message 1.
 #[derive(Debug)]
 pub struct ScannerAwaitsSecond {
     handshake: Handshake,
@@ -298,7 +302,7 @@ impl ScannerAwaitsSecond {
     }
 }
 
-/// The scanner, after it showed its bundle.
+/// The scanner's state after it revealed its bundle in message 3.
 #[derive(Debug)]
 pub struct ScannerAwaitsFourth {
     said: Transcript,
@@ -397,7 +401,6 @@ impl Transcript {
 
 opaque_debug!(Transcript);
 
-/// The values that are derived from the transcript.
 struct Outcome {
     rs: RelationshipSecret,
     transcript: [u8; 32],
@@ -405,7 +408,6 @@ struct Outcome {
 }
 
 impl Outcome {
-    /// Signature and MAC of the side with this role.
     fn proof(&self, role: Role, signing: &SigningIdentity) -> [u8; SIGNATURE_BYTES + MAC_BYTES] {
         let said = said_by(&self.transcript, role);
         let mut proof = [0; SIGNATURE_BYTES + MAC_BYTES];
@@ -450,7 +452,7 @@ fn said_by(transcript: &[u8; 32], role: Role) -> [u8; 33] {
     said
 }
 
-/// Their bundle, if its keys can be used, are those of this handshake, and are not ours.
+/// Parses the peer's bundle, and checks that its keys are usable, match this handshake, and are not ours.
 fn their_bundle(
     bytes: &[u8; Bundle::BYTES],
     handshake: &Handshake,

@@ -1,17 +1,20 @@
-//! The invitation: what the inviter's QR holds, and the same as a text.
+//! Encodes and parses invitations, which are shown as a QR code or as text (docs/PROTOCOL.md §5).
 //!
 //! ```text
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
 //! raw     = version:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
 //! way     = address                        in version 1
-//!         | kind:u8 ‖ length:u16 ‖ body    in version 2; the body of kind 1 is an address, and unknown ways are skipped
+//!         | kind:u8 ‖ length:u16 ‖ body    in version 2; kind 1 is an address, and unknown ways are skipped
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
-//! Base32 fits the alphanumeric mode of QR codes and survives shells and messengers. Parsing ignores case and white space. There is no URL
-//! scheme, so camera apps don't open it. The checksum is not a defence. It only detects a truncated or mistyped text.
 //!
-//! The secret serves one attempt. Its holder can try to pair, which the inviter sees, but cannot decrypt anything with it.
+//! A "way" is one way to reach the inviter. Base32 fits the alphanumeric mode of QR codes and survives shells and
+//! messengers. Parsing ignores case and white space. There is no URL scheme, so camera apps don't open it. The checksum
+//! is not a defence. It only detects a truncated or mistyped text.
+//!
+//! The secret serves one attempt. Its holder can try to pair, which the inviter sees, but cannot decrypt anything with
+//! it.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 
@@ -32,13 +35,12 @@ const PREFIX: &str = "ALLOD:";
 const VERSION: u8 = 2;
 /// The kind of way that is an address. Kind 2 is reserved for a market's box.
 const WAY_ADDRESS: u8 = 1;
-/// The most bytes that the longest text holds.
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
 const BEGINS_CHARACTERS: usize = 12;
 
-/// Why a text is not an invitation that can be used.
+/// Why a text is not a usable invitation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvitationError {
     /// `begins` is the start of the text, so that the user can recognise it.
@@ -78,7 +80,7 @@ pub struct DialAddress {
 pub enum Host {
     Ip4(Ipv4Addr),
     Ip6(Ipv6Addr),
-    /// In lower case, without a dot at its end.
+    /// A host name in lower case, without a trailing dot.
     Dns(String),
 }
 
@@ -88,9 +90,9 @@ pub enum Transport {
     Quic,
 }
 
-/// An invitation, which is valid for one attempt within two minutes.
+/// An invitation, which is valid for one attempt until it expires.
 pub struct Invitation {
-    /// The bytes as they were written, with the ways that we don't know: the handshake binds all of them.
+    /// The original bytes, including unknown ways, because the handshake binds all of them.
     raw: Zeroizing<Vec<u8>>,
     secret: SecretKey,
     bundle_hash: [u8; 32],
@@ -99,11 +101,13 @@ pub struct Invitation {
 }
 
 impl Invitation {
-    /// Makes an invitation, in version 1 wherever that holds it, since older programs refuse version 2. They can't dial
-    /// names, so an invitation with nothing else is of version 2, and they tell their person why it fails.
+    /// Creates an invitation with a fresh secret.
+    ///
+    /// It uses version 1 where possible, since older programs refuse version 2. They can't dial host names, so an
+    /// invitation with only names uses version 2, which makes them tell their user why it fails.
     ///
     /// # Errors
-    /// [`AddressError`] if an address can't be written, or there are too many.
+    /// [`AddressError`] if an address is invalid, or there are too many.
     pub fn new(
         bundle_hash: [u8; 32],
         addresses: Vec<DialAddress>,
@@ -142,7 +146,7 @@ impl Invitation {
         Ok(Invitation { raw, secret, bundle_hash, addresses, expires_unix_s })
     }
 
-    /// Parses a text that is an invitation and nothing else. The caller checks whether it has expired.
+    /// Parses a text that contains only an invitation. The caller checks whether it has expired.
     pub fn parse(text: &str) -> Result<Invitation, InvitationError> {
         let text = text.trim();
         if text.len() > INVITATION_TEXT_MAX_BYTES {
@@ -158,7 +162,7 @@ impl Invitation {
         if tail == Tail::LeftOver { Err(InvitationError::Damaged) } else { Ok(invitation) }
     }
 
-    /// Parses the raw bytes, in which an open invitation is stored.
+    /// Parses the raw bytes from [`Invitation::to_bytes`].
     pub fn from_bytes(raw: &[u8]) -> Result<Invitation, InvitationError> {
         if raw.len() > RAW_MAX_BYTES {
             return Err(InvitationError::TooLong);
@@ -167,7 +171,7 @@ impl Invitation {
             None => return Err(InvitationError::CutShort),
             Some(1) => (1, INVITATION_V1_ADDRESSES_MAX),
             Some(&VERSION) => (VERSION, INVITATION_WAYS_MAX),
-            // Each version ends with the checksum, so that a later one is told from a mistyped one.
+            // Every version ends with the checksum, which distinguishes a newer version from a typing mistake.
             Some(&version) if version > VERSION && has_checksum(raw) => {
                 return Err(InvitationError::Newer { version });
             }
@@ -206,7 +210,7 @@ impl Invitation {
         self.raw.clone()
     }
 
-    /// The text that the QR holds.
+    /// The text form, which is also the content of the QR code. It contains the secret.
     pub fn to_text(&self) -> Zeroizing<String> {
         let raw = self.to_bytes();
         let mut text = Zeroizing::new(String::with_capacity(PREFIX.len() + BASE32_NOPAD.encode_len(raw.len())));
@@ -215,7 +219,7 @@ impl Invitation {
         text
     }
 
-    /// SHA-256 of the raw bytes: both sides put it into the handshake, so that they speak of one invitation.
+    /// SHA-256 of the raw bytes. Both sides bind it into the handshake, so they must have the same invitation.
     pub fn hash(&self) -> [u8; 32] {
         sha256(&[&self.raw])
     }
@@ -229,12 +233,11 @@ impl Invitation {
         &self.addresses
     }
 
-    /// When it ends, in seconds since 1970.
+    /// When it expires, in seconds since the Unix epoch.
     pub fn expires_unix_s(&self) -> u64 {
         self.expires_unix_s
     }
 
-    /// The psk of the one handshake that this invitation is for.
     pub(super) fn psk(&self) -> SecretKey {
         self.secret.derive(b"allod/pair/psk/1")
     }
@@ -279,7 +282,7 @@ impl DialAddress {
     }
 }
 
-/// Lower-case labels of letters, digits and inner hyphens, as DNS has them.
+/// Whether a name consists of DNS labels: lower-case letters, digits and inner hyphens.
 fn is_host_name(name: &str) -> bool {
     let is_label = |label: &str| {
         (1..=63).contains(&label.len())
@@ -308,9 +311,9 @@ fn not_an_invitation(text: &str) -> InvitationError {
 /// The bits after the last whole byte of a Base32 text.
 #[derive(PartialEq, Eq)]
 enum Tail {
-    /// Nothing but the zero bits that fill its last character.
+    /// There are only the zero bits that pad the last character.
     Clean,
-    /// Bits that are set, or a character too many: the text was cut inside a byte, or is damaged.
+    /// There are set bits or an extra character, so the text was cut inside a byte or is damaged.
     LeftOver,
 }
 
@@ -337,7 +340,7 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 }
 
 impl Reader<'_, InvitationError> {
-    /// A way of version 2; none if it is not an address that we know.
+    /// Reads a way of version 2. `None` if it is not a known kind of address.
     fn way(&mut self) -> Result<Option<DialAddress>, InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));
@@ -350,7 +353,7 @@ impl Reader<'_, InvitationError> {
         body.end().map(|()| Some(address))
     }
 
-    /// An address; none if its kind of host or its transport is unknown.
+    /// Reads an address. `None` if its kind of host or its transport is unknown.
     fn address(&mut self) -> Result<Option<DialAddress>, InvitationError> {
         let host = match self.u8()? {
             4 => Host::Ip4(Ipv4Addr::from(self.array::<4>()?)),

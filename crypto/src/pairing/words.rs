@@ -1,11 +1,12 @@
-//! The short authentication string: 42 bits that two persons compare, as 7 emoji and as 6 words.
+//! The short authentication string that two people compare, as 7 emoji or 6 words (docs/PROTOCOL.md §22).
 //!
-//! Both show the same bits, most significant first: six bits an emoji, seven a word. A false match takes 2^42 tries, and each
-//! try is a pairing that a person sees, since the handshake commits to its share before it learns the other's.
+//! Both forms show the same 42 bits, most significant first, with six bits per emoji and seven per word. A false match
+//! takes about 2^42 attempts. Each attempt is a pairing that a person sees, since the scanner commits to its nonce
+//! before it learns the inviter's.
 //!
-//! The emoji are the 64 that Matrix chose, told apart at a glance. The words are spelled alike in French and English, so that
-//! two nodes in two languages show the same: no two differ in fewer than three letters or begin with the same four, and none
-//! has a homophone in either language.
+//! The emoji are the 64 that Matrix uses, which are easy to tell apart. The words are spelled alike in French and
+//! English, so nodes in either language show the same ones. Any two differ in at least three letters and within their
+//! first four, and none has a homophone in either language.
 
 const EMOJI_COUNT: usize = 7;
 const WORD_COUNT: usize = 6;
@@ -15,7 +16,7 @@ const SAS_BITS: u32 = 42;
 /// The handshake derives 48 bits, of which the first 42 are used.
 pub(super) const SAS_BYTES: usize = 6;
 
-/// A picture and its names.
+/// An emoji and its names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Emoji {
     pub symbol: &'static str,
@@ -173,7 +174,7 @@ mod tests {
         }
     }
 
-    /// Two people compare what two nodes show, each perhaps of another version or another make.
+    /// The two nodes that people compare may be of different versions or implementations.
     #[test]
     fn the_lists_are_those_of_the_protocols_page_in_their_order() {
         let page = include_str!("../../../docs/PROTOCOL.md");

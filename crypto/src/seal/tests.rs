@@ -105,7 +105,7 @@ fn a_ciphertext_made_for_two_keys_opens_under_the_one_that_it_commits_to() {
     let (ciphertext, tag) = ciphertext_and_tag.split_at(ciphertext_and_tag.len() - TAG_BYTES);
     for mine in 0..2 {
         let sealed = unhex(&vector.sealed[mine]);
-        // The cipher alone takes it under either key: without the commitment the wrong one would open.
+        // The cipher alone accepts it under either key, so only the commitment rejects the wrong one.
         let nonce = &sealed[3..3 + NONCE_BYTES];
         let (cipher, commitment) = committed_cipher(&keys[mine], Domain::Cell, Suite::Whole, nonce, &aad_hash);
         assert_eq!(commitment.as_slice(), &sealed[3 + NONCE_BYTES..HEADER_BYTES]);
@@ -178,7 +178,7 @@ fn two_equal_chunks_do_not_look_equal() {
 
 #[test]
 fn one_body_has_one_sealed_form() {
-    // A body of one chunk under the chunked suite, made with everything right but the choice of suite.
+    // This body of one chunk is valid except that it uses the chunked suite.
     let aad_hash = sha256(&[AAD]);
     let nonce = [9; NONCE_BYTES];
     let (cipher, commitment) = committed_cipher(&key(), Domain::Cell, Suite::Chunked, &nonce, &aad_hash);
@@ -188,7 +188,7 @@ fn one_body_has_one_sealed_form() {
     let forged = [&[VERSION][..], &3_u16.to_le_bytes(), &nonce, &commitment, &body, &tag].concat();
     assert_eq!(opened(&forged, Padding::None), Err(OpenError));
 
-    // Two whole chunks, and a third of nothing that says that it is the last.
+    // This has two full chunks, and an empty third that is marked as the last.
     let mut forged = [&[VERSION][..], &3_u16.to_le_bytes(), &nonce, &commitment].concat();
     for (index, bytes) in [SEAL_CHUNK_BYTES, SEAL_CHUNK_BYTES, 0].into_iter().enumerate() {
         let place = ChunkPlace::new(index, bytes == 0);
@@ -198,7 +198,7 @@ fn one_body_has_one_sealed_form() {
     }
     assert_eq!(opened(&forged, Padding::None), Err(OpenError));
 
-    // And a body of two chunks in one piece.
+    // This has a body of two chunks sealed in one piece.
     let (cipher, commitment) = committed_cipher(&key(), Domain::Cell, Suite::Whole, &nonce, &aad_hash);
     let mut body = vec![0; SEAL_CHUNK_BYTES + 1];
     let tag = encrypt(&cipher, &Nonce::default(), &aad_hash, &mut body);
@@ -233,7 +233,7 @@ fn padded_sizes_are_few_and_never_more_than_an_eighth_too_large() {
         sizes.insert(body);
     }
     assert!(sizes.len() < 150, "{} sizes", sizes.len());
-    // From the paper (Barman, Nikitin, Gasser 2019): nine bits kept become ten at most.
+    // The rule is from the paper (Barman, Nikitin, Gasser 2019). For example, a length of 9 is padded to 10.
     assert_eq!([padme(9), padme(257), padme(1000), padme(4097)], [10, 272, 1024, 4352]);
 }
 

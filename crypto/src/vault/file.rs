@@ -1,13 +1,15 @@
-//! The vault's bytes.
+//! Encodes and decodes the vault file (docs/PROTOCOL.md §21).
 //!
 //! ```text
 //! file    = "ALLODVLT" ‖ version:u16 ‖ slot ‖ root slot:107 ‖ content length:u32 ‖ content ‖ SHA256(all before):32
 //! slot    = 0 ‖ vault key:32  |  1 ‖ memory KiB:u32 ‖ passes:u32 ‖ lanes:u32 ‖ salt:32 ‖ sealed vault key:107
-//! content = seal(root:32 ‖ index key:32 ‖ store created:u8 ‖ passphrase key present:u8 ‖ passphrase key:32 ‖ 256 × bucket)
+//! content = seal(root:32 ‖ index key:32 ‖ store created:u8 ‖ passphrase key present:u8 ‖ passphrase key:32
+//!                ‖ 256 × bucket)
 //! bucket  = generation:u32 ‖ key:32 ‖ previous present:u8 ‖ previous generation:u32 ‖ previous key:32
 //! ```
-//! Numbers are little-endian, and absent fields are zeros. The final hash distinguishes a damaged file from a wrong passphrase. It does not
-//! stop a forger, who can only produce a vault that does not open.
+//!
+//! Numbers are little-endian, and absent fields are zeros. The final hash distinguishes a damaged file from a wrong
+//! passphrase. It does not stop a forger, who can only produce a vault that does not open.
 
 use zeroize::Zeroizing;
 
@@ -27,7 +29,6 @@ const SEALED_KEY_BYTES: usize = KEY_BYTES + SEAL_OVERHEAD_BYTES;
 const BUCKET_BYTES: usize = 4 + KEY_BYTES + 1 + 4 + KEY_BYTES;
 const CONTENT_BYTES: usize = KEY_BYTES + KEY_BYTES + 1 + 1 + KEY_BYTES + BUCKETS * BUCKET_BYTES;
 
-/// A vault file, taken apart.
 pub(super) struct VaultFile {
     pub(super) open_slot: OpenSlot,
     pub(super) root_slot: Vec<u8>,
@@ -40,7 +41,6 @@ pub(super) enum OpenSlot {
     Passphrase { cost: Cost, salt: [u8; 32], sealed: Vec<u8> },
 }
 
-/// The decoded content of a vault.
 pub(super) struct ReadContent {
     pub(super) root: Phrase,
     pub(super) index_key: SecretKey,
@@ -110,7 +110,7 @@ impl VaultFile {
         if reader.array()? != *MAGIC {
             return Err(VaultError::Damaged);
         }
-        // Later versions keep magic, version and checksum where they are, so that this program can name them.
+        // Later versions keep the magic, version and checksum in place, so that this program can recognise them.
         match u16::from_le_bytes(reader.array()?) {
             VERSION => reader.slots_and_content(),
             version if version > VERSION => Err(VaultError::Newer { version }),

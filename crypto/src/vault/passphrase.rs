@@ -11,7 +11,6 @@ use crate::{
     },
 };
 
-/// Argon2's cost parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Cost {
     pub(super) memory_kib: u32,
@@ -32,7 +31,7 @@ impl Cost {
         within.then_some(Cost { memory_kib, passes, lanes })
     }
 
-    /// The key that a passphrase yields, or nothing if there is too little memory.
+    /// Derives the key from a passphrase. `None` if the memory cannot be allocated.
     pub(super) fn stretch(self, passphrase: &[u8], salt: &[u8; 32]) -> Option<SecretKey> {
         let params = Params::new(self.memory_kib, self.passes, self.lanes, Some(32))
             .expect("every cost is the default or was checked against Argon2's bounds");

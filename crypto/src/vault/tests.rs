@@ -8,7 +8,7 @@ use crate::{
 };
 
 const PASSPHRASE: &[u8] = b"correct horse battery staple";
-/// The least that Argon2 takes, so that these tests take no seconds.
+/// Argon2's minimum cost, which keeps these tests fast.
 const CHEAP: Cost = Cost { memory_kib: 8, passes: 1, lanes: 1 };
 
 struct Home {
@@ -30,7 +30,7 @@ impl Home {
     }
 }
 
-/// Everything in a vault that must come back, as bytes.
+/// Everything in a vault that must survive a round trip, as bytes.
 fn contents(vault: &Vault) -> Vec<u8> {
     let mut all = [vault.index_key().expose().as_slice(), vault.backup_key().expose()].concat();
     all.push(u8::from(vault.store_created()));
@@ -120,7 +120,7 @@ fn bytes_changed_on_purpose_open_nothing_else() {
         let mut broken = file.clone();
         broken[byte] ^= 1;
         let Ok(locked) = Vault::read(&with_checksum(broken)) else { continue };
-        // Each slot is bound to what stands around it, and the content to both; the other slot may still open.
+        // Each slot authenticates its own parameters, so the unchanged slot may still open.
         let by_passphrase = locked.unlock_passphrase(PASSPHRASE);
         let by_phrase = locked.unlock_phrase(&home.phrase);
         assert!(by_passphrase.is_err() || by_phrase.is_err(), "byte {byte}");
@@ -146,7 +146,7 @@ fn a_byte_too_many_is_damage_in_the_file_and_in_what_it_seals() {
 fn a_flag_that_is_neither_is_damage() {
     let home = Home::with(Protection::None);
     let content = file::encode_content(&home.vault);
-    // Behind both keys: whether there is a store, and whether there is a passphrase.
+    // The two flags after the first two keys say whether there is a store and a passphrase.
     for at in [64, 65] {
         let mut changed = content.to_vec();
         changed[at] = 2;
@@ -207,7 +207,7 @@ fn a_rotation_keeps_the_old_key_until_it_is_finished() {
     home.vault.begin_rotation(9, &mut home.rng).unwrap();
     assert_eq!(home.vault.begin_rotation(9, &mut home.rng), Err(RotationUnderWay { bucket: 9 }));
 
-    // A crash here: the file holds both keys.
+    // This simulates a crash while the file holds both keys.
     let mut reopened = Vault::read(&home.file()).unwrap().unlock_passphrase(PASSPHRASE).unwrap();
     let bucket = reopened.bucket(9);
     assert_eq!(bucket.generation(), 1);
@@ -230,7 +230,7 @@ fn after_a_rotation_the_new_vault_key_opens_no_older_content() {
     home.vault.begin_rotation(9, &mut home.rng).unwrap();
     home.vault.finish_rotation(9, &mut home.rng);
     let mut after = VaultFile::decode(&home.file()).unwrap();
-    // The old content in the new file: both slots open it with the new vault key.
+    // This puts the old content into the new file, whose slots both yield the new vault key.
     after.content = before.content;
     let mixed = Vault::read(&after.encode()).unwrap();
     assert_eq!(mixed.unlock_passphrase(PASSPHRASE).err(), Some(UnlockError::Damaged));
@@ -249,7 +249,7 @@ fn a_changed_passphrase_shuts_the_old_one_out_and_keeps_the_phrase() {
     assert_eq!(contents(&locked.unlock_passphrase(b"another").unwrap()), expected);
     assert_eq!(contents(&locked.unlock_phrase(&home.phrase).unwrap()), expected);
 
-    // The old slot in the new file leads to a vault key that opens nothing any more.
+    // The old slot in the new file yields a vault key that no longer opens anything.
     let mut mixed = VaultFile::decode(&file).unwrap();
     mixed.open_slot = before.open_slot;
     let mixed = Vault::read(&mixed.encode()).unwrap();
@@ -321,7 +321,7 @@ proptest::proptest! {
 #[test]
 fn what_a_vault_signs_is_what_the_identity_of_the_seed_signs() {
     let vault = Home::with(Protection::None).vault;
-    // More than are kept, twice, so that each is set up, found again, and set up again.
+    // These seeds overflow the cache twice, so keys are cached, evicted and found again.
     for seed in (0..40).chain(0..40).chain([39, 39, 3]) {
         let identity = SigningIdentity::from_bytes(&[seed; 32]);
         let signature = vault.sign(&[seed; 32], "test", b"bytes");

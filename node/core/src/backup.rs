@@ -1,12 +1,14 @@
-//! The content of a backup. It is written and read as a stream, since it may be larger than memory.
+//! Reads and writes the content of a backup as a stream, since it may be larger than memory.
 //!
 //! ```text
 //! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ announce
 //!           ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
 //! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
 //! ```
-//! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are in key order and stay
-//! sealed under the keys of the included vault, which is from the same moment. A backup does not depend on the store engine.
+//!
+//! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are
+//! in key order and stay sealed under the keys of the included vault, which is from the same moment. A backup does not
+//! depend on the store engine.
 
 use std::io::{self, Read, Write};
 
@@ -25,7 +27,7 @@ use zeroize::Zeroizing;
 
 use crate::config::{CONFIG_MAX_BYTES, KindWord, VAULT_MAX_BYTES};
 
-/// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB). Bytes.
+/// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB).
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The tags of a row and of the final count.
 const ROW: u8 = 1;
@@ -45,14 +47,14 @@ pub struct About {
     /// What the node calls itself.
     pub name: String,
     pub kind: KindWord,
-    /// Whether hints of others are carried, if the owner said so.
+    /// Whether the node forwards other nodes' hints, if its settings say so explicitly.
     pub carry: Option<bool>,
     /// The listen addresses, which version 1 lacks.
     pub listen: Option<Vec<String>>,
-    /// The addresses that are announced in their place.
+    /// The addresses that are announced instead of the listen addresses.
     pub announce: Vec<String>,
     pub records: u64,
-    /// Paired peers.
+    /// The number of paired peers.
     pub peers: u64,
 }
 
@@ -92,10 +94,10 @@ impl<W: Write> BackupWriter<W> {
         Ok(writer)
     }
 
-    /// Adds a row.
+    /// Adds a row. Rows must come in key order, or the backup is read as damaged.
     ///
     /// # Panics
-    /// If the key is longer than one may be.
+    /// If the key is longer than 255 bytes.
     pub fn row(&mut self, key: &[u8], value: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
         self.rows += 1;
@@ -104,7 +106,7 @@ impl<W: Write> BackupWriter<W> {
         self.push_long(value, BACKUP_VALUE_MAX_BYTES, rng)
     }
 
-    /// Writes the last part, and returns the writer and the total size.
+    /// Writes the last part, and returns the writer and the backup's size in bytes.
     pub fn end(mut self, rng: &mut dyn CryptoRng) -> io::Result<(W, u64)> {
         self.push(&[END], rng)?;
         self.push(&self.rows.to_le_bytes(), rng)?;
@@ -113,7 +115,8 @@ impl<W: Write> BackupWriter<W> {
         Ok((self.out, self.size_bytes))
     }
 
-    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would notice before the backup is needed.
+    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would notice before the
+    /// backup is needed.
     fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize, rng: &mut dyn CryptoRng) -> io::Result<()> {
         let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= size_max_bytes);
         let too_long = || io::Error::new(io::ErrorKind::InvalidData, "a part of it is longer than a backup holds");
@@ -158,7 +161,7 @@ pub enum ReadError {
     WrongPhrase,
 }
 
-/// A backup of which the header was read.
+/// A backup whose header has been read.
 pub struct ClosedBackup<R> {
     input: R,
     header: BackupHeader,
@@ -228,7 +231,7 @@ impl<R: Read> ClosedBackup<R> {
 /// A backup that is being read.
 pub struct OpenBackup<R> {
     pub about: About,
-    /// The vault's file.
+    /// The content of the vault file.
     pub vault: Zeroizing<Vec<u8>>,
     pub rows: Rows<R>,
 }
@@ -238,7 +241,7 @@ pub struct Rows<R> {
     input: R,
     opener: BackupOpener,
     part: Zeroizing<Vec<u8>>,
-    /// How much of the part was taken.
+    /// The read position in `part`.
     at: usize,
     place: PartPlace,
     /// The next part's length, which was read ahead to find out whether this part is the last.

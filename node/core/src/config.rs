@@ -1,6 +1,7 @@
-//! The settings of a home: `config.toml`, written once by `init` and then the owner's to edit, and `ports.toml`, which the node keeps.
+//! The settings files of a home.
 //!
-//! An unknown setting is an error. A home that a newer version wrote is refused before anything in it changes.
+//! `init` writes `config.toml` once, and the owner may then edit it. The node maintains `ports.toml`. An unknown
+//! setting is an error. A home that a newer version wrote is refused before anything in it changes.
 
 use std::{
     collections::BTreeMap,
@@ -24,22 +25,21 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::failure::{Failure, NodeRefusal};
 
-/// The file of the settings.
+/// The name of the settings file in the home.
 pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
-/// The name of the vault's file beside it.
+/// The name of the vault file in the home.
 pub const VAULT: &str = "vault";
-/// The settings file: a hundred times what the settings need. Bytes.
+/// The largest settings file, which is a hundred times what the settings need.
 pub const CONFIG_MAX_BYTES: u64 = 64 * 1024;
-/// The vault file: its 256 buckets with two generations each, several times over. Bytes.
+/// The largest vault file, which is several times its 256 buckets with two generations each.
 pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
-/// The file of the ports that the system chose.
 const PORTS_FILE: &str = "ports.toml";
-/// The newest form of a home that this program knows.
+/// The newest home format that this program can read.
 pub const FORMAT: u32 = 1;
 /// A person's new node listens on loopback only, at ports that the system chooses once.
 const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 
-/// The settings.
+/// The content of `config.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Settings {
@@ -54,7 +54,7 @@ pub struct Settings {
     /// Multiaddrs to listen on.
     #[serde(default = "listen_default")]
     pub listen: Vec<String>,
-    /// Multiaddrs that invitations and profiles name in place of those, unless there are none.
+    /// Multiaddrs that invitations and profiles name. If there are none, they name the listen addresses.
     #[serde(default, deserialize_with = "read_announced")]
     pub announce: Vec<String>,
     /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a person's does not.
@@ -63,7 +63,7 @@ pub struct Settings {
     pub store: StoreSettings,
 }
 
-/// How the store is kept.
+/// The `[store]` table of the settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoreSettings {
@@ -71,7 +71,7 @@ pub struct StoreSettings {
     pub engine: EngineName,
 }
 
-/// A person's node or a company's.
+/// Whether a node is a person's or a company's, as the settings write it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum KindWord {
@@ -80,7 +80,7 @@ pub enum KindWord {
 }
 
 impl KindWord {
-    /// The engine's word for it.
+    /// Converts it to the engine's type.
     #[must_use]
     pub const fn into_kind(self) -> NodeKind {
         match self {
@@ -105,7 +105,7 @@ struct AnyFormat {
     format: u32,
 }
 
-/// Every address of the machine, at this port; the system chooses a port 0 once.
+/// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
 fn listen_everywhere(port: u16) -> Vec<String> {
     let of = |ip: &str| [format!("{ip}/udp/{port}/quic-v1"), format!("{ip}/tcp/{port}")];
     ["/ip4/0.0.0.0", "/ip6/::"].map(of).concat()
@@ -115,7 +115,8 @@ fn listen_default() -> Vec<String> {
     listen_everywhere(0)
 }
 
-/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept, so that the start reports the error.
+/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept, so that the start
+/// reports the error.
 fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
     let there = listen.iter().filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
     let there: Vec<String> = there.cloned().collect();
@@ -169,7 +170,7 @@ fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::
     })
 }
 
-/// The port of the first address that has one, and a TCP port before any other.
+/// Returns the first TCP port among these multiaddrs, or else the first port of any kind.
 #[must_use]
 pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
     let read = addresses.into_iter().filter_map(|address| dial_address(address));
@@ -188,7 +189,7 @@ impl Settings {
         Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store }
     }
 
-    /// Whether the node listens for this machine alone.
+    /// Whether the node listens on loopback only.
     #[must_use]
     pub fn is_for_here(&self) -> bool {
         let here = |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
@@ -216,14 +217,14 @@ impl Settings {
         Ok(listen)
     }
 
-    /// Where the node listens on this system.
+    /// The listen addresses, without the IPv6 wildcards if this system has no IPv6.
     #[must_use]
     pub fn listens(&self) -> Vec<String> {
-        // Every system that speaks IPv6 has this address.
+        // Every system with IPv6 has this address.
         on_this_system(&self.listen, UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok())
     }
 
-    /// Whether hints of others are carried.
+    /// Whether the node forwards other nodes' hints.
     #[must_use]
     pub fn carries(&self) -> bool {
         self.carry.unwrap_or(self.kind == KindWord::Vendor)
@@ -293,7 +294,7 @@ impl Settings {
         )
     }
 
-    /// Writes the file of a new home.
+    /// Writes the settings file of a new home.
     pub fn write(&self, home: &Path) -> io::Result<()> {
         replace_file(&home.join(FILE), self.to_text().as_bytes())
     }
@@ -325,7 +326,7 @@ fn read_small(path: &Path) -> io::Result<String> {
 pub struct Ports(BTreeMap<String, u16>);
 
 impl Ports {
-    /// Whether a home has the file.
+    /// Whether this home has a `ports.toml`.
     #[must_use]
     pub fn is_saved(home: &Path) -> bool {
         home.join(PORTS_FILE).exists()
@@ -338,7 +339,8 @@ impl Ports {
         toml::from_str(&text).unwrap_or_default()
     }
 
-    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other addresses are returned unchanged.
+    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other addresses are returned
+    /// unchanged.
     pub fn choose(&mut self, address: &str) -> String {
         let remembered = self.0.get(address).and_then(|port| try_port(address, *port));
         let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else { return address.to_owned() };
@@ -346,8 +348,8 @@ impl Ports {
         chosen
     }
 
-    /// Replaces port 0 by the remembered port, even if that is taken: a company's customers call there. A new address
-    /// gets the port of the others, or else `first`.
+    /// Replaces port 0 by the remembered port, even if that is taken, because a company's customers dial it. A new
+    /// address gets the port of the other addresses, or else `first`.
     pub fn keep(&mut self, address: &str, first: u16) -> String {
         let ends = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
         let Some((end, transport, suffix)) = ends.into_iter().find(|(end, ..)| address.ends_with(end)) else {
@@ -367,7 +369,7 @@ impl Ports {
         self.0.remove(address);
     }
 
-    /// Keeps them for the next start.
+    /// Saves the ports for the next start.
     pub fn save(&self, home: &Path) -> io::Result<()> {
         let text = toml::to_string(&self.0).map_err(io::Error::other)?;
         replace_file(&home.join(PORTS_FILE), text.as_bytes())

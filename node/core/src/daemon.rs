@@ -1,4 +1,6 @@
-//! The parts of a running node: its home, its vault, and the thread that drives the engine. The program's `run` puts them together.
+//! The parts of a running node: its home, its vault, and the thread that drives the engine.
+//!
+//! The program's `run` module puts them together.
 
 pub mod background;
 pub mod backup;
@@ -79,7 +81,7 @@ impl From<StoreFault> for Failure {
     }
 }
 
-/// Why a node of this kind could not listen.
+/// Converts a network start error into the failure for a node of this kind.
 pub fn not_listening(error: StartError, kind: KindWord) -> Failure {
     match error {
         StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),

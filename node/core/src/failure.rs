@@ -1,7 +1,8 @@
-//! Why the node could not do something, in one type for the API, the command line and the log.
+//! The error type that the API, the command line and the log share.
 //!
-//! The engine refuses with a [`Refusal`]. Errors outside it, such as those of files, passphrases and malformed requests, are a
-//! [`NodeRefusal`]. Each has a code for programs, its facts, and the id of the message that explains it.
+//! The engine refuses with a [`Refusal`]. Errors outside it, such as those of files, passphrases and malformed
+//! requests, are a [`NodeRefusal`]. Each has a code for programs, its facts, and the id of the message that explains
+//! it.
 
 mod import;
 
@@ -9,7 +10,7 @@ use allod_crypto::PhraseError;
 use allod_protocol::model::refusal::{Code, Fact, Refusal};
 
 allod_protocol::refusals! {
-    /// A refusal by the program around the engine.
+    /// An error that arises outside the engine.
     NodeRefusal:
 
     // The home, and starting a node.
@@ -19,7 +20,7 @@ allod_protocol::refusals! {
     /// Creating this home was interrupted.
     HomeHalfMade { home: Text } = "node-home-half-made", Conflict;
     HomeOpenToOthers { path: Text, mode: Text } = "node-home-open-to-others", Failed;
-    /// `owner` is that user's number.
+    /// The home belongs to another user, whose id is `owner`.
     HomeOfAnother { home: Text, owner: Number } = "node-home-of-another", Failed;
     HomeNewer { version: Number } = "node-home-newer", Failed;
     HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
@@ -51,7 +52,7 @@ allod_protocol::refusals! {
     WrongPhrase { } = "node-wrong-phrase", Locked;
     /// The words are not a recovery phrase of any home.
     BadPhrase { fault: Text, number: Number } = "node-bad-phrase", Invalid;
-    /// There is no terminal to ask at and no file to read.
+    /// There is neither a terminal for a prompt nor a passphrase file.
     NoPassphrase { } = "node-no-passphrase", Locked;
     PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
     /// `fault` is `empty`, `long` or `lines`.
@@ -62,7 +63,7 @@ allod_protocol::refusals! {
     // The node and its store.
     BadName { most: Number } = "node-bad-name", Usage;
     ClockBefore1970 { } = "node-clock-before-1970", Failed;
-    /// The settings name another engine than the one that keeps this home's store.
+    /// The settings name a different engine from the one that wrote this home's store.
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
     StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
     StoreIo { detail: Text } = "node-store-io", Failed;
@@ -85,15 +86,15 @@ allod_protocol::refusals! {
     // Assistants and other callers.
     /// The request needs the passphrase, because an assistant is connected.
     AgentGate { } = "node-agent-gate", Locked;
-    /// This and the next two: an assistant could open the vault by itself.
+    /// With this and the next two, an assistant could open the vault by itself.
     AgentUnprotected { } = "node-agent-unprotected", Conflict;
     AgentFile { } = "node-agent-file", Conflict;
     AgentKeyring { } = "node-agent-keyring", Conflict;
-    /// The place where a model runs is empty or too long.
+    /// The description of where a model runs is empty or too long.
     AgentWhere { most: Number } = "node-agent-where", Usage;
     /// The passphrase can't be removed while an assistant is connected.
     AgentKeepsPassphrase { } = "node-agent-keeps-passphrase", Conflict;
-    /// The vault's file is another home's.
+    /// The vault file belongs to another home.
     VaultSwapped { } = "node-vault-swapped", Damaged;
     /// Someone other than the node's owner called.
     OtherUser { } = "node-other-user", Declined;
@@ -112,17 +113,18 @@ allod_protocol::refusals! {
     ImportTooManyRecords { most: Number } = "node-import-too-many-records", Invalid;
     ImportItemTooLarge { item: Number, most: Number } = "node-import-item-too-large", Invalid;
     ImportTooManyColumns { columns: Number, most: Number } = "node-import-too-many-columns", Invalid;
-    /// `looks_like` is a word for the type of the file.
+    /// The format is unknown. `looks_like` names the apparent file type.
     ImportUnknown { looks_like: Text } = "node-import-unknown", Invalid;
     ImportNeedsKind { format: Text } = "node-import-needs-kind", Invalid;
     ImportNoHeader { line: Number, cell: Text } = "node-import-no-header", Invalid;
-    /// A table that cannot be read without a guess. `topic` is the first thing that is unsure.
+    /// A table can't be read without guessing. `topic` is the first uncertain point.
     ImportUnsure { topic: Text } = "node-import-unsure", Usage;
     ImportNoColumn { column: Text } = "node-import-no-column", Invalid;
     ImportBadMap { why: Text } = "node-import-bad-map", Usage;
     ImportBroken { line: Number, column: Number, fault: Text } = "node-import-broken", Invalid;
     ImportNewer { version: Text } = "node-import-newer", Invalid;
-    /// `skip` is empty, or the reason why the first item was left out. Its facts are added to these.
+    /// The file has no records. `skip` is empty, or is the reason why the first item was skipped, whose facts are then
+    /// added.
     ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
     /// The disk became full between two pages of an import.
     ImportCutShort { } = "node-import-cut-short", Failed;
@@ -130,7 +132,7 @@ allod_protocol::refusals! {
     ImportForeignExport { } = "node-import-foreign-export", Invalid;
     /// A company's file holds records that a loan would pass on.
     ImportWouldLeave { } = "node-import-would-leave", Invalid;
-    /// `cause` is a word of [`allod_platform::sandbox::Stopped`]. `file` may be empty.
+    /// Reading a file was aborted. `cause` names an [`allod_platform::sandbox::Stopped`], and `file` may be empty.
     FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;
     /// The system would not start or confine the process that reads files.
     ReaderNotStarted { } = "node-reader-not-started", Failed;
@@ -143,7 +145,8 @@ allod_protocol::refusals! {
 
     // The register of companies.
     NoCompany { name: Text } = "node-no-company", NotFound;
-    /// `sort` is `both` for a company and a peer that were not merged, or `peers`. The others are ids to type instead.
+    /// The name is ambiguous. `sort` is `both` for a company and a peer that were not merged, or else `peers`. The
+    /// other fields hold ids to type instead.
     SeveralCompanies { name: Text, peer: Text, other: Text, fits: Text, sort: Text } = "node-several-companies", Usage;
     SameCompany { name: Text } = "node-same-company", Conflict;
     /// A person or an assistant can't be merged.
@@ -153,7 +156,7 @@ allod_protocol::refusals! {
     BadCompanyDetail { what: Text } = "node-bad-company-detail", Usage;
     /// A company stays in the register while its relationship runs.
     CompanyConnected { name: Text } = "node-company-connected", Conflict;
-    /// `fault` is a word of [`crate::http_client::WebError`].
+    /// `fault` names a [`crate::http_client::WebError`].
     ListNotFetched { from: Text, fault: Text } = "node-list-not-fetched", Unreachable;
     /// The file is neither of the two public lists.
     NotAList { from: Text } = "node-not-a-list", Invalid;
@@ -171,7 +174,7 @@ allod_protocol::refusals! {
 }
 
 impl NodeRefusal {
-    /// The refusal for words that are no recovery phrase.
+    /// The refusal for words that are not a recovery phrase.
     #[must_use]
     pub fn bad_phrase(error: PhraseError) -> Self {
         let (fault, number) = match error {
@@ -184,14 +187,15 @@ impl NodeRefusal {
     }
 }
 
-/// What went wrong, ready to be shown.
+/// An error with all that is needed to show it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// Its key in the message catalogues.
+    /// The id of its message in the catalogues.
     pub id: &'static str,
     pub code: Code,
+    /// The named arguments of that message.
     pub facts: Vec<(&'static str, Fact)>,
-    /// How a table was understood, as JSON, if it was refused for a guess.
+    /// How a table was interpreted, as JSON, if it was refused because that needed a guess.
     pub table: Option<Box<serde_json::Value>>,
 }
 

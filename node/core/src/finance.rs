@@ -1,7 +1,8 @@
-//! Payments and meter readings in the form that sums need. They are read from the search index, and cached and dropped with it.
+//! Prepares payments and meter readings for sums and charts.
 //!
-//! Spending is what went out, less refunds. Money that stays with its owner is none: see `transfers`. All of this is
-//! guessed from labels, so what is left out is kept with its reason, to be shown.
+//! They are read from the search index, and are cached and dropped with it. Spending is the money that went out, less
+//! refunds. Money that stays with its owner is not spending (see `transfers`). All of this is guessed from labels, so
+//! what is left out is kept with its reason and can be shown.
 
 pub mod contracts;
 mod label;
@@ -19,9 +20,10 @@ use std::{
     sync::{Arc, LazyLock},
 };
 
-use allod_formats::{
-    payee,
-    payee::{Payee, means::Dealings, merged, merged::Merged},
+use allod_formats::payee::{
+    self, Payee,
+    means::Dealings,
+    merged::{self, Merged},
 };
 use allod_protocol::sharing::gift::SOURCE_PREFIX;
 use jiff::{civil::Date, tz::TimeZone};
@@ -36,18 +38,19 @@ use self::{
     row::Row,
 };
 
-/// The kinds that the books are made of.
+/// The record kinds from which [`Books`] are made.
 pub const KINDS: [&str; 7] = ["transaction", "consumption", "steps", "contact", "account", "request", "company"];
 /// Larger amounts are left out, so that no sum can overflow.
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
-/// The category of a card's repayment, where the card's own payments are not here.
+/// The category of a card repayment when the card's own payments were not imported.
 pub const CARD: &str = "card";
-/// Why a payment is left out: it went to the person's own account, it repaid payments that count themselves, or its
-/// day has not come.
+/// The category of a payment that is left out because it went to the person's own account.
 pub const OWN: &str = "own";
+/// The category of a card repayment that is left out because the card's own payments are counted.
 pub const REPAID: &str = "repaid";
+/// The category of a payment that is left out because it is dated in the future.
 pub const FUTURE: &str = "future";
-/// A company and a bank may date the same payment this far apart. Days.
+/// A company and a bank may date the same payment this many days apart.
 const BOOKED_WITHIN: i64 = 10;
 
 #[derive(Deserialize)]
@@ -70,39 +73,40 @@ static RULE_OF: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
     rules.flat_map(|(place, rule)| rule.words.iter().map(move |words| (words.as_str(), place))).collect()
 });
 
-/// Money that went out, or came back.
+/// A payment or a refund.
 pub struct Payment {
     pub day: Date,
-    /// Above zero.
+    /// Always positive.
     pub amount: Decimal,
-    /// Empty where the file names none.
+    /// Empty if the file names no currency.
     pub currency: String,
     pub payee: Option<Arc<Payee>>,
     pub category: &'static str,
-    /// A company listed it, in a gift or an answer. It says nothing of how far the person's statements go.
+    /// Whether a company listed it, in a gift or an answer. It then does not show up to which date the person's
+    /// statements go.
     pub is_foreign: bool,
 }
 
-/// All that was spent and used.
+/// The person's spending and consumption.
 #[derive(Default)]
 pub struct Books {
-    /// What was spent, oldest first.
+    /// The payments, oldest first.
     pub payments: Vec<Payment>,
-    /// What came back, oldest first, each with the payee and the category of its purchase.
+    /// The refunds, oldest first, each with the payee and the category of its purchase.
     pub refunds: Vec<Payment>,
-    /// What went out and is no spending. The category is the reason: [`OWN`], [`REPAID`] or [`FUTURE`].
+    /// Debits that are not spending. The category gives the reason: [`OWN`], [`REPAID`] or [`FUTURE`].
     pub left_out: Vec<Payment>,
     pub contracts: Vec<Contract>,
     pub usage: Vec<Usage>,
-    /// Records that are in no sum because they would have made the books too large.
+    /// The number of records that are in no sum because they exceeded a limit.
     pub skipped: u64,
-    /// From the person's own statements alone, since what a company lists proves nothing.
+    /// Who was paid and how. It comes from the person's own statements only, since what a company lists proves nothing.
     pub dealings: Dealings,
     merged: Merged,
 }
 
 impl Books {
-    /// `name` is what the node's owner is called, and `each` visits the records of a kind.
+    /// Builds the books. `name` is the owner's name, and `each` visits the records of a kind.
     pub(crate) fn read(
         name: &str,
         today: Date,
@@ -162,13 +166,13 @@ impl Books {
         self.left_out.extend(future.map(|one| Payment { category: FUTURE, ..one.payment }));
     }
 
-    /// Each payment and then each refund, with what it adds to spending: less than zero for a refund.
+    /// Returns the payments and then the refunds, each with what it adds to spending, which is negative for a refund.
     pub fn spending(&self) -> impl Iterator<Item = (&Payment, Decimal)> {
         let refunds = self.refunds.iter().map(|refund| (refund, -refund.amount));
         self.payments.iter().map(|paid| (paid, paid.amount)).chain(refunds)
     }
 
-    /// The keys of the payees that a name means: the one called so, or else all whose names have these words.
+    /// Returns the key of the payee with exactly this name, or else the keys of all whose names contain these words.
     #[must_use]
     pub fn payees_named(&self, name: &str) -> BTreeSet<&str> {
         let wanted = payee::key(self.merged.name(name));
@@ -180,7 +184,7 @@ impl Books {
     }
 }
 
-/// The names and accounts that the person entered. No company has a say in them.
+/// Reads the names and accounts that the person entered. No company can influence them.
 fn read_owner(
     name: &str,
     each: &impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
@@ -210,7 +214,7 @@ fn read_owner(
 
 /// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.
 fn drop_booked(all: &mut Vec<Movement>) {
-    /// Rows of one amount that a listed one is compared with.
+    /// The most bank rows of the same amount that a company's row is compared with.
     const COMPARED_MAX: usize = 256;
     if all.iter().all(|one| one.company.is_none()) {
         return;
@@ -235,7 +239,7 @@ fn drop_booked(all: &mut Vec<Movement>) {
     all.retain(|_| twins.next() == Some(false));
 }
 
-/// The category of the first rule that has a word of the label, or two in a row.
+/// The category of the first rule that matches a word of the label, or two consecutive words.
 fn category(label: &str) -> Option<&'static str> {
     let label = payee::key(label);
     let words: Vec<&str> = label.split(' ').collect();
@@ -248,7 +252,7 @@ fn amount(text: &str) -> Option<Decimal> {
     text.parse::<Decimal>().ok().filter(|amount| amount.abs() < AMOUNT_MAX.into()).map(|amount| amount.round_dp(8))
 }
 
-/// A date, or the local day of a moment.
+/// Parses a date, or a timestamp as its local date.
 fn day(text: &str, zone: &TimeZone) -> Option<Date> {
     let day = text.parse::<jiff::Timestamp>().map(|at| zone.to_datetime(at).date()).or_else(|_| text.parse());
     day.ok().filter(|day| (1900..2200).contains(&day.year()))
@@ -260,7 +264,7 @@ pub fn days_between(earlier: Date, later: Date) -> i64 {
     later.duration_since(earlier).as_hours() / 24
 }
 
-/// Returns the name of each group that a payment can be counted in. A name can come twice.
+/// Returns the name of each group that a payment can be counted in. A name may be repeated.
 pub fn groups() -> impl Iterator<Item = &'static str> {
     RULES.rule.iter().map(|rule| rule.category.as_str()).chain([CARD, OWN, REPAID, FUTURE])
 }

@@ -1,6 +1,7 @@
-//! The node's only HTTP client: one GET with a cap on size and time, using the system's roots and resolver.
+//! The node's HTTP client for the web, which makes one GET request with a limit on size and time.
 //!
-//! It sends no cookies and nothing about the person, and it never follows a redirect to another host.
+//! It uses the system's root certificates and resolver. It sends no cookies and nothing about the person, and it never
+//! follows a redirect to another host.
 
 use std::{io::Read, net::IpAddr, sync::Arc, time::Duration};
 
@@ -20,9 +21,9 @@ const REDIRECTS_MAX: usize = 3;
 /// Where a request may go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {
-    /// For an address that the person chose: HTTPS to any host, or HTTP to this machine.
+    /// HTTPS to any host, or HTTP to this machine. Use it for an address that the person chose.
     Any,
-    /// For an address that somebody else chose: HTTPS, and never into this machine or its local network.
+    /// HTTPS only, and never to this machine or its local network. Use it for an address that somebody else chose.
     PublicOnly,
 }
 
@@ -40,7 +41,7 @@ pub enum WebError {
 }
 
 impl WebError {
-    /// The word by which a message selects its sentence.
+    /// The name by which a message selects its sentence.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -53,7 +54,7 @@ impl WebError {
     }
 }
 
-/// Fetches `url`. The cap counts the bytes after decompression.
+/// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
 pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
     let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
     let fetched = tokio::task::spawn_blocking(move || fetch(uri, max_bytes, within, reach));

@@ -1,4 +1,5 @@
-//! The full-text index of the node's own records. It lives in memory, never on disk, and holds nothing that others lend.
+//! The full-text index of the node's own records. It lives in memory, never on disk, and holds nothing that others
+//! lend.
 //!
 //! Its values are in the clear, so `lock` drops it with the keys. It is filled in the background after unlocking. Each
 //! commit names the records that it changed, and these are indexed again before the next answer.
@@ -24,21 +25,18 @@ use rusqlite::{Connection, OptionalExtension, params};
 use serde_json::Value as Json;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-use crate::{
-    finance,
-    finance::{
-        Books,
-        row::{Cell, Row},
-    },
+use crate::finance::{
+    self, Books,
+    row::{Cell, Row},
 };
 
 /// Only this much of a text is indexed.
 const TEXT_MAX_BYTES: usize = 4_096;
 
-/// Values that wait for a yes are indexed up to this much in all, since a giver chooses how much it sends. Records
-/// beyond it are listed by their id alone.
+/// The total size of the unaccepted values that are indexed, since a giver chooses how much it sends. Further records
+/// are listed by their id alone.
 const WAITING_MAX_BYTES: usize = 16 << 20;
-/// What a field takes in the tables beside its value, roughly.
+/// The approximate size of a field in the tables, without its value.
 const FIELD_BYTES: usize = 200;
 
 /// Only this many matches are ranked. A word may occur in a million fields, and ranking them all takes seconds.
@@ -68,19 +66,19 @@ const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description
 /// The index of an unlocked node. Its methods fail only when memory runs out.
 pub struct Index {
     tables: Connection,
-    /// The name that the node was given. The books know transfers to one's own accounts by it.
+    /// The node's name, by which finance recognises transfers to the owner's own accounts.
     pub owner: String,
-    /// With the day on which they were made.
+    /// The cached books, with the day on which they were made.
     books: Option<(Date, Arc<Books>)>,
     waiting_bytes: usize,
 }
 
-/// A field that was found.
+/// A field that matched a search.
 pub struct Found {
     pub path: String,
-    /// What the record is called, where that is not the field itself.
+    /// The record's name, unless that is the matched field itself.
     pub record: Option<String>,
-    /// The day and amount of its record, as [`Index::records`] gives fields.
+    /// The record's `date`, `amount`, `currency` and `unit`, in the form of [`Index::records`].
     pub beside: Json,
     pub value: Json,
     pub value_type: String,
@@ -218,7 +216,7 @@ impl Index {
         query.query_map([], |row| Ok((row.get(0)?, row.get::<_, i64>(1)?.unsigned_abs())))?.collect()
     }
 
-    /// Some records of a kind, newest first and then by name, each with `{"value","type"}` by field name.
+    /// Returns a page of a kind's records, newest first and then by name. Each maps field names to `{"value","type"}`.
     pub fn records(&self, kind: &str, skip: u32, limit: u32) -> rusqlite::Result<Vec<(String, Json)>> {
         let mut query = self.tables.prepare_cached(
             "SELECT record, (SELECT json_group_object(field, json_object('value', json(value), 'type', type)) FROM fields
@@ -252,8 +250,8 @@ impl Index {
         Ok(found)
     }
 
-    /// The query for words with this prefix. FTS5 collects every match of a prefix before it gives the first, but reads whole words only as
-    /// far as needed. So a prefix is replaced by its words where they are few.
+    /// The query for words with this prefix. FTS5 collects every match of a prefix before it gives the first, but reads
+    /// whole words only as far as needed. So a prefix is replaced by its words where they are few.
     fn prefix_query(&self, word: &str) -> rusqlite::Result<String> {
         let (start, prefix) = (payee::key(word), format!("\"{word}\"*"));
         // Beyond ASCII, our folding may differ from that of FTS5.

@@ -1,4 +1,28 @@
-//! The running node.
+//! The running node, without its API, command line or page.
+//!
+//! This crate connects the engine of `allod-protocol`, which does no I/O, to the store, the network and the clock.
+//!
+//! - [`daemon`] creates and restores homes, and runs the engine on its own thread. Callers hold a [`daemon::Node`], and
+//!   send commands through its [`daemon::handle::EngineHandle`].
+//! - [`config`] reads and writes a home's settings, and [`backup`] its backups.
+//! - [`index`] offers full-text search and SQL over the node's own records, and [`finance`] prepares sums from them.
+//! - [`http_client`] fetches a file from the web.
+//! - [`failure::Failure`] is the error that reaches users. It carries a message id and facts, which the program turns
+//!   into a sentence.
+//!
+//! # Example
+//!
+//! ```
+//! use allod_core::config::{KindWord, Settings};
+//!
+//! let home = tempfile::tempdir()?;
+//! assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-no-home");
+//!
+//! let settings = Settings::new("k7q2m4xa".to_owned(), "Alice".to_owned(), KindWord::Person, 0);
+//! settings.write(home.path())?;
+//! assert_eq!(Settings::load(home.path()), Ok(settings));
+//! # Ok::<(), std::io::Error>(())
+//! ```
 
 #[cfg(test)]
 extern crate self as allod_core;

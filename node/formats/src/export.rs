@@ -1,12 +1,16 @@
-//! The export: every record with its values, types, versions and sources, as one JSON document that `import` reads back.
+//! Writes exports as JSON, vCard, CSV or iCalendar.
+//!
+//! The JSON form holds every record with its values, types, versions and sources, and `import` reads it back.
 //!
 //! ```json
 //! {"allod":1,"exported":"2026-11-24T06:00:00Z","records":[
-//!  {"record":"contact/me","fields":{"city":{"type":"text","value":"Paris","version":3,"at":"2026-11-01T10:00:00Z","source":"typed"}}}
+//!  {"record":"contact/me","fields":{
+//!   "city":{"type":"text","value":"Paris","version":3,"at":"2026-11-01T10:00:00Z","source":"typed"}}}
 //! ]}
 //! ```
-//! `docs/EXPORT.md` describes it for those who write readers. The mark comes first, so that a reader knows the document before its
-//! records, and both [`Document`] and `import` hold one record at a time. For other programs there are vCard, CSV and iCalendar.
+//!
+//! `docs/EXPORT.md` specifies it. The member `allod` comes first, so that a reader recognises the document before its
+//! records. Both [`Document`] and `import` can then hold one record at a time.
 
 mod lines;
 mod table;
@@ -55,7 +59,7 @@ impl ExportFormat {
     pub const ALL: [(&str, Self); 4] =
         [("json", Self::Json), ("vcard", Self::Vcard), ("csv", Self::Csv), ("ics", Self::Ics)];
 
-    /// The kind that it is made for.
+    /// The only record kind that this format can hold, if there is one.
     #[must_use]
     pub fn kind(self) -> Option<&'static str> {
         match self {
@@ -84,7 +88,7 @@ pub struct Document<W> {
     exported: String,
     table: table::Table,
     records: u64,
-    /// Records of which values were left out because they are gifts that are not accepted.
+    /// The number of records from which unaccepted gifts were left out.
     pub waiting: u64,
 }
 
@@ -101,10 +105,10 @@ impl<W: Write> Document<W> {
         Ok(Self { out, format, exported: exported.to_owned(), table: table::Table::default(), records: 0, waiting: 0 })
     }
 
-    /// Adds `{"record","fields"}`. False if it is left out, which happens to an event without a day.
+    /// Adds a record in the form `{"record","fields"}`. Returns false if it is left out, as an event without a day is.
     ///
-    /// Only JSON can say that a gift is not accepted. In another format it would come back as one's own, so it stays
-    /// out.
+    /// Only JSON can mark a gift as not accepted. Other formats leave it out, since it would be imported again as one's
+    /// own.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
         let waits = |field: &Json| field[ACCEPTED] == false;
         if let Some(fields) = record["fields"].as_object().filter(|_| self.format != ExportFormat::Json)

@@ -1,11 +1,11 @@
 //! Reads files from banks, phones, meters and other programs into records.
 //!
-//! [`read`] depends only on the file. The same bytes give the same records under the same ids, so a second import adds nothing. An id comes
-//! from the record's name (a contact's, for example), or from its date and a digest of its identifying fields. It never reveals a UID or an
-//! account number. Two equal rows are two records.
+//! [`read`] depends only on the file. The same bytes give the same records under the same ids, so a second import adds
+//! nothing. An id comes from the record's name (a contact's, for example), or from its date and a digest of its
+//! identifying fields. It never reveals a UID or an account number. Two equal rows are two records.
 //!
-//! Nothing is dropped silently. A value that the schema does not know is kept under a name derived from its own. Anything that cannot be
-//! kept is listed with its line and the reason, and a file without any record is an error.
+//! Nothing is dropped silently. A value that the schema does not know is kept under a name derived from its own.
+//! Anything that cannot be kept is listed with its line and the reason, and a file without any record is an error.
 
 mod amazon;
 mod archive;
@@ -70,12 +70,12 @@ use self::{
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Imported {
     pub format: Format,
-    /// They are too many for one message, and travel apart.
+    /// The records. They are too many for one message, so the sandbox sends them separately.
     #[serde(skip)]
     pub records: Vec<ImportItem>,
     pub skipped: Vec<Skipped>,
     pub notes: Notes,
-    /// What a map for this file is remembered by, if it is a table.
+    /// The key under which a column map for this file is remembered, if it is a table.
     pub shape: Option<String>,
 }
 
@@ -84,6 +84,7 @@ pub struct Imported {
 pub struct Hints<'h> {
     /// The file's name, which helps to detect the format.
     pub name: &'h str,
+    /// The format. With `None` it is detected.
     pub format: Option<Format>,
     /// The kind of the records, for formats that don't imply one.
     pub kind: Option<&'h Kind>,
@@ -140,18 +141,18 @@ pub struct Notes {
     pub separator: Option<char>,
     /// Each column of a table and the field that it became.
     pub columns: Vec<(String, FieldName)>,
-    /// How a table of payments was understood, or one that was read by a map.
+    /// How the table was interpreted, if it holds payments or was read with a map.
     pub table: Option<Understood>,
 }
 
 /// Why a file gives no records. The texts are in the message catalogues.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ImportError {
-    /// Too big to be read.
+    /// The file exceeds [`limits::FILE_MAX_BYTES`].
     TooLarge { bytes: usize },
     /// Too many records for one import.
     TooManyRecords,
-    /// The file was given up. A reader says so only of its own budget, and leaves the name to its caller.
+    /// Reading was aborted. A reader returns this only for its own budget, and its caller fills in `file`.
     Stopped { file: String, why: Stopped },
     /// One object of a JSON file that is too big to be a record.
     ItemTooLarge { item: u64 },
@@ -163,7 +164,7 @@ pub enum ImportError {
     NeedsKind { format: Format },
     /// A table whose first line holds values instead of names.
     NoHeader { line: u64, cell: String },
-    /// A table that cannot be read without a guess. This is how it would be understood.
+    /// A table can't be read without guessing. The value is the best guess.
     Unsure(Box<Understood>),
     /// A column that a person named and the table does not have.
     NoColumn { column: String },
@@ -171,7 +172,7 @@ pub enum ImportError {
     Broken { line: usize, column: usize, fault: JsonFault },
     /// An export that a later version wrote.
     NewerExport { version: String },
-    /// The format is right, and no record is in it.
+    /// The format was recognised, but the file has no record.
     NothingFound { looks_like: LooksLike, skipped: Vec<Skipped> },
 }
 
@@ -220,12 +221,12 @@ fn too_large(what: &str) -> Reason {
     Reason::ValueTooLarge { what: what.to_owned() }
 }
 
-/// Records and skips while a file is read.
+/// The records and skips that are collected while a file is read.
 struct Collected {
     records: Vec<ImportItem>,
     skipped: Vec<Skipped>,
     skipped_more: u64,
-    /// The texts that the listed skips quote.
+    /// The total size of the texts that the listed skips quote.
     skipped_bytes: usize,
     budget: Budget,
 }

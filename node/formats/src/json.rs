@@ -1,9 +1,11 @@
-//! Values in JSON, as the control API and `--json` show and take them.
+//! Converts values to and from the JSON of the control API and `--json`.
 //!
-//! Out: text, booleans and small integers are JSON's own; decimals and integers beyond 2^53 are strings as written, since a reader that
-//! takes them for floating point would change them; dates and instants are text, bytes are Base64. In: the same, and numbers are read
-//! by their digits, never through floating point. A member of a list or map may be `{"type", "value"}`, which is how one says that a
-//! text in it is a date; [`to_typed`] always writes it so, and loses nothing.
+//! Text, booleans and small integers use JSON's own types. Decimals and integers beyond 2^53 are written as strings,
+//! since floating point would change them. Dates and instants are text, and bytes are Base64. Input takes the same
+//! forms, and numbers are read by their digits, never through floating point.
+//!
+//! A member of a list or map may be `{"type", "value"}`, for example to mark a text as a date. [`to_typed`] always
+//! writes that form, and loses nothing.
 
 use allod_protocol::model::value::{Decimal, Scalar, Type, Value, ValueError};
 use data_encoding::BASE64;
@@ -46,7 +48,7 @@ fn scalar_to_json(scalar: &Scalar) -> Json {
     }
 }
 
-/// The value of this type that `json` holds.
+/// Parses JSON as a value of this type, and checks its size.
 pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     let not_a = || ValueError::NotA { expected, text: shown(json) };
     match (expected, json) {
@@ -66,7 +68,8 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     }
 }
 
-/// The value of this type that a person typed: lists and maps as JSON, bytes as Base64, the other types in their written form.
+/// Parses a value that a person typed. Lists and maps are JSON, bytes are Base64, and other types have their written
+/// form.
 pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     match expected {
         Type::List | Type::Map => {
@@ -121,10 +124,9 @@ fn shown(json: &Json) -> String {
     if text.chars().count() <= 60 { text } else { text.chars().take(60).chain(['…']).collect() }
 }
 
-/// The members of a JSON object, by name.
 pub(crate) type Members = Map<String, Json>;
 
-/// Reads an integer as JSON Schema defines it: `30.0` is one too.
+/// Deserialises an integer as JSON Schema defines it, which includes `30.0`.
 pub fn integer<'de, D: Deserializer<'de>, T: DeserializeOwned>(from: D) -> Result<T, D::Error> {
     let json = Json::deserialize(from)?;
     let whole = json.as_f64().filter(|_| !json.is_u64()).and_then(|number| number.to_string().parse::<u64>().ok());

@@ -1,6 +1,6 @@
-//! The languages that the program speaks.
+//! The languages that the program supports.
 
-/// A language of sentences and tables.
+/// A language of the user interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lang {
     English,
@@ -8,10 +8,10 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// Both.
+    /// All languages.
     pub const ALL: [Self; 2] = [Self::English, Self::French];
 
-    /// The word for it, as `--lang` takes it.
+    /// The language's code, as `--lang` takes it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -20,14 +20,15 @@ impl Lang {
         }
     }
 
-    /// The language of a locale's name, as `LANG` holds it: `fr_FR.UTF-8`; English unless it is French.
+    /// The language of a locale such as `fr_FR.UTF-8`. Anything but French gives English.
     #[must_use]
     pub fn of_locale(locale: &str) -> Self {
         let language = locale.split(['_', '.', '@', '-']).next().unwrap_or_default();
         if language.eq_ignore_ascii_case("fr") { Self::French } else { Self::English }
     }
 
-    /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set and not empty.
+    /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set and not
+    /// empty.
     #[must_use]
     pub fn of_environment(read: impl Fn(&str) -> Option<String>) -> Self {
         ["LC_ALL", "LC_MESSAGES", "LANG"]

@@ -1,4 +1,24 @@
-//! Reads and writes files.
+//! Readers and writers for the file formats that Allod exchanges with other programs.
+//!
+//! - [`import`] turns bank statements, contacts, calendars, meter readings and other files into records.
+//!   [`import::read`] does so in this process, and [`import::confined::read`] in a sandbox.
+//! - [`export`] writes records as JSON, vCard, CSV or iCalendar.
+//! - [`json`] converts values to and from JSON, and [`time_text`] converts times to and from text.
+//! - [`payee`] finds out from a bank's label who was paid.
+//! - [`qr`] draws and reads QR codes.
+//! - [`lang`] names the supported languages, and [`text`] has helpers for untrusted text.
+//!
+//! # Example
+//!
+//! ```
+//! use allod_formats::import::{self, Format, Hints};
+//!
+//! let card = b"BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ida Moreau\r\nEMAIL:ida@example.org\r\nEND:VCARD\r\n";
+//! let imported = import::read(card, Hints::of("ida.vcf", None, None)).unwrap();
+//!
+//! assert_eq!(imported.format, Format::VCard);
+//! assert_eq!(imported.records[0].record.to_string(), "contact/ida-moreau");
+//! ```
 
 pub mod export;
 pub mod import;

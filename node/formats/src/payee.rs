@@ -1,6 +1,7 @@
-//! Who was paid, read from a bank's label: `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` is Salle Ourcq.
+//! Extracts the payee from a bank's label.
 //!
-//! The words that banks put around a name are in `payee.toml`.
+//! For example, `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` gives Salle Ourcq. The words that banks put around a name are
+//! in `payee.toml`.
 
 pub mod means;
 pub mod merged;
@@ -10,7 +11,7 @@ use std::{collections::HashSet, sync::LazyLock};
 use serde::Deserialize;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-/// Words of a name that are kept, and letters of a word.
+/// The most words in a name, and the most letters in a word.
 const WORDS_MAX: usize = 5;
 const LETTERS_MAX: usize = 40;
 
@@ -29,12 +30,12 @@ struct Words {
 static WORDS: LazyLock<Words> =
     LazyLock::new(|| toml::from_str(include_str!("payee.toml")).expect("the table is built in, and a test reads it"));
 
-/// The other side of a payment.
+/// The counterparty of a payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Payee {
-    /// As people write it.
+    /// The name as people write it.
     pub name: String,
-    /// The same for all spellings of the name: see [`key`].
+    /// The [`key`], which is the same for all spellings of the name.
     pub key: String,
     /// The money was sent by transfer, so this may be a person.
     pub is_transfer: bool,
@@ -54,7 +55,7 @@ impl Payee {
     }
 }
 
-/// A text in small letters, without accents, and with one space between its words.
+/// Normalises a text to lowercase, without accents, and with one space between its words.
 #[must_use]
 pub fn key(name: &str) -> String {
     let bare: String = name.to_lowercase().nfd().filter(|letter| !is_combining_mark(*letter)).collect();
@@ -107,7 +108,7 @@ fn name_in(label: &str) -> Option<String> {
     (!name.is_empty()).then(|| name.iter().map(|word| capitalised(word, is_alone)).collect::<Vec<_>>().join(" "))
 }
 
-/// Banks write in capitals. Only what looks like an abbreviation stays so.
+/// Converts a word from a bank's capitals to title case, unless it looks like an abbreviation.
 fn capitalised(word: &str, is_alone: bool) -> String {
     let is_abbreviation = (is_alone && word.len() <= 3) || !key(word).contains(['a', 'e', 'i', 'o', 'u', 'y']);
     if is_abbreviation || word.chars().any(char::is_lowercase) {

@@ -1,8 +1,7 @@
-//! Invitations as QR codes: drawn for a terminal or a file, and read from a picture.
+//! Draws QR codes for a terminal or a file, and reads them from pictures.
 //!
-//! [`Code`] draws, [`read()`] reads. Neither knows what an invitation is: both carry text, and whether the text is an
-//! invitation is judged where invitations are parsed. Text of upper-case letters, digits and `:` (as `ALLOD:` and
-//! Base32 are) gives the smallest code.
+//! [`Code`] draws and [`read()`] reads. Both handle any text, and leave it to the caller to parse invitations.
+//! Uppercase letters, digits and `:`, as in `ALLOD:` and Base32, give the smallest code.
 
 mod confined;
 mod detect;

@@ -1,6 +1,7 @@
-//! Cleans texts that strangers wrote, and finds the registered part of a host name.
+//! Sanitises untrusted text, and finds the registered part of a host name.
 
-/// Strips untrusted text of characters that could move a cursor, change colours or reverse text. Line ends become spaces.
+/// Strips untrusted text of characters that could move a cursor, change colours or reverse text. Line ends become
+/// spaces.
 #[must_use]
 pub fn plain(text: &str) -> String {
     text.chars()
@@ -12,7 +13,7 @@ pub fn plain(text: &str) -> String {
         .collect()
 }
 
-/// As [`plain`], but with line ends and tabs: for a value shown alone.
+/// Like [`plain`], but keeps line ends and tabs, for a value that is shown alone.
 #[must_use]
 pub fn plain_lines(text: &str) -> String {
     text.chars().filter(|character| matches!(character, '\n' | '\t') || !is_unsafe(*character)).collect()
@@ -25,7 +26,7 @@ fn is_unsafe(character: char) -> bool {
             | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}' | '\u{2028}' | '\u{2029}')
 }
 
-/// The part of a host's name that somebody registered, by the Public Suffix List: `example.co.uk` of `www.example.co.uk`.
+/// The registered domain of a host by the Public Suffix List, such as `example.co.uk` for `www.example.co.uk`.
 // The list is 700 KB of inlined code, which would be compiled again for each caller.
 #[inline(never)]
 #[must_use]

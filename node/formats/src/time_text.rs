@@ -1,8 +1,8 @@
-//! Times and durations as people type and read them.
+//! Parses and formats times and durations for people.
 //!
-//! Typed: durations `10s`, `10m`, `24h`, `30d`, `1y` (calendar years), dates (`2026-12-31`: that whole day, where the reader is) and
-//! RFC 3339. Shown: the reader's own clock with its zone, in the order of the reader's language. Nothing here asks for the time or the
-//! zone: both are handed in, so that every sentence can be tested.
+//! Input is a duration (`10s`, `10m`, `24h`, `30d`, or `1y` in calendar years), a date (`2026-12-31`, meaning that
+//! whole local day) or RFC 3339. Output is the local time with its zone, in the order of the reader's language. Callers
+//! pass in the current time and the zone, so that every result can be tested.
 
 use std::time::Duration;
 
@@ -17,9 +17,9 @@ const DURATION_MAX: Duration = Duration::from_secs(1_000 * 365 * 86_400);
 /// Which end of a day a date means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meaning {
-    /// `--until`: a date is the end of that day, a duration lies ahead.
+    /// As for `--until`. A date is the end of that day, and a duration lies in the future.
     Until,
-    /// `--since`: a date is the beginning of that day, a duration lies behind.
+    /// As for `--since`. A date is the beginning of that day, and a duration lies in the past.
     Since,
 }
 
@@ -124,7 +124,7 @@ fn from_jiff(time: jiff::Timestamp) -> Option<Timestamp> {
     u64::try_from(time.as_millisecond()).ok().map(Timestamp::from_millis)
 }
 
-/// A time as RFC 3339, always with three digits of a second, so that times sort as texts; `None` for a time that never comes.
+/// Formats a time as RFC 3339 with three decimals, so that times sort as text. Returns `None` beyond the year 9999.
 pub fn time(at: Timestamp) -> Option<String> {
     let micros = i64::try_from(at.as_millis() / 1_000).ok()?.checked_mul(1_000_000)?;
     let whole_second = Moment::from_micros(micros)?.to_string();

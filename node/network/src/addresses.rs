@@ -1,8 +1,9 @@
 //! Rate limits for incoming connections, for each address and in total.
 //!
-//! A handshake costs us as much as it costs a stranger, so connections are limited before it. Each address has a token bucket, and all
-//! share another. The token is refunded if the caller proves to be a paired peer, so many peers behind one address are not slowed down. A
-//! stranger that breaks a rule costs its address extra tokens. Established and outgoing connections are not affected.
+//! A handshake costs us as much as it costs a stranger, so connections are limited before it. Each address has a token
+//! bucket, and all share another. The token is refunded if the caller proves to be a paired peer, so many peers behind
+//! one address are not slowed down. A stranger that breaks a rule costs its address extra tokens. Established and
+//! outgoing connections are not affected.
 
 use std::{
     collections::HashMap,
@@ -28,14 +29,13 @@ impl Subnet {
     }
 }
 
-/// The size and refill rate of a token bucket.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Pace {
     pub(super) burst: u32,
     pub(super) per_second: u32,
 }
 
-/// The buckets of the addresses that strangers came from lately.
+/// The token buckets of the addresses that strangers recently connected from.
 pub(super) struct Addresses {
     each: Pace,
     known: HashMap<Subnet, Bucket>,
@@ -145,7 +145,7 @@ mod tests {
         assert!(addresses.admit(bad, now));
         addresses.fine(bad, now);
         assert!(!addresses.admit(bad, now) && addresses.admit(good, now));
-        // However often it is fined, it waits for one fine.
+        // Fines don't add up, so it waits only as long as for one.
         for _ in 0..100 {
             addresses.fine(bad, now);
         }

@@ -1,8 +1,8 @@
 //! Limits the number of pending and established connections. Their rate is limited earlier, in [`crate::throttle`].
 //!
-//! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer id that it ever saw, so strangers could
-//! fill the memory with fresh keys. It also counts the peers that bypass it. Here a protected peer leaves the strangers' count at once, so
-//! paired peers and strangers never crowd each other out.
+//! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer id that it ever saw,
+//! so strangers could fill the memory with fresh keys. It also counts the peers that bypass it. Here a protected peer
+//! leaves the strangers' count at once, so paired peers and strangers never crowd each other out.
 //!
 //! As with libp2p's, a refusal reaches the dialer as a connection that is established and then closed.
 
@@ -53,13 +53,13 @@ pub(super) struct Seats {
     pub(super) all: usize,
     pub(super) per_peer: usize,
     pub(super) per_address: usize,
-    /// Connections of one address.
+    /// The rate of connections from one address.
     pub(super) address: Pace,
-    /// Connections of all strangers.
+    /// The rate of connections from all strangers.
     pub(super) newcomers: Pace,
-    /// Streams on a stranger's connection.
+    /// The rate of streams on a stranger's connection.
     pub(super) streams: Pace,
-    /// Hints of all neighbours.
+    /// The rate of hints from all neighbours.
     pub(super) hints: Pace,
 }
 
@@ -112,7 +112,6 @@ struct PeerConnections {
 }
 
 impl PeerConnections {
-    /// Refunds the tokens of this peer's connections.
     fn refund(&mut self, rates: &RateLimits) {
         for connection in self.connections.values_mut().filter(|connection| connection.drawn) {
             connection.drawn = false;

@@ -1,7 +1,7 @@
 //! Builds the swarm and its behaviours.
 //!
-//! Admission and memory come first in the struct: libp2p asks the fields in order, and a connection that is refused
-//! must be refused before the others allocate for it.
+//! Admission and memory come first in the struct because libp2p asks the fields in order. A connection must be refused
+//! before the other behaviours allocate for it.
 
 use std::time::Instant;
 
@@ -19,8 +19,7 @@ use crate::{
     codec::FrameBounds,
     exchanges::Exchanges,
     fresh_keys::FreshKeys,
-    gossip,
-    gossip::{EverSubscribed, Gossip},
+    gossip::{self, EverSubscribed, Gossip},
     limits,
     throttle::Throttle,
 };
@@ -130,7 +129,7 @@ mod tests {
     #[test]
     fn a_quiet_quic_connection_says_that_it_is_alive_before_it_counts_as_dead() {
         let quic = bounded_quic(quic::Config::new(&Keypair::generate_ed25519()));
-        // Twice: one packet may be lost.
+        // Two intervals must fit, since one packet may be lost.
         assert!(quic.keep_alive_interval * 2 <= Duration::from_millis(quic.max_idle_timeout.into()));
     }
 }

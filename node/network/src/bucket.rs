@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-/// Tokens of one neighbour for one kind of work. Holds no timer: it refills when it is asked.
+/// A token bucket. It has no timer, and refills whenever it is used.
 #[derive(Debug)]
 pub(super) struct Bucket {
     burst: u32,
@@ -13,7 +13,6 @@ pub(super) struct Bucket {
 }
 
 impl Bucket {
-    /// A full bucket.
     pub(super) fn full(burst: u32, per_second: u32, now: Instant) -> Self {
         Self { burst, per_second, tokens: f64::from(burst), asked: now, overdrawn: 0 }
     }
@@ -43,7 +42,6 @@ impl Bucket {
         self.overdrawn
     }
 
-    /// Refunds a token.
     pub(super) fn refund(&mut self) {
         self.tokens = (self.tokens + 1.0).min(f64::from(self.burst));
     }
@@ -55,13 +53,11 @@ impl Bucket {
         self.tokens = (self.tokens - tokens).max(1.0 - tokens);
     }
 
-    /// How many tokens it lacks.
     pub(super) fn lacks(&mut self, now: Instant) -> f64 {
         self.refill(now);
         f64::from(self.burst) - self.tokens
     }
 
-    /// Whether it has refilled completely.
     pub(super) fn is_full(&mut self, now: Instant) -> bool {
         self.lacks(now) <= 0.0
     }

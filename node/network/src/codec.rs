@@ -1,12 +1,14 @@
-//! Frames on a request-response stream: four bytes of length, big-endian, then that many bytes.
+//! Reads and writes the frames of a request-response stream.
 //!
-//! The length is checked before anything is allocated, and a frame is read only once memory is reserved for it:
+//! A frame is a big-endian length of four bytes, followed by that many bytes. The length is checked before anything is
+//! allocated, and a frame is read only once memory is reserved for it:
 //! - Each peer has a small budget of its own, so others can never block its hello or a short sync.
-//! - Longer frames use the budget of all strangers, or that of all proven peers. A proven peer may have only a few in flight,
-//!   since it could announce a length and never send the bytes.
+//! - Longer frames use the budget of all strangers, or that of all proven peers. A proven peer may have only a few in
+//!   flight, since it could announce a length and never send the bytes.
 //!
-//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait. Dropping the [`Reservation`] releases the memory. A
-//! refusal is a value and not an error, since libp2p does not report codec errors on the listener's side.
+//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait. Dropping the
+//! [`Reservation`] releases the memory. A refusal is a value and not an error, since libp2p does not report codec
+//! errors on the listener's side.
 
 use std::{
     fmt, io,
@@ -27,32 +29,31 @@ use crate::limits::{PEER_LONG_FRAMES, STRANGER_FRAMES_WAITING};
 #[derive(Debug)]
 pub struct Reservation {
     _bytes: OwnedSemaphorePermit,
-    /// Its place among the long frames of its peer.
+    /// The permit for one of its peer's long frames.
     _long: Option<OwnedSemaphorePermit>,
 }
 
-/// An incoming or outgoing frame.
 pub(super) enum Frame {
     Whole {
         bytes: Vec<u8>,
         room: Option<Arc<Reservation>>,
     },
-    /// Announced more than the cap; nothing of it was read.
+    /// The announced length exceeds the cap, so nothing was read.
     TooLarge {
         announced_bytes: u32,
     },
-    /// The stream ended before the first byte: the other side declined to answer.
+    /// The stream ended before the first byte, which means that the other side declined to answer.
     Refused,
 }
 
 impl Frame {
-    /// A frame of ours.
     pub(super) fn ours(bytes: Vec<u8>) -> Self {
         Self::Whole { bytes, room: None }
     }
 }
 
-/// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken, even if the peer disconnects.
+/// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken, even if the peer
+/// disconnects.
 pub struct Received {
     bytes: Vec<u8>,
     room: Option<Arc<Reservation>>,
@@ -106,7 +107,7 @@ pub(super) struct Standing {
     own: Arc<Semaphore>,
     /// Permits for its frames in the budget of proven peers.
     long: Arc<Semaphore>,
-    /// Frames that wait for room.
+    /// The number of frames that wait for memory.
     waiting: AtomicUsize,
 }
 
@@ -134,7 +135,6 @@ impl Standing {
     }
 }
 
-/// Bounds of one protocol.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FrameBounds {
     pub(super) frame_max_bytes: usize,
@@ -148,8 +148,8 @@ pub(super) struct FrameBounds {
 
 /// The codec of one protocol, of one connection, or of one stream.
 ///
-/// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The behaviour's codec has no standing of its
-/// own, so its clone takes the one in `hand`.
+/// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The behaviour's codec has
+/// no [`Standing`] of its own, so its clone takes the one in `hand`.
 #[derive(Debug)]
 pub(super) struct FrameCodec {
     bounds: FrameBounds,
@@ -170,12 +170,13 @@ impl FrameCodec {
         }
     }
 
-    /// Where to put the standing that the next clone of this codec takes.
+    /// The slot from which the next clone of this codec takes its [`Standing`].
     pub(super) fn hand(&self) -> Arc<Mutex<Option<Arc<Standing>>>> {
         Arc::clone(&self.hand)
     }
 
-    /// Waits until `length` bytes may be held. None if too many frames of a stranger wait already.
+    /// Waits until memory for `length` bytes is reserved. Returns `None` if too many of a stranger's frames already
+    /// wait.
     async fn room(&self, length: usize) -> io::Result<Option<Reservation>> {
         let standing = self.standing.as_deref();
         let is_proven = standing.is_some_and(|standing| standing.proven.load(Ordering::Relaxed));
@@ -289,7 +290,6 @@ mod tests {
     const BOUNDS: FrameBounds =
         FrameBounds { frame_max_bytes: 100, own_bytes: 10, strangers_bytes: 50, proven_bytes: 200 };
 
-    /// The codec of a connection with this standing.
     fn codec(root: &FrameCodec, standing: &Arc<Standing>) -> FrameCodec {
         *root.hand().lock().unwrap() = Some(Arc::clone(standing));
         root.clone().clone()
@@ -312,7 +312,7 @@ mod tests {
         assert!(
             matches!(read(&codec, &announced(100, 100)).await, Ok(Frame::Whole { bytes, .. }) if bytes == [7; 100])
         );
-        // Nothing follows the length: had the codec gone on to the body, this would be an error.
+        // No body follows the length, so reading one would fail.
         assert!(matches!(read(&codec, &announced(101, 0)).await, Ok(Frame::TooLarge { announced_bytes: 101 })));
         assert!(matches!(read(&codec, &announced(u32::MAX, 0)).await, Ok(Frame::TooLarge { .. })));
         assert!(matches!(read(&codec, &announced(0, 0)).await, Ok(Frame::Whole { bytes, .. }) if bytes.is_empty()));

@@ -1,11 +1,11 @@
-//! Dials under way: one attempt of the engine, several addresses.
+//! Schedules the dials of a connection attempt over several addresses.
 //!
-//! libp2p takes a list of addresses only for a peer whose key is known, and ours are thrown away at each start. So each
-//! address is a dial of its own here: the best first (QUIC before TCP, its TLS agrees on a post-quantum key), the next
-//! one beside it when the first has not answered within a moment or has failed, and the first to connect wins.
+//! libp2p takes a list of addresses only for a peer whose key is known, and our keys change at each start. So each
+//! address is dialled separately. QUIC comes before TCP, because its TLS agrees on a post-quantum key. The next address
+//! is dialled as soon as the previous one fails or is slow to answer, and the first to connect wins.
 //!
-//! A host name stands for the addresses that it has at this dial. They take its place in the list, and pass the same
-//! checks as the others.
+//! A host name is resolved for each attempt. Its addresses take its place in the list, and pass the same checks as the
+//! others.
 
 use std::{
     collections::{HashMap, HashSet, VecDeque},
@@ -24,9 +24,9 @@ struct Attempt {
     /// The addresses as the engine gave them.
     given: Vec<String>,
     we_are_local: bool,
-    /// The addresses of each name among them; none while it is looked up.
+    /// The IP addresses of each host name, or `None` during its lookup.
     names: HashMap<String, Option<Vec<IpAddr>>>,
-    /// When the names without an answer are passed over.
+    /// The deadline for the lookups.
     names_until: Instant,
     tried: Vec<Multiaddr>,
     waiting: VecDeque<Multiaddr>,
@@ -57,7 +57,7 @@ impl Attempt {
         attempt
     }
 
-    /// Lists what is known by now and has not been tried.
+    /// Queues the addresses that are known so far and have not been tried.
     fn line_up(&mut self) {
         let spelled_out = |address: &String| {
             let Some((name, read)) = named(address) else { return vec![address.clone()] };
@@ -75,12 +75,11 @@ impl Attempt {
         self.waiting = untried.take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len())).collect();
     }
 
-    /// The names that it waits for.
     fn open_names(&self) -> impl Iterator<Item = &String> {
         self.names.iter().filter(|(_, found)| !self.won && found.is_none()).map(|(name, _)| name)
     }
 
-    /// Whether nothing more can come of it.
+    /// Whether it has no dial, address or lookup left.
     fn is_over(&self) -> bool {
         self.under_way.is_empty() && (self.won || self.waiting.is_empty()) && self.open_names().next().is_none()
     }
@@ -103,7 +102,6 @@ pub(super) enum Established {
     Foreign,
 }
 
-/// All attempts.
 #[derive(Default)]
 pub(super) struct Dialling {
     attempts: HashMap<OutboundId, Attempt>,
@@ -111,7 +109,7 @@ pub(super) struct Dialling {
 }
 
 impl Dialling {
-    /// Begins an attempt; [`Self::due`] then names its first address, and [`Self::open_names`] what to look up.
+    /// Begins an attempt. [`Self::due`] then returns its first address, and [`Self::open_names`] the names to look up.
     pub(super) fn begin(
         &mut self,
         outbound_id: OutboundId,
@@ -133,8 +131,7 @@ impl Dialling {
         Ok(())
     }
 
-    /// Begins each open attempt anew, because our network has changed. Its dials in flight go on, since they can't be
-    /// withdrawn.
+    /// Restarts each open attempt after a network change. Dials in flight continue, since they can't be cancelled.
     pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
         for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
             let under_way = std::mem::take(&mut attempt.under_way);
@@ -147,12 +144,11 @@ impl Dialling {
         self.attempts.values().any(|attempt| !attempt.won)
     }
 
-    /// The names that attempts wait for.
     pub(super) fn open_names(&self) -> impl Iterator<Item = &String> {
         self.attempts.values().flat_map(Attempt::open_names)
     }
 
-    /// A lookup ended. Follow with [`Self::take_hopeless`].
+    /// Records the result of a lookup. Call [`Self::take_hopeless`] afterwards.
     pub(super) fn found(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
         for attempt in self.attempts.values_mut() {
             let Some(open @ None) = attempt.names.get_mut(name) else { continue };
@@ -164,7 +160,7 @@ impl Dialling {
         }
     }
 
-    /// Passes over the names whose time is up, and ends the attempts that have nothing left to dial.
+    /// Drops the lookups that timed out, and ends the attempts that have nothing left to dial.
     pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(OutboundId, DialFailure)> {
         for attempt in self.attempts.values_mut().filter(|attempt| attempt.names_until <= now) {
             attempt.names.retain(|_, found| found.is_some());
@@ -179,7 +175,7 @@ impl Dialling {
             .collect()
     }
 
-    /// The next address whose time has come.
+    /// Takes the next address that is due.
     pub(super) fn due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
         let is_ready = |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
@@ -192,7 +188,7 @@ impl Dialling {
         Some((*outbound_id, address))
     }
 
-    /// When [`Self::due`] or [`Self::take_hopeless`] is worth asking again, unless a dial or a lookup ends before.
+    /// When to call [`Self::due`] and [`Self::take_hopeless`] again, unless a dial or a lookup ends sooner.
     pub(super) fn next_at(&self) -> Option<Instant> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
         let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
@@ -201,15 +197,17 @@ impl Dialling {
         dials.chain(looking_up.map(|attempt| attempt.names_until)).min()
     }
 
-    /// The total of dials up to which an attempt may dial several addresses in parallel. Half of the slots are reserved for first dials, so
-    /// a few dead peers with many addresses block nobody. Each started attempt frees one reserved slot. So 16 attempts (the engine's 15 and
-    /// a pairing) get two each, and TCP need not wait for QUIC to time out.
+    /// The total number of dials below which an attempt may dial several addresses in parallel.
+    ///
+    /// Half of the slots are reserved for first dials, so a few dead peers with many addresses block nobody. Each
+    /// started attempt frees one reserved slot. So 16 attempts (the engine's 15 and a pairing) get two each, and TCP
+    /// need not wait for QUIC to time out.
     fn places_beside(&self) -> usize {
         let begun = self.attempts.values().filter(|attempt| !attempt.won).count();
         (limits::PENDING_OUT / 2 + begun).min(limits::PENDING_OUT)
     }
 
-    /// A dial of the attempt was handed to libp2p.
+    /// Records that a dial was handed to libp2p.
     pub(super) fn started(&mut self, outbound_id: OutboundId, connection: ConnectionId) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
             attempt.under_way.insert(connection);
@@ -217,7 +215,7 @@ impl Dialling {
         }
     }
 
-    /// A dial failed, or was refused at once. Returns the attempt's failure when it was its last address.
+    /// Records a failed dial. Returns the attempt's failure if that was its last address.
     pub(super) fn failed(
         &mut self,
         outbound_id: OutboundId,
@@ -241,7 +239,6 @@ impl Dialling {
         self.by_connection.get(&connection).copied()
     }
 
-    /// A connection was established.
     pub(super) fn established(&mut self, connection: ConnectionId) -> Established {
         let Some(outbound_id) = self.by_connection.remove(&connection) else { return Established::Foreign };
         let Some(attempt) = self.attempts.get_mut(&outbound_id) else { return Established::TooLate };
@@ -261,7 +258,7 @@ fn named(address: &str) -> Option<(String, DialAddress)> {
     Some((name.clone(), read))
 }
 
-/// The addresses that can be dialled, best first, without the key that some of them name.
+/// The addresses that can be dialled, best first and without their peer ids.
 fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
     let mut ranked: Vec<(u8, Multiaddr)> = Vec::new();
     for address in addresses {
@@ -488,7 +485,7 @@ mod tests {
     }
 
     #[test]
-    fn attempts_have_a_limit_and_an_errand_is_tried_once_at_a_time() {
+    fn attempts_have_a_limit_and_an_outbound_call_is_tried_once_at_a_time() {
         let (mut dialling, now) = (Dialling::default(), Instant::now());
         for id in 0..limits::PENDING_OUT as u64 {
             dialling.begin(OutboundId(id), &strings(&[TCP]), false, now).unwrap();

@@ -1,7 +1,7 @@
-//! The loop that owns the swarm.
+//! The event loop that owns the swarm.
 //!
-//! It waits only for the swarm, a command, a name's addresses, space in the event channel, and the clock. No branch
-//! blocks, so pings continue whatever the engine does.
+//! It waits only for the swarm, a command, a DNS lookup, space in the event channel, and the clock. No branch blocks,
+//! so pings continue whatever the engine does.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -24,19 +24,18 @@ use crate::{
     Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId, Pacing,
     RequestFailure, StartError,
     admission::Seats,
-    behaviour,
-    behaviour::Behaviour,
+    behaviour::{self, Behaviour},
     bucket::Bucket,
     codec::{Frame, Reservation},
     dialling::Dialling,
-    frame_max_bytes, gossip,
-    gossip::EverSubscribed,
+    frame_max_bytes,
+    gossip::{self, EverSubscribed},
     limits,
     links::Links,
     names::Names,
     outbox::Outbox,
-    ports, reach,
-    reach::Routes,
+    ports,
+    reach::{self, Routes},
     watch::Watch,
 };
 
@@ -53,7 +52,6 @@ struct Open {
     _room: Option<Arc<Reservation>>,
 }
 
-/// The swarm and all that belongs to it.
 pub(super) struct SwarmLoop {
     swarm: Swarm<Behaviour>,
     outbox: Outbox,
@@ -63,17 +61,17 @@ pub(super) struct SwarmLoop {
     pacing: Pacing,
     carries: bool,
     subscribed: EverSubscribed,
-    /// Hints of all neighbours together.
+    /// The rate limit for the hints of all neighbours together.
     hints: Bucket,
-    /// We were told to dial this machine whatever we listen on.
+    /// Whether the configuration always allows dialling this machine.
     dials_itself: bool,
-    /// We listen nowhere, or only where this machine alone reaches us.
+    /// Whether we listen on loopback only, or not at all.
     listens_locally: bool,
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
     routes: Routes,
     watch: Watch,
-    /// Doubted links with a request of a session, and when each is given up unless it answers.
+    /// Links that may be dead and have a session request pending, each with its deadline for an answer.
     on_trial: HashMap<Link, Instant>,
     listening: Vec<(ListenerId, Multiaddr)>,
     requests: HashMap<(Channel, OutboundRequestId), (OutboundId, Link)>,
@@ -88,7 +86,7 @@ pub(super) struct SwarmLoop {
     closing: HashMap<Link, Instant>,
 }
 
-/// Binds, then runs on the current runtime.
+/// Binds the addresses, and spawns the loop on the current runtime.
 pub(super) fn start(
     config: NetworkConfig,
     seats: Seats,
@@ -160,7 +158,6 @@ impl SwarmLoop {
         }
     }
 
-    /// The earliest timer.
     fn wake_at(&mut self) -> Option<Instant> {
         if self.sweep_at.is_none() && self.links.need_a_sweep() {
             self.sweep_at = Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
@@ -185,7 +182,7 @@ impl SwarmLoop {
             self.sweep_at = None;
             let (strangers, heard) = self.links.sweep(now, self.pacing.stranger_idle);
             for peer in strangers {
-                // Err: it is gone already.
+                // This fails only if the peer is already disconnected.
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
             for peer in heard {
@@ -252,7 +249,7 @@ impl SwarmLoop {
         self.dials_itself || self.listens_locally
     }
 
-    /// The test of whether a dial of some addresses may lead to this machine.
+    /// Returns a predicate for whether a dial of some addresses may lead to this machine.
     fn may_dial_itself(&self) -> impl Fn(&[String]) -> bool + use<> {
         let (always, expected) = (self.is_local() || self.routes.lead_nowhere(), self.expected.clone());
         move |addresses| always || addresses.iter().any(|address| expected.contains(address))
@@ -265,11 +262,11 @@ impl SwarmLoop {
 
     fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
         if !self.listens_locally {
-            // Others reach us as soon as this machine has a network.
+            // We already listen beyond loopback, so others reach us as soon as this machine has a network.
             return Ok(());
         }
-        // While a loopback listener has a port, the system refuses the wildcard address at it. That listener stays, and
-        // each interface gets one beside it.
+        // While a loopback listener has a port, the system refuses the wildcard address at that port. So that listener
+        // stays, and each interface gets its own.
         let mut former = self.listening.clone();
         let mut wanted = Vec::new();
         for address in addresses {
@@ -353,7 +350,7 @@ impl SwarmLoop {
         if self.exchanges(open.channel).answer(open.reply, bytes) {
             self.flushing.insert((open.channel, open.request));
             self.last_answer = Some(Instant::now());
-            // A session repeats what a closed connection lost. A pairing cannot.
+            // A session resends what a closed connection lost, but a pairing can't.
             if open.channel == Channel::Pair
                 && let Some((_, state)) = self.links.of_link(open.link)
             {
@@ -398,7 +395,8 @@ impl SwarmLoop {
                 let event = self.swarm.select_next_some().await;
                 self.note_flushed(&event);
             }
-            // libp2p reports an answer as sent once it is buffered, and closing the connection would discard the buffer.
+            // libp2p reports an answer as sent once it is buffered, and closing the connection would discard the
+            // buffer.
             while lingers_until.is_some_and(|until| Instant::now() < until) {
                 tokio::select! {
                     _ = self.swarm.select_next_some() => {}
@@ -422,7 +420,7 @@ impl SwarmLoop {
         }
         drop(self);
         if let Some(done) = done {
-            // Err: the engine did not wait.
+            // This fails only if the caller stopped waiting.
             let _ = done.send(());
         }
     }
@@ -474,7 +472,6 @@ fn dial_failure(error: &DialError) -> DialFailure {
     }
 }
 
-/// An address as others may dial it: without a key.
 fn without_key(address: &Multiaddr) -> Multiaddr {
     address.iter().filter(|part| !matches!(part, Protocol::P2p(_))).collect()
 }

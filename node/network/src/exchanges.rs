@@ -1,8 +1,8 @@
-//! A request-response protocol whose codec knows its peer.
+//! A request-response behaviour whose codec knows its peer.
 //!
-//! A thin shell around libp2p's behaviour. libp2p gives a codec no way to learn the peer; here each connection's codec
-//! is handed the [`Standing`] of its peer at the moment it is cloned, and the driver raises it when a peer has proved
-//! itself. Everything else is passed through.
+//! It is a thin wrapper around libp2p's behaviour, which gives a codec no way to learn the peer. Here each connection's
+//! codec receives its peer's [`Standing`] when it is cloned, and the driver raises that budget once the peer has proved
+//! itself.
 
 use std::{
     collections::HashMap,
@@ -25,7 +25,6 @@ use crate::codec::{Frame, FrameBounds, FrameCodec, Standing};
 
 type Inner = rr::Behaviour<FrameCodec>;
 
-/// The protocol's events.
 pub(super) type ExchangesEvent = rr::Event<Frame, Frame>;
 
 struct PeerBudget {
@@ -33,7 +32,7 @@ struct PeerBudget {
     connections: usize,
 }
 
-/// A request-response protocol with a budget for each standing.
+/// A request-response protocol with a memory budget for each peer.
 pub(super) struct Exchanges {
     inner: Inner,
     hand: Arc<Mutex<Option<Arc<Standing>>>>,
@@ -51,12 +50,11 @@ impl Exchanges {
         Self { inner, hand, own_bytes: bounds.own_bytes, peers: HashMap::new() }
     }
 
-    /// Sends a request to a connected peer.
     pub(super) fn request(&mut self, peer: &PeerId, bytes: Vec<u8>) -> rr::OutboundRequestId {
         self.inner.send_request(peer, Frame::ours(bytes))
     }
 
-    /// Answers a request; the answer is dropped if the peer is gone.
+    /// Answers a request. Returns false if the peer is gone.
     pub(super) fn answer(&mut self, reply: rr::ResponseChannel<Frame>, bytes: Vec<u8>) -> bool {
         self.inner.send_response(reply, Frame::ours(bytes)).is_ok()
     }
@@ -68,7 +66,7 @@ impl Exchanges {
         }
     }
 
-    /// Puts the peer's standing where the clone that libp2p is about to make takes it.
+    /// Provides the peer's [`Standing`] to the codec clone that libp2p is about to make.
     fn hand_over(&mut self, peer: PeerId) {
         let own_bytes = self.own_bytes;
         let entry = self

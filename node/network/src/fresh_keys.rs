@@ -1,7 +1,9 @@
-//! A transport that dials each connection with a new libp2p key and from a new port, so that two companies can't recognise a customer by either.
+//! A transport that dials each connection with a new libp2p key and from a new port.
 //!
-//! The other side sees each such connection as a peer of its own, and our side must too: libp2p spreads requests over all connections of one
-//! peer id, and a session is bound to its connection. So a dialled connection gets a random peer id here, whichever key the listener showed.
+//! This keeps two companies from recognising a customer by either. The other side sees each such connection as a
+//! separate peer. Our side must too, because libp2p spreads requests over all connections of one peer id, while a
+//! session is bound to its connection. So a dialled connection gets a random peer id here, whichever key the listener
+//! showed.
 
 use std::{
     pin::Pin,

@@ -1,10 +1,11 @@
-//! Hints: anonymous messages of a fixed size in 64 mailbox topics.
+//! Configures gossipsub for hints, which are anonymous messages of a fixed size in 64 mailbox topics.
 //!
-//! Length and topic are checked before gossipsub stores a message or its id. Otherwise messages to topics that we never subscribed to would
-//! fill its caches unseen. The driver then applies the neighbour's rate limit and validates each message.
+//! Length and topic are checked before gossipsub stores a message or its id. Otherwise messages to topics that we never
+//! subscribed to would fill its caches unseen. The driver then applies the neighbour's rate limit and validates each
+//! message.
 //!
-//! Invalid messages lower a peer's score, and nothing raises it. gossipsub's default weights punish honest peers on a quiet network, and
-//! hardly react to rejected messages.
+//! Invalid messages lower a peer's score, and nothing raises it. gossipsub's default weights punish honest peers on a
+//! quiet network, and hardly react to rejected messages.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -25,25 +26,22 @@ use sha2::{Digest, Sha256};
 
 use crate::limits;
 
-/// The gossip behaviour of the node.
 pub(super) type Gossip = Behaviour<HintsOnly, WhitelistSubscriptionFilter>;
 
-/// Application score of a neighbour that floods; times the weight of 10 it is under the graylist threshold of -80.
+/// The application score of a flooding neighbour. With its weight of 10 it falls below the graylist threshold of -80.
 pub(super) const FLOOD_SCORE: f64 = -9.0;
 
-/// The mailbox topic with this number.
 pub(super) fn topic(number: u8) -> IdentTopic {
     IdentTopic::new(format!("/allod/mail/{number:02}"))
 }
 
-/// The number of a mailbox topic.
 pub(super) fn topic_number(hash: &TopicHash) -> Option<u8> {
     let digits = hash.as_str().strip_prefix("/allod/mail/")?;
     let plain = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_digit());
     digits.parse().ok().filter(|&number| plain && number < limits::MAIL_TOPICS)
 }
 
-/// Topics this node subscribed to at some time in this run, a bit each.
+/// A bit set of the topics that this node has subscribed to since it started.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EverSubscribed(Arc<AtomicU64>);
 
@@ -75,7 +73,7 @@ impl DataTransform for HintsOnly {
     }
 }
 
-/// Hashes topic and content. The default id, author and sequence number, is the same for all anonymous messages.
+/// Hashes topic and content. The default id consists of author and sequence number, which anonymous messages lack.
 fn content_id(message: &Message) -> MessageId {
     let topic = message.topic.as_str();
     let mut hash = Sha256::new();
@@ -101,14 +99,15 @@ fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
     });
     let parameters = PeerScoreParams {
         topics: topics.collect::<HashMap<_, _>>(),
-        // An office behind one address is honest: 40 neighbours there cost -64, which still lets them through.
+        // Many honest peers may share an office's address. Forty of them score -64, which is above the graylist
+        // threshold.
         ip_colocation_factor_weight: -1.0,
         ip_colocation_factor_threshold: 32.0,
         ip_colocation_factor_whitelist: HashSet::from([
             IpAddr::V4(Ipv4Addr::LOCALHOST),
             IpAddr::V6(Ipv6Addr::LOCALHOST),
         ]),
-        // Keys are thrown away at each start: a longer memory would hold keys that nobody has any more.
+        // Peer keys change at each start, so keeping scores longer would be useless.
         retain_score: Duration::from_secs(60),
         ..PeerScoreParams::default()
     };

@@ -1,15 +1,30 @@
-//! The network. No other module knows libp2p.
+//! Connections between nodes over QUIC and TCP. No other product crate uses libp2p.
 //!
-//! [`start`] binds the listen addresses and puts the swarm on the current tokio runtime. From then on the engine's
-//! thread and the swarm speak through two bounded channels, [`NetworkCommand`] in and [`NetworkEvent`] out, and neither
-//! ever waits for the other: a request that comes while the engine is behind is refused, a hint is dropped.
+//! [`start`] binds the addresses of a [`NetworkConfig`] and runs the swarm on the current tokio runtime. The engine's
+//! thread then sends [`NetworkCommand`]s and receives [`NetworkEvent`]s over two bounded channels. The swarm never
+//! waits for the engine. While the engine is behind, requests are refused and hints are dropped.
 //!
-//! libp2p keys are drawn at each start and for each dial, and mean nothing. Peers are dialled by address, get a [`Link`] number, and stay
-//! strangers until the engine, having seen their proof in a session or a pairing, says [`NetworkCommand::Protect`]. Strangers
-//! share few seats and little memory, and are closed when idle.
+//! libp2p keys are generated at each start and for each dial, and identify nobody. Peers are dialled by address and get
+//! a [`Link`] number. They are strangers until the engine has verified them and sends [`NetworkCommand::Protect`].
+//! Strangers share few connections and little memory, and are disconnected when idle. [`limits`] lists every bound.
 //!
-//! Nothing here logs an address, a peer id or a payload. libp2p itself does log them, at `debug` and `warn`: the
-//! program's log filter must let through this project's own targets only.
+//! This crate never logs an address, a peer id or a payload. libp2p does log them, so the program's log filter must let
+//! through only this project's own targets.
+//!
+//! # Example
+//!
+//! Addresses are multiaddrs in text form. Their scope can be checked without starting the network:
+//!
+//! ```
+//! use allod_network::{any_public, only_here};
+//!
+//! assert!(only_here(&["/ip4/127.0.0.1/tcp/4001".to_owned()]));
+//!
+//! let at_home = ["/ip4/192.168.1.20/udp/4001/quic-v1".to_owned()];
+//! assert!(!only_here(&at_home) && !any_public(&at_home));
+//!
+//! assert!(any_public(&["/dns/shop.example/tcp/4001".to_owned()]));
+//! ```
 
 use std::time::Duration;
 
@@ -44,7 +59,6 @@ pub use allod_protocol::{
 pub use codec::Received;
 pub use reach::{any_public, only_here};
 
-/// The largest message that a channel carries.
 const fn frame_max_bytes(channel: Channel) -> usize {
     match channel {
         Channel::Pair => limits::PAIR_FRAME_MAX_BYTES,
@@ -61,18 +75,18 @@ pub enum DialFailure {
     BadAddress,
     /// The address is our own.
     Ourselves,
-    /// Our own limits: too many dials, too many connections, or too much memory in use.
+    /// One of our own limits was reached, on dials, connections or memory.
     Busy,
     /// Nobody answered, or the handshake failed.
     Unreachable,
 }
 
-/// Why a request of ours got no answer. Except for the first three, whether the peer acted on it is not known.
+/// Why a request of ours got no answer. Except for the first three variants, the peer may have acted on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestFailure {
     /// The link was gone before the request went out.
     Gone,
-    /// The window of this link is full: wait for an answer to one of the others.
+    /// This link has too many unanswered requests. Retry after one is answered.
     Busy,
     /// Our message is over the cap of its channel.
     TooLarge,
@@ -80,7 +94,7 @@ pub enum RequestFailure {
     Refused,
     /// The peer's answer announced more than the cap.
     AnswerTooLarge { announced_bytes: u32 },
-    /// No answer in time.
+    /// No answer came in time.
     Timeout,
     /// The peer does not speak this protocol.
     Unsupported,
@@ -101,13 +115,13 @@ pub enum NetworkEvent {
     LinkDown { link: Link },
     /// The dial failed at all its addresses.
     DialFailed { outbound_id: OutboundId, reason: DialFailure },
-    /// A peer asks. Answer or refuse it by its number; after [`limits::REQUEST_TIMEOUT`] that does nothing.
+    /// A peer's request. Answer or refuse it by its `exchange` within [`limits::REQUEST_TIMEOUT`].
     Request { link: Link, exchange: Exchange, channel: Channel, bytes: Received },
     /// A peer announced a message over the cap. Nothing of it was read and the peer was refused.
     TooLarge { link: Link, channel: Channel, announced_bytes: u32 },
     /// The answer to a request of ours.
     Answered { outbound_id: OutboundId, bytes: Received },
-    /// There is no answer to a request of ours.
+    /// A request of ours failed.
     Failed { outbound_id: OutboundId, reason: RequestFailure },
     /// A well-formed hint in a subscribed topic. Its author is unknown.
     Hint { topic: u8, bytes: Vec<u8> },
@@ -115,9 +129,9 @@ pub enum NetworkEvent {
 
 /// A command from the engine to the network.
 pub enum NetworkCommand {
-    /// One attempt over all addresses: [`NetworkEvent::LinkUp`] with the errand, or [`NetworkEvent::DialFailed`].
+    /// Dials these addresses once. [`NetworkEvent::LinkUp`] or [`NetworkEvent::DialFailed`] follows with the same id.
     Dial { outbound_id: OutboundId, addresses: Vec<String> },
-    /// [`NetworkEvent::Answered`] or [`NetworkEvent::Failed`] follows, and exactly one of them.
+    /// Sends a request. Exactly one of [`NetworkEvent::Answered`] and [`NetworkEvent::Failed`] follows.
     Request { outbound_id: OutboundId, link: Link, channel: Channel, bytes: Vec<u8> },
     /// Answers a peer's request.
     Answer { exchange: Exchange, bytes: Vec<u8> },
@@ -125,13 +139,13 @@ pub enum NetworkCommand {
     Refuse { exchange: Exchange },
     /// Ends a link.
     Close { link: Link },
-    /// Sends a hint of [`limits::HINT_BYTES`] to whoever listens; nobody listening is no error.
+    /// Publishes a hint of [`limits::HINT_BYTES`]. It is not an error if nobody subscribes to the topic.
     Publish { topic: u8, bytes: Vec<u8> },
-    /// The mailbox topics we want, in place of those before. A node that carries for others keeps all of them.
+    /// Replaces the subscribed mailbox topics. A node that forwards hints stays subscribed to all.
     Subscribe { topics: Vec<u8> },
     /// The peer proved that it is paired with us, so the limits for strangers stop applying to it.
     Protect { link: Link },
-    /// A person typed these addresses: the next dials of them may lead to this machine too.
+    /// Allows dialling these addresses even if they are on this machine, because a person typed them.
     Expect { addresses: Vec<String> },
     /// Replaces the loopback listeners by these addresses. If binding fails, the old listeners stay.
     Listen { addresses: Vec<String>, done: oneshot::Sender<Result<(), StartError>> },
@@ -139,7 +153,7 @@ pub enum NetworkCommand {
     Shutdown { done: oneshot::Sender<()> },
 }
 
-/// Debug shows what kind of event it is and its numbers, never an address or a payload.
+/// Shows the event's kind and numbers, but never an address or a payload.
 impl std::fmt::Debug for NetworkEvent {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
@@ -161,7 +175,7 @@ impl std::fmt::Debug for NetworkEvent {
     }
 }
 
-/// The periods that a test shortens. The defaults are those of [`limits`].
+/// Timeouts and intervals, which tests shorten. The defaults are those of [`limits`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pacing {
     pub connect_timeout: Duration,
@@ -188,16 +202,17 @@ impl Default for Pacing {
 /// The configuration of the network.
 #[derive(Clone, Debug)]
 pub struct NetworkConfig {
-    /// Multiaddrs to listen on; none for a node that only dials. Port 0 lets the system choose: store what
-    /// [`NetworkEvent::Listening`] says and ask for it again.
+    /// Multiaddrs to listen on, or none for a node that only dials. With port 0 the system chooses, and
+    /// [`NetworkEvent::Listening`] reports the port.
     pub listen: Vec<String>,
-    /// Dial loopback addresses even while listening publicly. By default we don't, or a peer could send us to local services.
+    /// Dial loopback addresses even while listening publicly. By default we don't, or a peer could send us to local
+    /// services.
     pub dials_itself: bool,
     /// Listen even where another program has the port. Only a relay that stands in front of a node wants that.
     pub shares_ports: bool,
-    /// Subscribe to all mailbox topics and pass hints on for those who listen to one.
+    /// Subscribe to all mailbox topics, and forward hints to their subscribers.
     pub carry_for_others: bool,
-    /// Resident memory of the process over which no connection is made or taken.
+    /// While the process's resident memory exceeds this, no connection is made or accepted.
     pub memory_max_bytes: usize,
     pub pacing: Pacing,
 }
@@ -231,12 +246,12 @@ pub enum StartError {
     Setup { reason: String },
 }
 
-/// Binds the addresses and starts the driver on the tokio runtime that is entered. Dropping the returned sender stops it.
+/// Binds the addresses and starts the driver on the current tokio runtime. Dropping the returned sender stops it.
 ///
-/// The events' channel should hold a few hundred, since it bounds how far the engine may fall behind.
+/// The event channel should hold a few hundred events, since it bounds how far the engine may fall behind.
 ///
 /// # Errors
-/// [`StartError`], and then nothing is left running.
+/// After a [`StartError`], nothing is left running.
 pub fn start(
     config: NetworkConfig,
     events: mpsc::Sender<NetworkEvent>,

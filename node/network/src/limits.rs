@@ -1,24 +1,26 @@
-//! Every limit of the network, with the reason for its value. libp2p's own defaults are mostly unlimited, so all bounds are set here.
+//! The limits of the network, each with the reason for its value.
 //!
-//! The table in this file's tests says what happens beyond each limit, and which test shows it.
+//! libp2p's own defaults are mostly unlimited, so all bounds are set here. The table in this file's tests says what
+//! happens beyond each limit, and which test shows it.
 
 use std::time::Duration;
 
-/// Topics `/allod/mail/00` to `/allod/mail/63`. Below the 100 names at which gossipsub ignores a whole hello.
+/// The number of topics, `/allod/mail/00` to `/allod/mail/63`. At 100 names gossipsub would ignore a whole hello.
 pub const MAIL_TOPICS: u8 = 64;
-/// Every hint has this length, so that its size says nothing and any node can judge it.
+/// The length of every hint. It is fixed, so that it reveals nothing and any node can check it.
 pub const HINT_BYTES: usize = 512;
 /// gossipsub applies the topic's cap to the encoded message, so this includes the framing.
 pub const HINT_ENCODED_MAX_BYTES: usize = 1024 + 64;
-/// One gossip RPC. Never lower: it is compared with all bytes read so far, and a smaller cap cuts honest bursts off.
+/// The largest gossip RPC. Don't lower it. It is compared with all bytes read so far, so honest bursts would be cut
+/// off.
 pub const GOSSIP_RPC_MAX_BYTES: usize = 64 * 1024;
 /// Messages waiting for one slow gossip peer. 256 and 1,024 both passed a burst of 200 hints.
 pub const GOSSIP_QUEUE_MESSAGES: usize = 1024;
-/// Hints one neighbour may hand over at once: several times the burst an honest carrier forwards in a second.
+/// The burst of hints from one neighbour, several times what an honest carrier forwards in a second.
 pub const HINTS_BURST: u32 = 512;
 /// Hints per second and neighbour after the burst.
 pub const HINTS_PER_SECOND: u32 = 64;
-/// Hints over the rate before the neighbour counts as a flood: ids of ignored hints still cost memory for a minute.
+/// Hints over the rate before a neighbour counts as flooding. The ids of ignored hints still take memory for a minute.
 pub const HINTS_OVERDRAWN_MAX: u32 = 1024;
 /// The burst of hints from all neighbours together. Each id costs about 600 bytes for two minutes.
 pub const HINTS_ALL_BURST: u32 = 8192;
@@ -29,15 +31,16 @@ pub const HINTS_HEAVY: u32 = 64;
 /// How long a flooding neighbour is muted. A stranger that exceeds its own rate is disconnected instead.
 pub const FLOOD_SILENCE: Duration = Duration::from_secs(60);
 
-/// One message on `/allod/session/1`: 1 MiB of protocol message and what sealing it adds.
+/// The largest message on `/allod/session/1`, which is 1 MiB plus the overhead of sealing.
 pub const SESSION_FRAME_MAX_BYTES: usize = (1 << 20) + 4096;
-/// One message on `/allod/pair/1`: two bundles and X-Wing ciphertexts are under 4 KiB.
+/// The largest message on `/allod/pair/1`. Two bundles and X-Wing ciphertexts take less than 4 KiB.
 pub const PAIR_FRAME_MAX_BYTES: usize = 16 * 1024;
-/// Session frames of proven peers in memory at once, all links together.
+/// The memory budget that all proven peers share for long session frames.
 pub const SESSION_BUDGET_BYTES: usize = 32 << 20;
 /// Each peer's own budget on `/allod/session/1`. A hello and a short sync always fit, whatever others do.
 pub const SESSION_OWN_BYTES: usize = 64 * 1024;
-/// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what it can reserve without sending.
+/// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what it can reserve
+/// without sending.
 pub const PEER_LONG_FRAMES: usize = 2;
 /// The budget that all strangers share for long frames.
 pub const STRANGER_BUDGET_BYTES: usize = 4 << 20;
@@ -52,20 +55,20 @@ pub const WINDOW_REQUESTS: usize = 16;
 pub const WINDOW_EXCHANGES: usize = 16;
 /// Request-response streams on one connection, in and out. Beyond it, libp2p fails ours and silently drops the peer's.
 pub const SESSION_STREAMS: usize = 32;
-/// Pairing is one conversation: a few streams suffice.
+/// Pairing streams on one connection. A pairing is one conversation, so a few suffice.
 pub const PAIR_STREAMS: usize = 4;
 /// The burst of requests from a stranger. A pairing and a hello need five.
 pub const STRANGER_REQUESTS_BURST: u32 = 32;
 /// Requests per second a stranger may send after the burst.
 pub const STRANGER_REQUESTS_PER_SECOND: u32 = 8;
-/// One exchange, with the other side's work in it. 1 MiB on a line of 300 kbit/s.
+/// The time for one exchange, including the peer's work. It allows 1 MiB at 300 kbit/s.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Incoming handshakes in progress.
 pub const PENDING_IN: usize = 32;
 /// Dials under way.
 pub const PENDING_OUT: usize = 32;
-/// Connections of strangers that they opened. Protected peers do not count.
+/// Incoming connections of strangers. Protected peers do not count.
 pub const STRANGERS_IN: usize = 128;
 /// Incoming connections of strangers from one address, so that one address cannot take them all.
 pub const STRANGERS_PER_ADDRESS: usize = 32;
@@ -73,25 +76,28 @@ pub const STRANGERS_PER_ADDRESS: usize = 32;
 pub const ADDRESS_CONNECTIONS_BURST: u32 = 32;
 /// Connections per second and address after the burst.
 pub const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
-/// Connections that a broken rule costs the address: from a full bucket 8 s, from an empty one 16 s.
+/// The tokens that an address loses for a broken rule. It then waits 8 s if its bucket was full, and 16 s if it was
+/// empty.
 pub const ADDRESS_FINE: u32 = 64;
 /// Addresses whose buckets are remembered.
 pub const ADDRESSES_KNOWN: usize = 4096;
 /// The burst of connections from all addresses together. Those of proven peers are refunded.
 pub const NEWCOMERS_BURST: u32 = 64;
-/// Connections per second of all strangers after the burst: a handshake and a burst of streams each, some hundredths of a processor.
+/// Connections per second of all strangers after the burst. Their handshakes and streams take a few percent of a
+/// processor.
 pub const NEWCOMERS_PER_SECOND: u32 = 8;
 /// Streams that a stranger may open at once: its requests, gossip, and libp2p's own.
 pub const STRANGER_STREAMS_BURST: u32 = 48;
 /// Streams per second that a stranger may open after the burst.
 pub const STRANGER_STREAMS_PER_SECOND: u32 = 8;
-/// Connections of strangers that we opened.
+/// Outgoing connections to strangers.
 pub const STRANGERS_OUT: usize = 128;
 /// Connections of strangers in all.
 pub const STRANGERS_ALL: usize = 200;
-/// Connections in all, protected ones too: 512 at 122 KiB are 61 MiB, and half of the usual 1,024 descriptors.
+/// All connections, including protected ones. At 122 KiB each they take 61 MiB, and half of the usual 1,024
+/// descriptors.
 pub const CONNECTIONS_ALL: usize = 512;
-/// Connections of one peer. Never 1: two nodes that dial each other could both lose theirs.
+/// Connections of one peer. With only one, two nodes that dial each other could both lose theirs.
 pub const CONNECTIONS_PER_PEER: usize = 3;
 /// Resident memory of the process over which no new connection is made.
 pub const MEMORY_MAX_BYTES: usize = 256 << 20;
@@ -100,37 +106,37 @@ pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
 /// libp2p's own idle limit. Gossip keeps a stream open on every connection, so in practice it is never reached.
 pub const CONNECTION_IDLE: Duration = Duration::from_secs(3600);
 
-/// Yamux streams a connection. Over it yamux closes the whole connection, so the other bounds stay far below.
+/// Yamux streams on one connection. Beyond this yamux closes the whole connection, so the other bounds stay far below.
 pub const YAMUX_STREAMS: usize = 128;
-/// QUIC streams a connection.
+/// QUIC streams on one connection.
 pub const QUIC_STREAMS: u32 = 128;
 /// Unread bytes on one QUIC stream. Yamux allows the same.
 pub const QUIC_STREAM_WINDOW_BYTES: u32 = 256 * 1024;
 /// Unread bytes on one QUIC connection: enough for the waiting streams, and as many that are being read.
 pub const QUIC_CONNECTION_WINDOW_BYTES: u32 = 1 << 20;
-/// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p would stop accepting streams, and a peer
-/// could open more without being counted.
+/// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p would stop accepting
+/// streams, and a peer could open more without being counted.
 pub const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
 
-/// Handshake included. libp2p's own figure.
+/// The time for connecting, including the handshake. It is libp2p's default.
 pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
-/// How often a link is probed.
+/// How often a link is pinged.
 pub const PING_INTERVAL: Duration = Duration::from_secs(30);
-/// Silence after a probe that ends a link.
+/// How long a ping may stay unanswered.
 pub const PING_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// How long closing a connection may take. On a dead line the system would retry for a quarter of an hour.
 pub const CLOSE_GRACE: Duration = Duration::from_secs(2);
 
-/// How long a dial waits for the addresses of a name: one round of the system's resolver.
+/// How long a dial waits for a DNS lookup, which is one round of the system's resolver.
 pub const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
-/// Names being looked up, each on a thread: four for each of the engine's dials.
+/// Simultaneous DNS lookups, each on a thread. That is four for each of the engine's dials.
 pub const LOOKUPS_AT_ONCE: usize = 64;
 /// IPv4 addresses of one name that are dialled, and as many of IPv6. With both transports they fill one dial.
 pub const NAME_ADDRESSES_PER_FAMILY: usize = 2;
 /// Addresses tried in one dial; a pairing code and a profile hold a handful.
 pub const DIAL_ADDRESSES: usize = 8;
-/// How long the better address has before the next one is tried beside it.
+/// The delay before the next address is dialled in parallel.
 pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
 
 /// How often the machine's addresses and routes are polled. With the engine's wait of up to a second, a dial follows a
@@ -140,17 +146,18 @@ pub const WATCH_INTERVAL: Duration = Duration::from_secs(1);
 pub const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
 /// Dialled addresses whose own routes are polled, at four system calls each.
 pub const WATCHED_DESTINATIONS: usize = 64;
-/// How long a link from before a change has to answer a request of a session. A new dial then still fits into five
+/// How long a link has to answer a session request after a network change. A new dial then still fits into five
 /// seconds.
 pub const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
 
 /// Commands waiting for the driver.
 pub const COMMANDS_WAITING: usize = 256;
-/// Events the driver keeps when the engine does not take them; past it no stranger is let in.
+/// Events that the driver queues while the engine does not take them. Beyond this no stranger is admitted.
 pub const EVENTS_KEPT: usize = 4096;
-/// How long a connection stays open after its last answer, at shutdown or after a pairing, so that a slow line can deliver it.
+/// How long a connection stays open after its last answer, at shutdown or after a pairing, so that a slow line can
+/// deliver it.
 pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
-/// Time to flush answers and say goodbye, the lingering included.
+/// The time for flushing answers and closing connections at shutdown, including [`SHUTDOWN_LINGER`].
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
 
 // The limits fit each other.
@@ -158,25 +165,26 @@ const _: () = {
     // Both windows fit into the streams, and the streams stay below the cap over which yamux ends a connection.
     assert!(WINDOW_REQUESTS + WINDOW_EXCHANGES <= SESSION_STREAMS);
     assert!(SESSION_STREAMS + PAIR_STREAMS + 16 < YAMUX_STREAMS && QUIC_STREAMS as usize <= NEGOTIATING_STREAMS);
-    // A stranger's requests find streams, and a fine is paid off.
+    // A stranger has enough streams for its requests, and a fine empties a full bucket.
     assert!(
         STRANGER_STREAMS_BURST as usize >= STRANGER_REQUESTS_BURST as usize + 16
             && STRANGERS_PER_ADDRESS < STRANGERS_IN
     );
     assert!(ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize);
-    // Peers can still connect while all sessions are in use. They count as strangers until they authenticate and replace another session.
+    // Peers can still connect while all sessions are in use. They count as strangers until they authenticate and
+    // replace another session.
     assert!(allod_protocol::model::limits::SESSIONS_MAX + NEWCOMERS_BURST as usize <= CONNECTIONS_ALL);
-    // A frame at its cap finds room, so that none waits for ever.
+    // The largest frame fits its budget, so that none waits for ever.
     assert!(SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES);
     assert!(HINT_BYTES + 64 <= HINT_ENCODED_MAX_BYTES && HINT_ENCODED_MAX_BYTES < GOSSIP_RPC_MAX_BYTES);
-    // Frames and connections at their worst take no more than three fifths of the memory: the rest is the engine's.
+    // Frames and connections take at most three fifths of the memory, which leaves the rest to the engine.
     let each = SESSION_OWN_BYTES + PAIR_OWN_BYTES + 122 * 1024;
     assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= MEMORY_MAX_BYTES / 5 * 3);
 };
 
 // Bounds that a user would notice.
 const _: () = {
-    // A small machine has room for other programs.
+    // A small machine keeps memory for other programs.
     assert!(MEMORY_MAX_BYTES <= 1 << 30);
     // A dead connection is detected within two minutes, by two unanswered pings.
     assert!(2 * (PING_INTERVAL.as_secs() + PING_TIMEOUT.as_secs()) <= 120);
@@ -187,7 +195,6 @@ mod tests {
     use super::*;
     use crate::Pacing;
 
-    /// One row of the table.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     struct Limit {
         /// The constant's name.

@@ -1,7 +1,7 @@
-//! The peers we are connected to, each under a number of ours.
+//! The table of connected peers, each with its [`Link`] number.
 //!
-//! A link lasts from a peer's first connection to the end of its last. Its number is never used again within a run, so
-//! an engine that is late never speaks to the wrong peer.
+//! A link lasts from a peer's first connection to the end of its last. Its number is never reused within a run, so an
+//! engine that is behind never sends to the wrong peer.
 
 use std::{
     collections::HashMap,
@@ -12,20 +12,19 @@ use libp2p::PeerId;
 
 use crate::{Link, bucket::Bucket, limits};
 
-/// One connected peer.
 pub(super) struct LinkState {
     pub(super) link: Link,
     /// Whether the engine was told of this link. While the engine is far behind, strangers are closed unannounced.
     pub(super) announced: bool,
     pub(super) protected: bool,
-    /// Our requests without an answer.
+    /// The number of our unanswered requests.
     pub(super) requests: usize,
-    /// Its requests without our answer.
+    /// The number of the peer's unanswered requests.
     pub(super) exchanges: usize,
     pub(super) used: Instant,
-    /// Our last answer in a pairing may be on its way until then.
+    /// Until then, our last answer in a pairing may still be in transit.
     pub(super) lingers_until: Option<Instant>,
-    /// Our network changed, and the peer has not been heard since.
+    /// Whether our network has changed since the peer's last message.
     pub(super) is_doubted: bool,
     pub(super) hints: Bucket,
     pub(super) asks: Bucket,
@@ -40,7 +39,6 @@ impl LinkState {
     }
 }
 
-/// All links, by peer and by number.
 #[derive(Default)]
 pub(super) struct Links {
     by_peer: HashMap<PeerId, LinkState>,
@@ -49,7 +47,6 @@ pub(super) struct Links {
 }
 
 impl Links {
-    /// A peer's first connection.
     pub(super) fn add(&mut self, peer: PeerId, announced: bool, now: Instant) -> Link {
         self.last += 1;
         let link = Link(self.last);
@@ -71,7 +68,6 @@ impl Links {
         link
     }
 
-    /// A peer's last connection ended.
     pub(super) fn remove(&mut self, peer: &PeerId) -> Option<LinkState> {
         let state = self.by_peer.remove(peer)?;
         self.by_link.remove(&state.link);
@@ -87,7 +83,6 @@ impl Links {
         self.by_peer.get_mut(&peer).map(|state| (peer, state))
     }
 
-    /// Our network changed, so any link may be dead.
     pub(super) fn doubt_all(&mut self) {
         for state in self.by_peer.values_mut() {
             state.is_doubted = true;

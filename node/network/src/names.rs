@@ -1,8 +1,8 @@
 //! Looks up host names with the system's resolver.
 //!
 //! Nothing is cached, so a company that moves is found at the next dial. The resolver blocks a thread and can't be
-//! interrupted. So a lookup keeps its place until it really ends, even if no dial waits for it any more, and dials of
-//! the same name share it.
+//! interrupted. So a lookup counts against the limit until it really ends, even if no dial waits for it any more. Dials
+//! of the same name share one lookup.
 
 use std::{collections::HashSet, net::IpAddr};
 
@@ -20,7 +20,7 @@ pub(super) struct Names {
 }
 
 impl Names {
-    /// Begins a lookup, unless one is under way for this name or there is no place.
+    /// Begins a lookup, unless one is under way for this name or the limit is reached.
     pub(super) fn ask(&mut self, name: String) {
         if self.lookups.len() >= limits::LOOKUPS_AT_ONCE || !self.asked.insert(name.clone()) {
             return;
@@ -33,13 +33,13 @@ impl Names {
         }));
     }
 
-    /// Disregards the lookups under way, which asked on a network that is gone.
+    /// Ignores the results of the lookups under way, which began on the previous network.
     pub(super) fn start_over(&mut self) {
         self.changes += 1;
         self.asked.clear();
     }
 
-    /// The next name whose lookup ended, with its addresses; none if it failed. Dropping this future loses nothing.
+    /// Waits for the next lookup to end. A failed one has no addresses. This future is safe to cancel.
     pub(super) async fn next(&mut self) -> (String, Vec<IpAddr>) {
         while let Some((changes, name, found)) = self.lookups.next().await {
             if changes == self.changes {

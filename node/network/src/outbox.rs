@@ -1,8 +1,9 @@
-//! Events on their way to the engine, without ever waiting for it.
+//! Sends events to the engine without ever waiting for it.
 //!
-//! While the engine's channel is full, essential events (links, answers, failures) are queued here, and events that a peer can resend
-//! (requests, hints) are dropped. The request windows and the commands bound the queue, and beyond [`limits::EVENTS_KEPT`] no stranger is
-//! admitted. Commands are always accepted, since an engine that is blocked on sending would take no events.
+//! While the engine's channel is full, essential events (links, answers, failures) are queued here, and events that a
+//! peer can resend (requests, hints) are dropped. The request windows and the commands bound the queue, and beyond
+//! [`limits::EVENTS_KEPT`] no stranger is admitted. Commands are always accepted, since an engine that is blocked on
+//! sending would take no events.
 
 use std::collections::VecDeque;
 
@@ -21,7 +22,7 @@ impl Outbox {
         Self { events, kept: VecDeque::new() }
     }
 
-    /// An event the engine must get.
+    /// Sends or queues an event that must not be lost.
     pub(super) fn must(&mut self, event: NetworkEvent) {
         self.kept.push_back(event);
         self.push();
@@ -42,7 +43,7 @@ impl Outbox {
         self.kept.len() >= limits::EVENTS_KEPT
     }
 
-    /// Ready when a kept event can go out; never if there is none. Follow with [`Self::push`].
+    /// Waits until a queued event can be sent, and for ever if there is none. Call [`Self::push`] afterwards.
     pub(super) async fn ready(&self) {
         if self.kept.is_empty() {
             return std::future::pending().await;
@@ -60,7 +61,7 @@ impl Outbox {
                     self.kept.push_front(event);
                     return;
                 }
-                // Nobody listens any more: the command channel's end stops the driver.
+                // The receiver is gone. The driver stops when the command channel closes too.
                 Err(mpsc::error::TrySendError::Closed(_)) => self.kept.clear(),
             }
         }

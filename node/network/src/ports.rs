@@ -1,7 +1,7 @@
 //! Finds free ports, and detects taken ones.
 //!
-//! libp2p binds its TCP listeners with port reuse, so two nodes could share a port and get each other's callers. Each port is therefore
-//! bound once exclusively before we listen on it.
+//! libp2p binds its TCP listeners with port reuse, so two nodes could share a port and get each other's callers. Each
+//! port is therefore bound once exclusively before we listen on it.
 
 use std::{
     io,
@@ -12,10 +12,9 @@ use libp2p::{Multiaddr, multiaddr::Protocol};
 use rand_core::CryptoRng;
 use socket2::{Domain, Socket, Type};
 
-/// Below the ports that systems hand out by themselves, and above those of well-known services.
+/// The ports that we choose from. They lie above those of well-known services and below the ephemeral range.
 const OWN_PORTS: std::ops::Range<u16> = 10_000..32_000;
 
-/// Where an address listens, and how.
 fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
     let ip = crate::reach::ip(address)?;
     match address.iter().nth(1)? {
@@ -37,7 +36,7 @@ fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
     socket.bind(&at.into())
 }
 
-/// Whether a listener at the first address, a wildcard, would also take the calls for the second.
+/// Whether a listener at the wildcard address would also accept connections to the other.
 pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
     let (Some((all, kind)), Some((one, other_kind))) = (bound(wildcard), bound(other)) else { return false };
     all.ip().is_unspecified() && (all.is_ipv4(), all.port(), kind) == (one.is_ipv4(), one.port(), other_kind)
@@ -50,7 +49,7 @@ pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
     (refused.kind() == io::ErrorKind::AddrInUse).then_some(at.port())
 }
 
-/// A port that nobody has on this machine, neither for TCP nor for QUIC.
+/// Chooses a random port that is free for both TCP and UDP. If 100 tries find none, it returns the first that it tried.
 #[must_use]
 pub fn free(rng: &mut dyn CryptoRng) -> u16 {
     const TRIES: usize = 100;

@@ -1,7 +1,8 @@
-//! The scope of IP addresses. It decides which of ours are advertised first, and which of a peer's may be dialled.
+//! Classifies IP addresses by scope, to decide which of ours come first and which of a peer's may be dialled.
 //!
-//! Container bridges and VPN tunnels look like any private network, and an invitation holds only one address for each transport. So the
-//! source address of the default route is preferred, since that is the one which the neighbours can reach.
+//! Container bridges and VPN tunnels look like any private network, and an invitation holds only one address for each
+//! transport. So the source address of the default route is preferred, since that is the one which the neighbours can
+//! reach.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
@@ -46,7 +47,7 @@ impl Reach {
         }
     }
 
-    /// The scope that a name is meant for. It is not looked up, since it may lead elsewhere for others.
+    /// Guesses a host name's scope from its form. It is not looked up, since it may resolve differently for others.
     fn of_name(name: &str) -> Self {
         match (name.parse(), name.rsplit_once('.')) {
             (Ok(address), _) => Self::of(address),
@@ -57,7 +58,6 @@ impl Reach {
     }
 }
 
-/// The IP address at the beginning of a multiaddr.
 pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
     match address.iter().next()? {
         Protocol::Ip4(address) => Some(address.into()),
@@ -94,7 +94,7 @@ fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
     })
 }
 
-/// A wildcard address, spelled out for each of our addresses of its family that others can dial.
+/// Expands a wildcard address into each of our addresses of its family that others can dial.
 pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
     let own = running().into_iter().filter(|own| ip(wildcard).is_some_and(|all| all.is_ipv4() == own.is_ipv4()));
     own.filter_map(|own| wildcard.replace(0, |_| Some(own.into()))).map(|address| address.to_string()).collect()
@@ -109,8 +109,8 @@ pub(super) fn running() -> Vec<IpAddr> {
     own
 }
 
-/// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`, so that a peer can't
-/// send us to local services.
+/// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`,
+/// so that a peer can't send us to local services.
 pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> bool {
     match Reach::of(address) {
         Reach::Nobody => false,
@@ -126,8 +126,8 @@ pub(super) fn ways_out() -> Vec<IpAddr> {
     far.into_iter().filter_map(source_for).collect()
 }
 
-/// The address from which we would call this one; none without a route. Connecting a UDP socket selects a route and
-/// sends nothing.
+/// The source address of the route to `destination`, if there is one. Connecting a UDP socket selects a route and sends
+/// nothing.
 pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
     let any = if destination.is_ipv4() { IpAddr::from(Ipv4Addr::UNSPECIFIED) } else { Ipv6Addr::UNSPECIFIED.into() };
     let socket = UdpSocket::bind((any, 0)).ok()?;
@@ -135,7 +135,6 @@ pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
     Some(socket.local_addr().ok()?.ip())
 }
 
-/// This machine's routing information.
 #[derive(Default, PartialEq)]
 pub(super) struct Routes {
     /// The source addresses of the default routes.

@@ -1,7 +1,8 @@
 //! Limits the rate at which a stranger opens streams.
 //!
-//! libp2p negotiates a protocol for each stream before we can refuse it, and silently drops those over its own limits. So streams are
-//! counted in the muxer. One too many closes a stranger's connection and penalises its address. Proven peers are exempt.
+//! libp2p negotiates a protocol for each stream before we can refuse it, and silently drops those over its own limits.
+//! So streams are counted in the muxer. One too many closes a stranger's connection and penalises its address. Proven
+//! peers are exempt.
 
 use std::{
     collections::HashSet,
@@ -51,7 +52,6 @@ impl RateLimits {
         let _ = if proven { known.insert(peer) } else { known.remove(&peer) };
     }
 
-    /// The connection with its streams counted.
     pub(super) fn counted<M>(&self, inner: M, peer: PeerId, point: &ConnectedPoint) -> Counted<M> {
         let streams = Bucket::full(self.streams.burst, self.streams.per_second, Instant::now());
         let subnet = Subnet::of(point.get_remote_address());
@@ -69,7 +69,6 @@ impl RateLimits {
     }
 }
 
-/// A connection whose incoming streams are counted.
 pub(super) struct Counted<M> {
     inner: M,
     peer: PeerId,
@@ -80,7 +79,6 @@ pub(super) struct Counted<M> {
     closing: Option<Pin<Box<Sleep>>>,
 }
 
-/// Why a connection failed.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum MuxerError<E> {
     #[error("a stranger opened too many streams")]
@@ -137,7 +135,6 @@ mod tests {
     use super::*;
     use crate::admission::Seats;
 
-    /// A connection whose line takes nothing any more.
     struct Stuck;
 
     impl StreamMuxer for Stuck {

@@ -1,4 +1,4 @@
-//! The driver over real sockets on 127.0.0.1, port 0. Everything is awaited under a deadline; nothing sleeps.
+//! Tests of the driver over real sockets on 127.0.0.1, and the helpers that they share.
 
 use std::{collections::VecDeque, time::Duration};
 
@@ -16,29 +16,29 @@ mod seats;
 mod windows;
 mod wire;
 
-/// Longer than anything here takes, on a machine that does other work too.
+/// A timeout that suffices even on a busy machine.
 const DEADLINE: Duration = Duration::from_secs(30);
 
 const TCP: &str = "/ip4/127.0.0.1/tcp/0";
 const QUIC: &str = "/ip4/127.0.0.1/udp/0/quic-v1";
 
-/// A driver, and the engine's end of it played by the test.
+/// A driver for which the test plays the engine.
 struct Node {
     commands: mpsc::Sender<NetworkCommand>,
     events: mpsc::Receiver<NetworkEvent>,
-    /// Came while something else was waited for.
+    /// Events that arrived while the test waited for another.
     unread: VecDeque<NetworkEvent>,
     addresses: Vec<String>,
     outbound_ids: u64,
 }
 
-/// A node in a process that runs hundreds of other tests: what those hold is not its own memory. A test that sets the bound keeps it.
+/// Lifts the default memory limit, since the process also runs other tests. A limit that the test set is kept.
 fn in_company(config: NetworkConfig) -> NetworkConfig {
     let shared = config.memory_max_bytes == limits::MEMORY_MAX_BYTES;
     NetworkConfig { memory_max_bytes: if shared { 1 << 40 } else { config.memory_max_bytes }, ..config }
 }
 
-/// All of a test's peers have one address, as a crowd from everywhere does not.
+/// Lifts the rate limits and the limit for each address, since all peers of a test share one address.
 fn from_everywhere() -> Seats {
     let endless = Pace { burst: u32::MAX, per_second: 0 };
     Seats { per_address: usize::MAX, address: endless, newcomers: endless, streams: endless, ..Seats::default() }
@@ -84,7 +84,7 @@ impl Node {
         self.commands.send(command).await.expect("the driver runs");
     }
 
-    /// The first event, of those not yet waited for, that `pick` takes.
+    /// Waits for the first unread event that `pick` accepts.
     async fn until<T>(&mut self, what: &str, mut pick: impl FnMut(&NetworkEvent) -> Option<T>) -> T {
         if let Some((at, found)) =
             self.unread.iter().enumerate().find_map(|(at, event)| pick(event).map(|found| (at, found)))
@@ -156,7 +156,6 @@ impl Node {
         .await
     }
 
-    /// The next request of a peer.
     async fn asked(&mut self) -> (Link, Exchange, Channel, Vec<u8>) {
         self.until("request", |event| match event {
             NetworkEvent::Request { link, exchange, channel, bytes } => {
@@ -186,7 +185,7 @@ impl Node {
     }
 }
 
-/// A hint that the test knows again.
+/// A hint that the test can recognise by `mark`.
 fn hint(mark: u16) -> Vec<u8> {
     let mut bytes = vec![0; limits::HINT_BYTES];
     bytes[..2].copy_from_slice(&mark.to_be_bytes());

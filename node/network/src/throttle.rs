@@ -1,7 +1,7 @@
 //! A transport that closes incoming connections over the rate limit before the swarm sees them.
 //!
-//! libp2p consults every behaviour about each incoming connection, so ten thousand a second would occupy a processor. Here a refusal costs
-//! two system calls.
+//! libp2p consults every behaviour about each incoming connection, so ten thousand a second would occupy a processor.
+//! Here a refusal costs two system calls.
 
 use std::{
     pin::Pin,
@@ -16,10 +16,9 @@ use libp2p::{
 
 use crate::{addresses::Subnet, streams::RateLimits};
 
-/// Connections refused in a row before others get a turn.
+/// How many connections are refused in a row before the task yields.
 const REFUSED_IN_A_ROW: usize = 16;
 
-/// A transport with rate-limited incoming connections.
 pub(super) struct Throttle<T> {
     inner: T,
     rates: RateLimits,
@@ -82,7 +81,7 @@ mod tests {
     use super::*;
     use crate::{addresses::Pace, admission::Seats};
 
-    /// Connections that come in, from these addresses.
+    /// A fake transport with incoming connections from these addresses.
     struct Crowd(VecDeque<Multiaddr>);
 
     impl Transport for Crowd {
@@ -124,7 +123,7 @@ mod tests {
         let nobody = Pace { burst: 0, per_second: 0 };
         let rates = Seats { address: nobody, ..Seats::default() }.rates(Instant::now());
         let refused: Multiaddr = "/ip4/192.0.2.1/tcp/1".parse().unwrap();
-        // What has no IP address is not counted.
+        // A caller without an IP address is not rate-limited.
         let good: Multiaddr = "/memory/1".parse().unwrap();
         let mut crowd: VecDeque<_> = vec![refused; REFUSED_IN_A_ROW].into();
         crowd.push_back(good.clone());

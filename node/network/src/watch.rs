@@ -1,14 +1,14 @@
-//! Notices that this machine's network has changed.
+//! Detects changes of this machine's network.
 //!
-//! libp2p reports new addresses only to a node that listens on all interfaces, and new routes or a cable that is
-//! plugged in to nobody. So the system is polled, but only while something waits for the network: an idle node never
-//! wakes for this. Looking sends no packet.
+//! libp2p reports new addresses only to a node that listens on all interfaces, and never reports a new route or a
+//! plugged-in cable. So the system is polled, which sends no packet. That happens only while something waits for the
+//! network, so an idle node never wakes for it.
 
 use std::{collections::VecDeque, net::IpAddr, time::Instant};
 
 use crate::{limits, reach};
 
-/// What was seen at the last look.
+/// The addresses and routes at the last poll.
 pub(super) struct Watch {
     own: Vec<IpAddr>,
     /// The source addresses of the default routes.
@@ -33,12 +33,12 @@ impl Watch {
         self.destinations.truncate(limits::WATCHED_DESTINATIONS);
     }
 
-    /// A dial or a request failed, so the engine is waiting to try again.
+    /// Notes that a dial or a request failed, so the engine is waiting to try again.
     pub(super) fn failed(&mut self, now: Instant) {
         self.failed = Some(now);
     }
 
-    /// Looks, unless it just did, and returns whether anything differs from the last look.
+    /// Polls unless it just did, and returns whether anything has changed.
     pub(super) fn has_changed(&mut self, now: Instant) -> bool {
         if now < self.looked + limits::WATCH_INTERVAL {
             return false;
@@ -50,7 +50,7 @@ impl Watch {
         has_changed
     }
 
-    /// When to look next, if at all. `is_awaited` says whether a dial or a request is under way.
+    /// When to poll next, if at all. `is_awaited` says whether a dial or a request is under way.
     pub(super) fn next_at(&self, is_awaited: bool) -> Option<Instant> {
         let failed_lately = self.failed.is_some_and(|at| self.looked < at + limits::WATCH_AFTER_FAILURE);
         (is_awaited || failed_lately).then_some(self.looked + limits::WATCH_INTERVAL)

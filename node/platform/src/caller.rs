@@ -1,7 +1,8 @@
-//! Which user of this computer is at the other end of a connection.
+//! Finds out which user of this computer is at the other end of a connection.
 //!
-//! Every user can read the command line of a browser, and with it the one-time link. Linux lists each TCP socket with its owner, so the page
-//! refuses other users before it looks at what they send. On a system without that list, the link and the cookie are the only defence.
+//! Every user can read the command line of a browser, and with it the one-time link. Linux lists each TCP socket with
+//! its owner, so the page refuses other users before it looks at what they send. On a system without that list, the
+//! link and the cookie are the only defence.
 
 use std::{
     fs::File,
@@ -33,7 +34,7 @@ pub async fn is_owner(stream: &TcpStream) -> bool {
     tokio::task::spawn_blocking(look).await.unwrap_or(false)
 }
 
-/// Refuses without waiting, so that another user can't keep connections open.
+/// Answers 403 without waiting, so that another user can't keep connections open.
 pub fn refuse(stream: TcpStream) {
     if let Ok(mut stream) = stream.into_std() {
         // Closing with unread bytes would reset the connection before the caller reads the answer.

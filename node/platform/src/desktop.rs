@@ -21,7 +21,7 @@ pub fn has_bus() -> bool {
         || std::env::var_os("XDG_RUNTIME_DIR").is_some_and(|folder| std::path::Path::new(&folder).join("bus").exists())
 }
 
-/// Sends a browser to a one-time link. Returns whether one was started.
+/// Opens a one-time link in a browser. Returns whether one was started.
 #[must_use]
 pub fn browse(link: &str) -> bool {
     let link = without_name(link);
@@ -38,7 +38,8 @@ pub fn browse(link: &str) -> bool {
     has_display() && open::that_detached(&link).is_ok()
 }
 
-/// Removes the page's secret name from a one-time link, since other users can read a browser's command line. A redirect restores it.
+/// Removes the page's secret name from a one-time link, since other users can read a browser's command line. A redirect
+/// restores it.
 fn without_name(link: &str) -> String {
     link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
 }

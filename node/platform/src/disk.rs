@@ -16,7 +16,7 @@ pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
 }
 
 fn in_bytes(told: StatVfs) -> (u64, u64) {
-    // Not `f_bfree`: some file systems keep a twentieth for root.
+    // `f_bfree` would include the 5% that some file systems keep for root.
     (told.f_bavail.saturating_mul(told.f_frsize), told.f_blocks.saturating_mul(told.f_frsize))
 }
 

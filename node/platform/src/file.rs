@@ -49,7 +49,8 @@ pub fn modified(about: &Metadata) -> (i64, i64) {
     (about.mtime(), about.mtime_nsec())
 }
 
-/// The files below `folder` that a program has open for writing. Without Linux's list, only a size that stays the same says so.
+/// Returns the files below `folder` that a program has open for writing. This needs Linux's `/proc`. Elsewhere, only an
+/// unchanged size shows that a file is complete.
 #[must_use]
 pub fn being_written(folder: &Path) -> HashSet<PathBuf> {
     let entries = |path: PathBuf| fs::read_dir(path).into_iter().flatten().flatten();

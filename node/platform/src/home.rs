@@ -1,8 +1,8 @@
-//! The home directory: who may read it, which process owns it, and how a small file in it is replaced.
+//! Checks and locks the home directory, and replaces small files in it.
 //!
-//! The home has mode 0700, and is refused if others have access. One process at a time locks it. The system releases the lock with the
-//! process, so a crash needs no clean-up. The directory is locked as well as the lock file, so deleting that file lets no second process
-//! in. Files are replaced atomically, even across a power cut.
+//! The home has mode 0700, and is refused if others have access. One process at a time locks it. The system releases
+//! the lock with the process, so a crash needs no clean-up. The directory is locked as well as the lock file, so
+//! deleting that file lets no second process in. Files are replaced atomically, even across a power cut.
 
 use std::{
     fs::{self, DirBuilder, File, OpenOptions, TryLockError},
@@ -16,11 +16,10 @@ use zeroize::Zeroizing;
 
 use crate::file;
 
-/// The file of settings. A folder is a home once it has this file.
+/// The name of the settings file. A folder is a home once it has this file.
 pub const SETTINGS_FILE: &str = "config.toml";
 /// The file whose lock says that a process owns the home.
 const LOCK_FILE: &str = "lock";
-/// The suffix of a file while it is being written.
 const NEW_SUFFIX: &str = ".new";
 
 /// Why a home can't be used.
@@ -29,7 +28,7 @@ pub enum HomeError {
     /// The directory does not exist.
     #[error("there is no directory {}", dir.display())]
     Missing { dir: PathBuf },
-    /// A file is in its place.
+    /// The path is not a directory.
     #[error("{} is not a directory", dir.display())]
     NotADirectory { dir: PathBuf },
     /// Another user owns it. If root used it, root's new files would keep the owner's node from starting.
@@ -41,7 +40,7 @@ pub enum HomeError {
     /// Another process holds the lock. Its id comes from the lock file.
     #[error("another process holds this home{}", process.map(|id| format!(": {id}")).unwrap_or_default())]
     InUse { process: Option<u32> },
-    /// The operating system refuses.
+    /// A system call failed.
     #[error("{}: {detail}", path.display())]
     Io { path: PathBuf, detail: String },
 }
@@ -61,7 +60,7 @@ impl Pinned {
         Ok(Self { path: path.to_owned(), found })
     }
 
-    /// Its path.
+    /// The path at which it was opened.
     #[must_use]
     pub fn path(&self) -> &Path {
         &self.path
@@ -86,7 +85,7 @@ impl Pinned {
     }
 }
 
-/// A home that this process owns until it drops this.
+/// A locked home. Dropping it releases the lock.
 #[derive(Debug)]
 pub struct Home {
     /// The directory, which is locked too if the file system supports that.
@@ -107,7 +106,7 @@ impl Home {
             Err(TryLockError::WouldBlock) => return Err(HomeError::InUse { process: process_in(&mut lock) }),
             Err(TryLockError::Error(error)) => return Err(io_error(&path, &error)),
         }
-        // Not every file system locks directories (NFS): there the file alone has to do.
+        // Some file systems, such as NFS, can't lock directories. The lock file must suffice there.
         let place = Pinned::of(dir).map_err(|error| io_error(dir, &error))?;
         if let Err(TryLockError::WouldBlock) = place.found.try_lock() {
             return Err(HomeError::InUse { process: None });
@@ -117,7 +116,7 @@ impl Home {
         Ok(Self { place, _lock: lock })
     }
 
-    /// Its directory.
+    /// The directory's path.
     #[must_use]
     pub fn dir(&self) -> &Path {
         self.place.path()
@@ -187,7 +186,7 @@ pub fn sync_directory(dir: &Path) -> io::Result<()> {
     File::open(dir)?.sync_all()
 }
 
-/// Opens a file of the home to be read. A pipe or a device in its place is refused, since reading it may never end.
+/// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never end.
 pub fn open_file(path: &Path) -> io::Result<File> {
     let file = OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)?;
     match file.metadata()?.file_type() {
@@ -224,7 +223,6 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     sync_directory(dir)
 }
 
-/// The process number that its owner wrote into the lock's file.
 fn process_in(lock: &mut File) -> Option<u32> {
     let mut text = String::new();
     lock.take(16).read_to_string(&mut text).ok()?;
@@ -235,7 +233,7 @@ fn io_error(path: &Path, error: &io::Error) -> HomeError {
     HomeError::Io { path: path.to_owned(), detail: error.to_string() }
 }
 
-/// The user that this process acts as.
+/// The effective user id of this process.
 #[must_use]
 #[expect(unsafe_code, reason = "the standard library does not tell the user")]
 pub fn own_user() -> u32 {
@@ -309,11 +307,11 @@ mod tests {
         assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: Some(std::process::id()) });
         fs::write(dir.join(LOCK_FILE), "no number").unwrap();
         assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
-        // Somebody took it for a stale one.
+        // Somebody removes the lock file because it looks stale.
         fs::remove_file(dir.join(LOCK_FILE)).unwrap();
         assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
         drop(first);
-        // For an instant a child of another test has the lock too.
+        // Another test's child process may hold the lock between fork and exec.
         std::iter::repeat_with(|| Home::open(&dir)).take(100_000).find_map(Result::ok).unwrap();
         assert_eq!(fs::read_to_string(dir.join(LOCK_FILE)).unwrap(), format!("{}\n", std::process::id()));
     }

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-/// Tells a test that it is the child of itself.
+/// The variable that marks a test as running in its own child process.
 const CHILD: &str = "ALLOD_NODE_TEST_CHILD";
 
 /// Whether this process was started for one test.
@@ -10,7 +10,7 @@ pub fn is_alone() -> bool {
     std::env::var_os(CHILD).is_some()
 }
 
-/// The command that runs this test of the crate in a process of its own, after a line of a shell.
+/// The command that runs the shell `line`, and then this test in a process of its own.
 pub fn alone(line: &str, test: &str) -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", &format!("{line}; exec \"$0\" \"$@\"")]).arg(std::env::current_exe().unwrap());
@@ -18,7 +18,7 @@ pub fn alone(line: &str, test: &str) -> Command {
     command
 }
 
-/// Runs such a test, which passes.
+/// Runs a test in a process of its own, and asserts that it passes.
 pub fn passes_alone(line: &str, test: &str) -> std::process::Output {
     let child = alone(line, test).output().unwrap();
     let said = String::from_utf8_lossy(&child.stdout);

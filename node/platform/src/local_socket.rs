@@ -10,7 +10,7 @@ use tokio::net::{UnixListener, UnixStream};
 
 use crate::home::if_found;
 
-/// The longest path of a socket, by the size of `sun_path` in the kernel, without its closing zero.
+/// The longest path of a Unix socket, which is the size of the kernel's `sun_path` without the final zero.
 pub const PATH_MAX_BYTES: usize = 107;
 
 /// One end of a connection.
@@ -30,7 +30,7 @@ impl Listener {
     pub fn bind(path: &Path) -> io::Result<Self> {
         if_found(fs::remove_file(path))?;
         let listener = UnixListener::bind(path)?;
-        // Between the two lines the home's own mode keeps others out.
+        // Until the mode is set, the home's own mode keeps others out.
         fs::set_permissions(path, fs::Permissions::from_mode(0o600))?;
         Ok(Self { listener, file: file_at(path), path: path.to_owned() })
     }
@@ -55,7 +55,7 @@ impl Listener {
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        // A file that stays behind does no harm: the next start replaces it.
+        // A leftover file does no harm, since the next start replaces it.
         if self.file.is_some() && self.file == file_at(&self.path) {
             let _ = fs::remove_file(&self.path);
         }

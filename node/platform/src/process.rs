@@ -1,5 +1,5 @@
-//! Hardens the process before it touches a secret. It disables core dumps and tracing, locks memory if it may, sets a private umask, raises
-//! the limit of open files, and hides panic messages.
+//! Hardens the process before it touches a secret. It disables core dumps and tracing, locks memory if it may, sets a
+//! private umask, raises the limit of open files, and hides panic messages.
 
 #![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
 
@@ -12,7 +12,7 @@ pub fn keep_out_others() -> Result<(), &'static str> {
     let (dumpable, core) = unsafe {
         (libc::prctl(libc::PR_SET_DUMPABLE, 0, 0, 0, 0), libc::setrlimit(libc::RLIMIT_CORE, &raw const nothing))
     };
-    // SAFETY: sets the mode of files to come, and returns the former.
+    // SAFETY: it only sets the permission mask for new files.
     unsafe { libc::umask(0o077) };
     match (dumpable, core) {
         (0, 0) => Ok(()),
@@ -20,8 +20,10 @@ pub fn keep_out_others() -> Result<(), &'static str> {
     }
 }
 
-/// Each dialled QUIC connection has a receive buffer of 3 MB and touches little of it. Left to itself, glibc soon takes such buffers from the
-/// heap and clears them, which makes every page resident.
+/// Makes glibc map large buffers instead of taking them from the heap.
+///
+/// Each dialled QUIC connection has a receive buffer of 3 MB and touches little of it. glibc clears buffers from the
+/// heap, which makes every page resident.
 pub fn map_large_buffers() {
     // SAFETY: sets two thresholds of the allocator, and changes nothing that Rust sees.
     #[cfg(target_env = "gnu")]
@@ -60,14 +62,14 @@ pub fn lock_memory() {
 /// Lowers the calling thread's priority, so that under load it gets a third of a normal thread's share.
 pub fn lower_priority() {
     const NICER_BY: libc::c_int = 5;
-    // SAFETY: changes how the kernel schedules the calling thread (on Linux `0` is that, not the process), and nothing that
-    // Rust sees.
+    // SAFETY: changes only how the kernel schedules the calling thread. On Linux, `0` means the thread and not the
+    // process.
     let _ = unsafe { libc::setpriority(libc::PRIO_PROCESS, 0, niceness() + NICER_BY) };
 }
 
 /// The calling thread's nice value.
 pub fn niceness() -> i32 {
-    // SAFETY: reads a number of the calling thread's.
+    // SAFETY: it only reads the calling thread's priority.
     unsafe { libc::getpriority(libc::PRIO_PROCESS, 0) }
 }
 
@@ -118,8 +120,8 @@ pub fn resident_bytes() -> u64 {
     status_kib("VmRSS:") * 1024
 }
 
-/// Returns freed memory to the system. The network refuses connections while resident memory is high, so a large import would otherwise
-/// leave the node unreachable.
+/// Returns freed memory to the system. The network refuses connections while resident memory is high, so a large import
+/// would otherwise leave the node unreachable.
 pub fn give_back_memory() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     // SAFETY: the allocator takes its own lock, and touches nothing that is in use.
@@ -131,7 +133,7 @@ pub fn give_back_memory() {
 /// Overwrites the unused part of this thread's stack, where earlier calls may have left copies of keys.
 #[inline(never)]
 pub fn clear_stack() {
-    // Steps reach about 50 KiB down; a thread has 2 MiB.
+    // The engine's steps use about 50 KiB of stack, and a thread has 2 MiB.
     let mut left_over = [0_u8; 512 * 1024];
     std::hint::black_box(&mut left_over);
 }
@@ -166,7 +168,7 @@ mod tests {
         assert_eq!(unsafe { libc::umask(0o077) }, 0o077, "files of libraries are the owner's alone too");
     }
 
-    /// In a process of its own: other tests of this one take memory meanwhile, between the pieces too.
+    /// This runs in a process of its own, since other tests would allocate between the pieces.
     #[test]
     #[cfg(target_env = "gnu")]
     fn memory_that_was_freed_in_small_pieces_is_given_back() {
@@ -174,7 +176,7 @@ mod tests {
             passes_alone(":", "process::tests::memory_that_was_freed_in_small_pieces_is_given_back");
             return;
         }
-        // 51 MB, freed below one piece that stays.
+        // Free 51 MB that lie below one allocation which stays.
         let pieces: Vec<Box<[u8; 512]>> = (0..100_000).map(|_| Box::new([1; 512])).collect();
         let last = Box::new([1_u8; 512]);
         let before = resident_bytes();

@@ -1,12 +1,11 @@
-//! The child process in which a stranger's file is parsed.
+//! Parses untrusted files in a confined child process.
 //!
-//! A job goes in and a stream comes out. The node starts this same program with the hidden verb [`VERB`] and the
-//! name of a [`Job`]. The child gives up all but its one socket (see `system`), asks the node for the parts of the file
-//! that it needs, and sends frames back (see `frames`). The node watches its time, counts its output, and believes
-//! nothing.
+//! The node starts this same program with the hidden command [`VERB`] and the name of a [`Job`]. The child gives up
+//! everything but its socket (see `system`). It asks the node for the parts of the file that it needs, and sends frames
+//! back (see `frames`). The node limits its time and its output, and trusts nothing that it sends.
 //!
-//! A new parser is a `static` [`Job`], a function that reads its [`Stream`] and checks all of it, and a line in
-//! `program::JOBS`. Everything here blocks.
+//! A new parser needs a `static` [`Job`], a function that reads and validates its [`Stream`], and a line in the
+//! program's `program::JOBS`. Everything here blocks.
 
 mod child;
 mod frames;
@@ -34,7 +33,7 @@ pub use self::{
 /// The first argument of a child.
 pub const VERB: &str = "__read";
 
-/// One kind of parsing.
+/// A parser that runs in the sandbox, with its limits.
 pub struct Job {
     name: &'static str,
     limits: Limits,
@@ -44,19 +43,20 @@ pub struct Job {
 }
 
 impl Job {
-    /// `work` runs in the child. An error from it counts as a crash, so a file's faults are sent as frames.
+    /// Defines a job. `work` runs in the child. An error from it counts as a crash, so a file's faults must be sent as
+    /// frames.
     #[must_use]
     pub const fn new(name: &'static str, limits: Limits, work: fn(&Parent) -> io::Result<()>) -> Self {
         Self { name, limits, work, slots: Slots::new() }
     }
 
-    /// The word by which a child is told its job.
+    /// The argument that tells a child its job.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         self.name
     }
 
-    /// Gives a file to a new child, as soon as there is room for one. See [`Sandbox::run`].
+    /// Gives a file to a new child, and waits if the job has too many children. See [`Sandbox::run`].
     pub fn run<F: Read + Seek>(
         &'static self,
         order: &impl Serialize,
@@ -66,7 +66,8 @@ impl Job {
         Sandbox::of(self).run(order, file, size_bytes)
     }
 
-    /// Reads these bytes as if a child had sent them about `file`. This is how tests and fuzzers lie.
+    /// Reads these bytes as if a child had sent them about `file`. Tests and fuzzers use it to simulate a hostile
+    /// child.
     #[must_use]
     pub fn replay<'f>(&self, sent: &[u8], file: &'f [u8]) -> Stream<io::Cursor<&'f [u8]>> {
         let channel = Box::new(frames::Recorded(io::Cursor::new(sent.to_vec())));
@@ -74,9 +75,10 @@ impl Job {
     }
 }
 
-/// A child that takes one file after the other, since a Maildir has too many to start one for each.
+/// A child that is reused for many files, since a Maildir has too many to start one for each.
 ///
-/// A child that did not finish a file is killed, and the next file gets a new one. It ends with the last clone of this.
+/// A child that did not finish a file is killed, and the next file gets a new one. The child ends when the last clone
+/// is dropped.
 #[derive(Clone)]
 pub struct Sandbox {
     job: &'static Job,
@@ -84,15 +86,16 @@ pub struct Sandbox {
 }
 
 impl Sandbox {
+    /// Creates a sandbox. Its child starts with the first file.
     #[must_use]
     pub fn of(job: &'static Job) -> Self {
         Self { job, idle: Arc::default() }
     }
 
-    /// Gives the child a file, and an order that it reads with [`Parent::order`].
+    /// Gives the child a file, and parameters that it reads with [`Parent::order`].
     ///
-    /// A file without `size_bytes` is read from front to back, and its limits grow as it is read. The limit of
-    /// memory is that of the child's first file.
+    /// A file without `size_bytes` is read from front to back, and its limits grow as it is read. The child's first
+    /// file determines the memory limit.
     pub fn run<F: Read + Seek>(
         &self,
         order: &impl Serialize,
@@ -107,23 +110,23 @@ impl Sandbox {
     }
 }
 
-/// Why a file was given up.
+/// Why reading a file was aborted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stopped {
     Memory,
-    /// The child took too long, or stood still.
+    /// The child took too long, or was stuck.
     Time,
-    /// The file became too much.
+    /// The output exceeded its limit.
     Output,
-    /// The child ended before its work did, or sent what no reader sends.
+    /// The child ended early, or sent invalid data.
     Crashed,
     /// The system would not start or confine a child. This is no fault of the file.
     NotStarted,
 }
 
 impl Stopped {
-    /// The word that chooses the sentence in the catalogues.
+    /// The name by which a message selects its sentence.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {

@@ -1,5 +1,7 @@
-//! The signals that end a node or a command: SIGTERM and SIGHUP from the system, SIGINT from the keyboard. For a node a second SIGINT
-//! does not wait. A SIGHUP that was ignored before the program started (`nohup`) stays ignored.
+//! Receives the signals that end a node or a command: SIGTERM, SIGHUP and SIGINT.
+//!
+//! A SIGINT ends a node at once if it is already stopping. A SIGHUP that was ignored before the program started
+//! (`nohup`) stays ignored.
 
 use std::io;
 
@@ -21,11 +23,11 @@ pub enum StopSignal {
 /// The cause of a clean shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Farewell {
-    /// `stop`.
+    /// The `stop` command.
     Asked,
     /// SIGTERM or SIGHUP.
     Terminated,
-    /// Ctrl-C: the program exits with [`INTERRUPTED`].
+    /// Ctrl-C, after which the program exits with [`INTERRUPTED`].
     Interrupted,
 }
 
@@ -61,7 +63,8 @@ impl Signals {
         }
     }
 
-    /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged writes are durable.
+    /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged
+    /// writes are durable.
     pub async fn farewell(mut self) -> Farewell {
         let told = self.next().await;
         tokio::spawn(async move {

@@ -23,7 +23,6 @@ pub fn is_present() -> bool {
     File::open(DEVICE).is_ok()
 }
 
-/// Whether the process was started with its stdout closed.
 static WITHOUT_STDOUT: AtomicBool = AtomicBool::new(false);
 
 /// The loader calls this before the standard library puts `/dev/null` in the place of a closed stdout.
@@ -52,7 +51,7 @@ static IS_ASKED: AtomicBool = AtomicBool::new(false);
 /// Restores the terminal if a hidden prompt is open. Call it before ending the process.
 pub fn restore_terminal() {
     if let Some((terminal, former)) = TERMINAL.get().filter(|_| IS_ASKED.load(Ordering::SeqCst)) {
-        // SAFETY: reads `former`; a handler of a signal may call it (POSIX.1-2017, 2.4.3).
+        // SAFETY: it only reads `former`, and is async-signal-safe (POSIX.1-2017, 2.4.3).
         unsafe { libc::tcsetattr(terminal.as_raw_fd(), libc::TCSANOW, former) };
     }
 }
@@ -60,7 +59,7 @@ pub fn restore_terminal() {
 /// Restores the terminal, then lets the signal take its default action.
 extern "C" fn restore_terminal_and_die(signal: libc::c_int) {
     restore_terminal();
-    // SAFETY: touches no memory; the handler was taken out as it was called.
+    // SAFETY: it touches no memory. `SA_RESETHAND` has already removed this handler.
     unsafe { libc::raise(signal) };
 }
 
@@ -83,8 +82,8 @@ pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
 
 /// Makes SIGTERM restore the terminal before it ends the process, unless the signal is already handled or ignored.
 fn restore_terminal_on_sigterm() {
-    // SAFETY: all-zero is a valid value; each call writes to or reads what it is given, which outlives it; the handler calls nothing that a
-    // handler may not.
+    // SAFETY: all-zero is a valid value, and it outlives the calls that read and write it. The handler calls only
+    // async-signal-safe functions.
     unsafe {
         let mut action: libc::sigaction = std::mem::zeroed();
         let known = libc::sigaction(libc::SIGTERM, std::ptr::null(), &raw mut action) == 0;
@@ -96,10 +95,11 @@ fn restore_terminal_on_sigterm() {
     }
 }
 
-/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the terminal is restored.
+/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the terminal is
+/// restored.
 pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
     restore_terminal_on_sigterm();
-    // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former disposition comes back.
+    // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former disposition is restored.
     let former = unsafe { libc::signal(libc::SIGINT, libc::SIG_IGN) };
     let answer = unseen(ask);
     // SAFETY: as above; raising a signal touches no memory.

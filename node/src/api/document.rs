@@ -1,4 +1,4 @@
-//! Completes the OpenAPI document that the handlers describe, and holds requests to its lists of parameters.
+//! Completes the OpenAPI document of the handlers, and refuses query parameters that it does not list.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -23,7 +23,6 @@ fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'
     parent.pointer_mut(pointer).and_then(Value::as_object_mut).into_iter().flatten()
 }
 
-/// Lists all of these routes under one tag.
 pub(crate) fn tagged(tag: &str, mut routes: Routes) -> Routes {
     let paths = routes.get_openapi_mut().paths.paths.values_mut();
     for operation in paths.flat_map(|path| [&mut path.get, &mut path.post, &mut path.delete]).flatten() {
@@ -61,7 +60,7 @@ async fn only_known(
     }
 }
 
-/// The document that the handlers describe, with the rules for requests, the parameters in its paths, and the refusal that any route may give.
+/// Adds the request rules, the path parameters and the default error response to the handlers' document.
 pub(crate) fn completed(openapi: &OpenApi) -> Value {
     let mut document = json!(openapi);
     let mut may_be_empty = Vec::new();

@@ -1,7 +1,7 @@
-//! A refusal as the control API says it: a status, and the same code, message, try and facts that the command line shows.
+//! The error responses of the control API, with the same code, message and facts that the command line shows.
 //!
-//! `message` and `try` are English whatever the caller speaks; `id` and `facts` let a program say the same two lines in another
-//! language, from the catalogue.
+//! `message` and `try` are always English. With `id` and `facts`, a program can format the same two lines in another
+//! language from the catalogue.
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::{
@@ -35,8 +35,9 @@ pub struct ErrorJson {
 /// The refusal itself.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ErrorBody {
-    /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`, `lease_over`, `declined`,
-    /// `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`, `already_exists` or `failed`. Others may come.
+    /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`,
+    /// `lease_over`, `declined`, `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`,
+    /// `already_exists` or `failed`. Others may come.
     #[serde(default)]
     #[schema(required = true)]
     pub code: String,
@@ -70,7 +71,6 @@ impl ErrorBody {
     }
 }
 
-/// The JSON of a message's facts.
 pub(crate) fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
     let json = |fact: &Fact| match fact {
         Fact::Text(text) => Value::from(text.as_str()),
@@ -81,7 +81,7 @@ pub(crate) fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
 }
 
 impl ErrorJson {
-    /// The JSON of a failure: also what stands as `error` in a pairing that ended.
+    /// The JSON of a failure. A pairing that ended has the same as its `error`.
     #[must_use]
     pub fn of(failure: &Failure) -> Self {
         let (message, attempt) = messages::english(failure.id, &failure.facts.clone().into());
@@ -117,7 +117,7 @@ impl<E: Into<Failure>> From<E> for ApiError {
 
 impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
-        // HTTP has words of its own for these two.
+        // HTTP has specific statuses for these two.
         let status = match self.0.id {
             "node-no-method" => StatusCode::METHOD_NOT_ALLOWED,
             "node-too-slow" => StatusCode::REQUEST_TIMEOUT,

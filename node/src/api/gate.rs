@@ -1,6 +1,7 @@
-//! While an assistant is connected, each request at the control socket must carry the passphrase. Nothing is remembered between two.
+//! Requires the passphrase on each request to the control socket while an assistant is connected.
 //!
-//! The check wraps the whole router and lists what stays open, so a new route is closed without anybody thinking of it.
+//! Nothing is remembered between requests. The check wraps the whole router and lists its exceptions, so a new route is
+//! protected by default.
 
 use std::sync::{Arc, atomic::Ordering};
 
@@ -41,7 +42,7 @@ const OPEN: [(&str, &str); 9] = [
     ("POST", "/v1/open"),
 ];
 
-/// Marks a request from inside the daemon. The page asks for the passphrase at its own door.
+/// Marks a request from inside the daemon. The page asks for the passphrase itself, in `page::auth`.
 #[derive(Clone, Copy)]
 pub struct Inside;
 
@@ -86,7 +87,8 @@ async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) 
 }
 
 async fn refusal(node: &Node) -> Failure {
-    // The command line prompts when it sees an assistant's folder. If somebody deleted that, this has it made again.
+    // The command line prompts only if it sees an assistant's folder. This has the folder recreated if somebody deleted
+    // it.
     node.gate.agents.send_modify(|_| ());
     match node.engine().store().await {
         Some(store) if store.locked => Refusal::Locked {}.into(),

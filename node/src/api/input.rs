@@ -1,7 +1,7 @@
-//! Reads requests strictly: an unknown member or parameter is refused, never ignored.
+//! Extractors that validate requests, and refuse any unknown member or parameter.
 //!
-//! The server has taken the body, within its cap and in time, before a handler runs. It is wiped when the request is done, since it may
-//! hold a passphrase or a value.
+//! The server reads the whole body, within its size and time limits, before a handler runs. The body is wiped
+//! afterwards, since it may hold a passphrase or a value.
 
 use std::{str::FromStr, sync::Arc};
 
@@ -26,7 +26,7 @@ use zeroize::Zeroizing;
 
 use super::{ApiError, shown};
 
-/// The body of a request, whole.
+/// The complete body of a request.
 #[derive(Clone)]
 pub struct Whole(pub Arc<Zeroizing<Vec<u8>>>);
 
@@ -56,7 +56,7 @@ impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Body<T> {
     }
 }
 
-/// The part of a request's path that names something.
+/// The variable segment of a request's path.
 pub struct PathPart(pub String);
 
 impl<S: Send + Sync> FromRequestParts<S> for PathPart {
@@ -69,7 +69,7 @@ impl<S: Send + Sync> FromRequestParts<S> for PathPart {
     }
 }
 
-/// The query parameters of a request. Those that its route does not document were refused before.
+/// The query parameters of a request. Any that its route does not document have already been refused.
 #[derive(Debug)]
 pub struct Parameters(pub(super) Vec<(String, String)>);
 
@@ -95,7 +95,7 @@ impl Parameters {
         self.0.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect()
     }
 
-    /// The one value of this name, parsed.
+    /// Parses a parameter that may occur only once. `expected` describes its type in the error.
     pub fn read<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
         match &self.all(name)[..] {
             [] => Ok(None),
@@ -104,7 +104,7 @@ impl Parameters {
         }
     }
 
-    /// The one value of this name. An empty one counts as none.
+    /// Returns a parameter that may occur only once. An empty one counts as absent.
     pub fn one(&self, name: &str) -> Result<Option<String>, Failure> {
         Ok(self.read::<String>(name, "a text")?.filter(|value| !value.is_empty()))
     }
@@ -117,7 +117,7 @@ impl Parameters {
         Ok(self.read(name, "true or false")?.unwrap_or(false))
     }
 
-    /// The meaning of a parameter that is one of these words.
+    /// Returns the value that `words` gives for a parameter, and refuses any other word.
     pub fn word<T: Clone>(&self, name: &str, words: &[(&str, T)]) -> Result<Option<T>, Failure> {
         let Some(given) = self.one(name)? else { return Ok(None) };
         let why = format!("is not {}", Vec::from_iter(words.iter().map(|word| word.0)).join(" or "));
@@ -134,17 +134,14 @@ impl Parameters {
     }
 }
 
-/// The refusal for a parameter.
 pub(crate) fn bad_parameter(name: &str, why: &str) -> Failure {
     NodeRefusal::BadParameter { name: name.chars().take(64).collect(), why: why.to_owned() }.into()
 }
 
-/// A record or field path.
 pub(crate) fn path(text: &str) -> Result<Path, Failure> {
     text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
 }
 
-/// A field path.
 pub(crate) fn field_path(text: &str) -> Result<FieldPath, Failure> {
     match path(text)? {
         Path::Field(path) => Ok(path),
@@ -152,12 +149,10 @@ pub(crate) fn field_path(text: &str) -> Result<FieldPath, Failure> {
     }
 }
 
-/// A record path.
 pub(crate) fn record_path(text: &str) -> Result<RecordPath, Failure> {
     text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
 }
 
-/// What is lent or asked.
 pub(crate) fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
     let read = |text: &String| text.parse().map_err(|error| Refusal::bad_path(text, &error).into());
     texts.iter().map(read).collect()

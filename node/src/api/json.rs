@@ -57,7 +57,8 @@ pub struct GrantJson {
     /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
     pub purge: String,
     pub purged_at: Option<String>,
-    /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has no record of the grant since a restore.
+    /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has no
+    /// record of the grant since a restore.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unconfirmed: Option<String>,
     /// Hex of the agreement's hash.
@@ -259,7 +260,8 @@ pub struct PeerJson {
     pub lease_until: Option<String>,
     pub theirs: PositionJson,
     pub mine: PositionJson,
-    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends is suspended.
+    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends
+    /// is suspended.
     pub state: String,
     /// It is frozen since this home is an older copy than the peer knows.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -288,7 +290,8 @@ pub struct PeerJson {
 /// One thing that is wrong with a peer.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct ConcernJson {
-    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its key in the message catalogues.
+    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its
+    /// key in the message catalogues.
     pub id: String,
     /// The minutes by which its clock differs, or the age of the keys in days; else 0.
     pub count: u64,
@@ -319,7 +322,8 @@ pub struct DomainJson {
     /// In ASCII, so that letters of other scripts show as punycode.
     pub name: String,
     pub key: String,
-    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was proven before).
+    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was
+    /// proven before).
     pub state: String,
     /// When the domain last named the key.
     pub checked: Option<String>,
@@ -328,7 +332,8 @@ pub struct DomainJson {
 /// One doubt.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct DoubtJson {
-    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`, `doubt-contested`. The peer's about us begin with `doubt-we-`.
+    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`,
+    /// `doubt-contested`. The peer's about us begin with `doubt-we-`.
     pub id: String,
     /// The end of the pause, the date of the backup, or when the second computer was seen.
     pub at: Option<String>,
@@ -367,7 +372,7 @@ pub struct HoldJson {
     pub by: String,
 }
 
-/// A text of an answer; empty where there is none.
+/// A text in an answer. A missing one reads as empty.
 pub trait Text {
     fn as_text(&self) -> &str;
 }

@@ -1,4 +1,4 @@
-//! What many answers share: pages of a listing, times, and who was told.
+//! The JSON types that many answers share, such as pages of a listing and delivery statuses.
 
 pub(crate) use allod_formats::time_text::{known_time, time};
 use allod_protocol::step::command::{DeliveryStatus, Hindrance, Listing};
@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use super::ApiError;
 
-/// What a handler answers.
+/// The result of a handler.
 pub type Reply<T> = Result<Json<T>, ApiError>;
 
 /// A page of a listing.
@@ -44,7 +44,8 @@ pub struct ToldJson {
     pub peer: String,
     /// `delivered` or `queued`.
     pub state: String,
-    /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The last three never go out.
+    /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The
+    /// last three never go out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub because: Option<String>,
 }
@@ -59,7 +60,6 @@ impl From<DeliveryStatus> for ToldJson {
     }
 }
 
-/// The list of who was told.
 pub(crate) fn told(told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
     told.into_iter().map(ToldJson::from).collect()
 }
@@ -71,7 +71,6 @@ pub struct DoneJson {
 }
 
 impl DoneJson {
-    /// It is done.
     pub(crate) const fn done() -> Self {
         Self { done: true }
     }

@@ -1,4 +1,6 @@
-//! Sealed rows in which a noun keeps state that is no record of the person: it is neither searched nor exported, and no file can bring it in.
+//! Sealed rows in which a feature keeps its own state.
+//!
+//! They are not records, so they are never searched, exported or imported.
 
 use allod_core::failure::Failure;
 use allod_protocol::{
@@ -35,7 +37,7 @@ impl<T: Output> Task for Step<T> {
     }
 }
 
-/// A row that exists once in a home, and is its default until it is written.
+/// A row that exists once in a home. It has its default value until it is written.
 pub trait Row: Coded + Default + Clone + PartialEq + Send + Sync + 'static {
     const NAME: &'static str;
 }

@@ -1,6 +1,7 @@
-//! The rules for what a request may hold, in JSON Schema. The readers in `input` and the engine enforce them.
+//! The JSON Schema constraints on requests, for the OpenAPI document.
 //!
-//! A name means the same in most requests, so each rule is stated once, by name.
+//! The extractors in `input` and the engine enforce them. A name means the same in most requests, so each rule is
+//! stated once, by name.
 
 use allod_core::daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
 use allod_formats::import::Format;
@@ -21,7 +22,8 @@ const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
 const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
 const LABEL_END: &str = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
 const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
-/// Any match of this spoils a petname: a space at either end, the look of an id or an option, or an invisible character.
+/// Matches an invalid petname, which has a space at either end, looks like an id or an option, or has an invisible
+/// character.
 const NO_PETNAME: &str =
     r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
 
@@ -146,7 +148,6 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
     }
 }
 
-/// Adds the rule for one member or parameter.
 pub(super) fn constrain(schema: &mut Value, owner: &str, name: &str) {
     let Value::Object(rule) = rule(owner, name) else { return };
     rule.into_iter().for_each(|(key, value)| schema[key] = value);

@@ -1,6 +1,7 @@
-//! The control socket: who may call, how many at once, how large a request may be and how long it may take.
+//! Serves the control socket, and limits its connections and the size and duration of requests.
 //!
-//! Only the node's own user is answered. Such a program could also stop the node, so the limits here guard against mistakes, not attacks.
+//! Only the node's own user is answered. That user's programs could also stop the node, so the limits here guard
+//! against mistakes, not attacks.
 
 use std::{convert::Infallible, path::Path, pin::pin, sync::Arc, time::Duration};
 
@@ -35,10 +36,10 @@ use super::{errors::ErrorJson, input::Whole};
 /// The limits on a client's time, on connections and on uploads. Tests lower them.
 #[derive(Clone, Copy, Debug)]
 pub struct Pace {
-    /// For the headers, then for the body, or for each piece of a file.
+    /// The time for the headers, and again for the body or for each chunk of a file.
     pub deadline: Duration,
     pub connections_max: usize,
-    /// The longest file.
+    /// The largest uploaded file.
     pub file_max_bytes: usize,
 }
 
@@ -59,8 +60,8 @@ pub struct Socket {
 }
 
 impl Socket {
-    /// Binds the socket for its owner alone. One that a crash left is replaced: the caller holds the lock of the home, hence nobody
-    /// listens there.
+    /// Binds the socket for its owner alone. A socket that a crash left is replaced, which is safe because the caller
+    /// holds the home's lock.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
         allod_core::daemon::init::confirm_socket_path(path)?;
         let shown = || path.display().to_string();
@@ -69,7 +70,7 @@ impl Socket {
         Ok(Self { listener, gone: Arc::default() })
     }
 
-    /// Notify this when the socket's file was deleted, and the socket is bound again.
+    /// Returns the signal that makes the server bind the socket again after its file was deleted.
     #[must_use]
     pub fn gone(&self) -> Arc<Notify> {
         Arc::clone(&self.gone)
@@ -86,7 +87,7 @@ impl Socket {
         }
     }
 
-    /// Its path.
+    /// The socket's path.
     #[must_use]
     pub fn path(&self) -> &Path {
         self.listener.path()
@@ -163,7 +164,7 @@ async fn connection(
 ) {
     let served = http1::Builder::new()
         .timer(TokioTimer::new())
-        // Nobody needs a date here, and a clock that leaps before 1970 has none.
+        // Nobody needs the `Date` header, and it can't be written if the clock jumps to before 1970.
         .auto_date_header(false)
         .header_read_timeout(pace.deadline)
         .max_buf_size(HEAD_MAX_BYTES)
@@ -182,7 +183,7 @@ async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Resul
     let whole = match take(&parts, body, pace).await {
         Ok(whole) => whole,
         Err(failure) => {
-            // What is left of the body is not read: the connection ends here.
+            // The rest of the body is not read, so the connection must end.
             let mut response = super::ApiError(failure).into_response();
             response.headers_mut().insert(CONNECTION, "close".parse().expect("a header's value"));
             return Ok(response);
@@ -192,7 +193,7 @@ async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Resul
     router.oneshot(Request::from_parts(parts, Body::empty())).await
 }
 
-/// The body, whole, within its cap and in time.
+/// Reads the whole body, within its size and time limits.
 async fn take(parts: &Parts, mut body: Incoming, pace: Pace) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let began = Instant::now();
     let is_file = parts.method == Method::POST && parts.uri.path() == "/v1/import";

@@ -1,4 +1,4 @@
-//! The control socket from outside: what callers may do, and what is done with those that may not.
+//! Tests of the control socket from a caller's side, including callers that break its limits.
 
 mod together;
 
@@ -46,7 +46,7 @@ impl Running {
         call(&self.home.socket(), method, path, body).await
     }
 
-    /// The same node behind a second socket, for another user or with less patience.
+    /// Serves the same node on a second socket, for another user or with lower limits.
     fn serve(&self, path: &Path, owner: u32, pace: Pace) -> JoinHandle<()> {
         let node = self.daemon.node();
         let router = crate::control::router(Arc::clone(node), self.daemon.page.clone());
@@ -174,7 +174,7 @@ async fn another_user_is_turned_away_with_one_sentence() {
     let serving = node.serve(&path, own_user() + 1, Pace::default());
     let mut stream = silent(&path);
     let answer = tokio::task::spawn_blocking(move || {
-        // Nothing needs to be said to be turned away.
+        // The refusal comes before any request is sent.
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
         answer
@@ -265,7 +265,7 @@ async fn a_body_is_taken_up_to_its_cap_and_no_further() {
     assert_eq!(answer["error"]["id"], "node-bad-body", "the largest body is read");
     let mut stream = silent(&node.home.socket());
     for (path, bytes) in [("/v1/set", BODY_MAX_BYTES + 1), ("/v1/import", IMPORT_MAX_BYTES + 1)] {
-        // Announced, and refused before a byte of it is sent.
+        // The announced length is refused before any of the body is sent.
         let head = format!("POST {path} HTTP/1.1\r\nhost: allod\r\ncontent-length: {bytes}\r\n\r\n");
         stream.write_all(head.as_bytes()).unwrap();
         let answer = tokio::task::spawn_blocking(move || {
@@ -425,7 +425,7 @@ async fn what_happened_before_a_lock_is_told_to_nobody_after_it() {
     let node = Running::new(None).await;
     assert_eq!(node.call("POST", "/v1/set", city()).await.0, 200);
     assert_eq!(node.call("POST", "/v1/lock", Value::Null).await.0, 200);
-    // An id of an earlier start asks for all that is kept.
+    // An id from an earlier process requests all kept events.
     let mut watching = Caller::connect(&node.home.socket()).await.stream("/v1/watch", Some("x.1")).await;
     assert_eq!(node.call("POST", "/v1/unlock", json!({})).await.0, 200);
     let later = json!({ "items": [{ "path": "note/1/text", "text": "later" }] });

@@ -1,6 +1,7 @@
-//! Reads the node's answers into the types that its routes wrote them from.
+//! Deserialises the node's answers into the types of its routes.
 //!
-//! After an update, the node that is still running may be older than this command. Keys that it does not send yet read as empty.
+//! After an update, the node that is still running may be older than this command. Keys that it does not send yet read
+//! as empty.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,7 @@
-//! The options that several verbs share. A verb's own options stand beside its function, in its noun's folder.
+//! The options that several commands share.
 //!
-//! Help texts are not here: they stand in the message catalogues, one for each verb and option, and `help` puts them in.
+//! A command's own options are next to its function, in its feature's folder. Help texts are in the message catalogues,
+//! one for each command and option, and `program::help` inserts them.
 
 use std::path::PathBuf;
 

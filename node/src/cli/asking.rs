@@ -1,7 +1,7 @@
-//! Asking a person: yes or no, a line, a passphrase. Where nobody can be asked, it says so at once and never waits.
+//! Prompts for a confirmation, a line or a passphrase.
 //!
-//! Questions go to stderr and answers come from the terminal, so that pipes stay free for data. A question is asked on a thread of its
-//! own: Ctrl-C ends the command while it waits.
+//! Without a terminal a prompt fails at once. Questions go to stderr and answers come from the terminal, so that pipes
+//! stay free for data. Each prompt runs on its own thread, so that Ctrl-C can end the command while it waits.
 
 use std::{
     collections::BTreeSet,
@@ -26,10 +26,10 @@ use super::{
 };
 use crate::{client::Url, messages::Facts};
 
-/// 24 words and a line end, with room. Bytes.
+/// The most that is read of a recovery phrase, far more than 24 words take.
 const PHRASE_MAX_BYTES: u64 = 4_096;
 
-/// Whether a yes can be taken for granted.
+/// How a command gets its confirmation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consent {
     /// `--yes`.
@@ -55,7 +55,7 @@ impl Consent {
     }
 }
 
-/// A person at a terminal who can answer questions.
+/// Whether stdin and stderr are a terminal, so that a person can answer questions.
 #[must_use]
 pub fn has_terminal() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
@@ -67,7 +67,7 @@ pub fn is_attended() -> bool {
     io::stdin().is_terminal() || io::stderr().is_terminal()
 }
 
-/// A terminal that shows a question and takes an answer, whatever stdin is.
+/// Whether a terminal can show a question and take an answer, whatever stdin is.
 fn has_keyboard() -> bool {
     io::stderr().is_terminal() && terminal::is_present()
 }
@@ -90,7 +90,7 @@ pub fn consent(yes: bool) -> Consent {
     }
 }
 
-/// Asks yes or no; an empty answer is no. Nothing is asked if what came before the question has reached nobody.
+/// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
 pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
     let screen = &session.screen;
     screen.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen", Facts::none()))?;
@@ -105,7 +105,7 @@ pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
     }
 }
 
-/// As [`confirm`], or `Given`; a no ends the command.
+/// Like [`confirm`], but asks nothing after `--yes`, and fails on a no.
 pub async fn confirm_or_end(session: &Session, consent: Consent, id: &str, facts: &Facts) -> Done {
     if consent.required()? == Consent::Given || confirm(session, id, facts).await? {
         return Ok(());
@@ -151,13 +151,13 @@ impl Source {
         Err(CliError::failed(Code::Locked, "cli-no-terminal", Facts::none()))
     }
 
-    /// The same for a new passphrase, which `option` names a file for.
+    /// Like [`Source::find`], for a new passphrase. `option` is the option that would name its file.
     pub fn find_new(file: Option<&Path>, option: &'static str) -> Done<Self> {
         Self::find(file)
             .map_err(|_| CliError::failed(Code::Locked, "cli-no-new-passphrase", Facts::none().text("option", option)))
     }
 
-    /// The passphrase of a vault that exists.
+    /// Reads the passphrase of an existing vault.
     pub async fn read(&self, screen: &Screen, question: String) -> Done<Zeroizing<String>> {
         match self {
             Self::File(path) => {
@@ -168,10 +168,10 @@ impl Source {
         }
     }
 
-    /// A new passphrase: typed twice where it is typed.
+    /// Reads a new passphrase, which must be typed twice at a terminal.
     ///
     /// # Errors
-    /// As [`Source::read`], and when both are not the same.
+    /// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
     pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
         let new = allod_core::daemon::passphrase::checked(self.read(screen, screen.word("ask-new-passphrase")).await?)?;
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
@@ -190,7 +190,7 @@ fn is_weak(passphrase: &str) -> bool {
     passphrase.chars().count() < 10 || letters.len() < 5
 }
 
-/// Says that others on this machine can read the passphrase in this file.
+/// Warns if other users can read this passphrase file.
 pub fn warn_of_open_file(screen: &Screen, path: &Path) {
     if path.metadata().is_ok_and(|about| about.is_file() && others_can_read(&about)) {
         screen.remark("passphrase-file-open", &Facts::none().text("path", path.display().to_string()));
@@ -202,9 +202,9 @@ pub async fn hidden(question: String) -> Done<Zeroizing<String>> {
     blocking(move || terminal::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
 }
 
-/// The 24 words: from this file, or the terminal, or stdin where it is a pipe.
+/// Reads the 24 words from this file, or else from the terminal or a piped stdin.
 pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<String>> {
-    // Allocated once: growing would leave unwiped copies in memory.
+    // The buffer is allocated once, since growing would leave unwiped copies in memory.
     let mut text = Zeroizing::new(String::with_capacity(PHRASE_MAX_BYTES as usize + 1));
     if let Some(path) = file {
         let read = File::open(path).and_then(|file| file.take(PHRASE_MAX_BYTES).read_to_string(&mut text));
@@ -229,7 +229,7 @@ async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send 
     Ok(asked.map_err(|_| CliError::Interrupted)??)
 }
 
-/// Says which vault the passphrase is for.
+/// The prompt for the passphrase, which names the home.
 pub fn passphrase_question(session: &Session) -> String {
     session.screen.text("ask-passphrase", &Facts::none().text("home", session.home.display().to_string()))
 }

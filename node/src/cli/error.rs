@@ -1,8 +1,8 @@
-//! How a command ends when it does not end well: one type, one printer.
+//! The error type of all commands.
 //!
-//! A failure is two lines for people, what happened and what to try, or one JSON object on stderr for programs. Its exit code follows
-//! from its code and from nothing else. What the node says comes with its message id and facts, so that it is printed in the reader's
-//! language; JSON keeps the English sentences that the node sent.
+//! A failure is printed on stderr, as two lines for people (what happened and what to try) or as one JSON object for
+//! programs. Its code alone decides the exit code. The node's errors come with their message id and facts, so that they
+//! are printed in the reader's language. JSON keeps the English sentences that the node sent.
 
 use std::{io, path::Path};
 
@@ -19,25 +19,25 @@ use crate::{
     messages::{Facts, Lang, Messages},
 };
 
-/// What a verb returns.
+/// The result of a command.
 pub type Done<T = ()> = Result<T, CliError>;
 
 /// Why a command ends early.
 #[derive(Debug)]
 pub enum CliError {
-    /// Something is wrong, and there are two lines about it.
+    /// A failure that has not been printed yet.
     Failed(Box<Failure>),
-    /// The verb has printed its failures itself; this is the exit code.
+    /// The command has printed its failures itself, and ends with this exit code.
     Reported(u8),
     /// Ctrl-C.
     Interrupted,
-    /// The system ended the command, with this exit code.
+    /// A signal ended the command, with this exit code.
     Terminated(u8),
-    /// Nobody reads a command that only shows something: `allod list | head`. Not a failure, and nothing to say.
+    /// The reader of a read-only command has gone, as in `allod list | head`. The command ends silently with 0.
     PipeClosed,
 }
 
-/// Two lines and a code.
+/// A failure's code, message id and facts.
 #[derive(Debug)]
 pub struct Failure {
     code: Code,
@@ -50,7 +50,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// A failure of that message.
+    /// Creates a failure with this message.
     #[must_use]
     pub fn new(code: Code, id: impl Into<String>, facts: Facts) -> Self {
         Self { code, id: id.into(), facts, sent: None, table: None }
@@ -73,13 +73,13 @@ impl Failure {
         self.table.as_ref()
     }
 
-    /// Its code.
+    /// The code, which decides the exit code.
     #[must_use]
     pub const fn code(&self) -> Code {
         self.code
     }
 
-    /// Both lines for people, in that language; in English where the catalogue lacks what a newer node says.
+    /// Formats both lines in this language. A newer node's message that the catalogue lacks stays English.
     #[must_use]
     pub fn two_lines(&self, lang: Lang) -> (String, String) {
         let (what, attempt) = self.with_whole_ids(lang);
@@ -93,7 +93,7 @@ impl Failure {
         }
     }
 
-    /// The object for programs.
+    /// The JSON object that `--json` prints.
     #[must_use]
     pub fn json(&self) -> Value {
         let (message, attempt) = self.with_whole_ids(Lang::English);
@@ -106,7 +106,7 @@ impl Failure {
 }
 
 impl CliError {
-    /// A failure of that message.
+    /// Creates an error with this message.
     #[must_use]
     pub fn failed(code: Code, id: &'static str, facts: Facts) -> Self {
         Self::Failed(Box::new(Failure::new(code, id, facts)))

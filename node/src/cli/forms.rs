@@ -1,11 +1,8 @@
-//! How the things of the JSON answers read: a value, a list of selectors, who was told, a peer's own name and what it is worth.
+//! Formats values, selectors, times and delivery statuses for the terminal, and parses typed times and purposes.
 
 use std::time::Duration;
 
-use allod_formats::{
-    time_text,
-    time_text::{Meaning, now},
-};
+use allod_formats::time_text::{self, Meaning, now};
 use allod_protocol::{
     model::{
         id::abridged,
@@ -34,16 +31,15 @@ use crate::{
 
 /// The words of `--mode`.
 pub const MODES: [&str; 4] = ["follow", "once", "reference", "give"];
-/// Letters of a value that a table shows.
 const CELL_MAX_LETTERS: usize = 120;
 
-/// A text of JSON; empty for none.
+/// A text of an answer, made safe for a terminal. A missing one is empty.
 #[must_use]
 pub fn text(value: &impl Text) -> String {
     plain(value.as_text())
 }
 
-/// Texts of a JSON list, with commas.
+/// Joins texts with commas, and makes them safe for a terminal.
 #[must_use]
 pub fn texts(list: &[String]) -> String {
     let texts: Vec<String> = list.iter().map(text).collect();
@@ -55,7 +51,7 @@ pub fn about(screen: &Screen, about: &impl Text) -> String {
     if about.as_text() == EVERYBODY { screen.word("about-everybody") } else { short(about) }
 }
 
-/// What is lent, as the reader says it: `your city and your name`. What has no such words is named by its path.
+/// Describes selectors in words, such as `your city and your name`. One that has no label is shown as its path.
 #[must_use]
 pub fn things(screen: &Screen, selectors: &[String]) -> String {
     let mut things: Vec<String> = selectors.iter().map(|selector| thing(screen, &text(selector))).collect();
@@ -67,7 +63,7 @@ pub fn things(screen: &Screen, selectors: &[String]) -> String {
     }
 }
 
-/// One of them.
+/// Describes one selector in words, or else returns its path.
 #[must_use]
 pub fn thing(screen: &Screen, selector: &str) -> String {
     own_field(screen, selector).unwrap_or_else(|| selector.to_owned())
@@ -84,7 +80,8 @@ fn own_field(screen: &Screen, selector: &str) -> Option<String> {
     Some(screen.text("own-thing", &Facts::none().text("field", name)))
 }
 
-/// One sentence for those who have it, one for those who get it when they are back, and one for each that does not get it, with what to do.
+/// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer from which it is
+/// withheld gets its own message with advice.
 pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
     let because = |told: &ToldJson| told.because.as_deref().unwrap_or("offline").to_owned();
     let delivered = |told: &&ToldJson| told.state == "delivered";
@@ -107,7 +104,7 @@ pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
     Ok(())
 }
 
-/// Why a peer does not get something before a person does something about it.
+/// The messages for changes that are withheld from a peer until the person acts.
 const WITHHELD: [&str; 5] = ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked"];
 
 /// Prints a message and its `try` line.
@@ -127,12 +124,12 @@ pub fn without_nulls(mut request: Value) -> Value {
     request
 }
 
-/// The beginning of an id, as people see it.
+/// The short form of an id, as people see it.
 pub fn short(id: &(impl Text + ?Sized)) -> String {
     abridged(&plain(id.as_text()))
 }
 
-/// As much of a text as the cell of a table shows.
+/// Shortens a text to fit a table cell.
 pub fn cell(text: String) -> String {
     text.char_indices().nth(CELL_MAX_LETTERS).map(|(end, _)| format!("{}…", &text[..end])).unwrap_or(text)
 }
@@ -143,7 +140,7 @@ pub fn day(screen: &Screen, time: &impl Text) -> String {
     shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
 }
 
-/// A typed time as the API takes it.
+/// Converts a typed time to RFC 3339 for the API.
 pub fn time(session: &Session, option: &str, typed: Option<&str>, meaning: Meaning) -> Done<Option<String>> {
     let read = |typed: &str| {
         let day = typed::written(Type::Date, typed, session.screen.lang());
@@ -154,17 +151,17 @@ pub fn time(session: &Session, option: &str, typed: Option<&str>, meaning: Meani
     typed.map(read).transpose()
 }
 
-/// The end that was typed for what is lent or asked.
+/// Converts the `--until` of a grant or an ask.
 ///
 /// # Errors
-/// Wrong usage: it is no time, or over.
+/// It is not a valid time, or lies in the past.
 pub fn end(session: &Session, typed: Option<&str>) -> Done<Option<String>> {
     let end = time(session, "--until", typed, Meaning::Until)?;
     let is_over = |end: &String| time_text::parse_rfc3339(end).is_some_and(|end| end <= now());
     if end.as_ref().is_some_and(is_over) { Err(Refusal::BadEnd {}.into()) } else { Ok(end) }
 }
 
-/// A typed duration.
+/// Parses a typed duration.
 pub fn duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
     let read = |typed: &str| {
         time_text::parse_duration(typed).ok_or_else(|| {
@@ -174,10 +171,10 @@ pub fn duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
     typed.map(read).transpose()
 }
 
-/// A typed purpose as its term.
+/// Converts a typed purpose to its term.
 ///
 /// # Errors
-/// Wrong usage, with the nearest terms.
+/// The purpose is unknown. The error suggests the nearest terms.
 pub fn purpose(typed: &str) -> Done<String> {
     Purpose::parse(typed)
         .map(|purpose| purpose.as_str().to_owned())

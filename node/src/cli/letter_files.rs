@@ -30,8 +30,8 @@ impl Letter {
     }
 }
 
-/// Where a letter's files go: `to` alone if it ends like one of the [`FORMATS`], else all three. Those are named `to`, or `stem` if `to`
-/// is a folder or absent.
+/// The formats and paths of a letter's files. If `to` has one of the [`FORMATS`] as its extension, it is the only file.
+/// Otherwise all three are named after `to`, or after `stem` if `to` is a folder or absent.
 pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
     let base = match to {
         Some(folder) if folder.is_dir() || folder.to_string_lossy().ends_with('/') => folder.join(stem),

@@ -1,7 +1,7 @@
-//! Listings: pages from the node, one document or one table on stdout.
+//! Fetches paginated listings from the node, and prints them as one JSON document or as a table.
 //!
-//! Without `--limit` everything is shown, page after page as it comes, so that a long listing costs no memory and a script that forgets
-//! `next` misses nothing. With `--limit` the answer holds that many items and the cursor of the next one.
+//! Without `--limit` every page is printed as it arrives, so that a long listing costs no memory and a script that
+//! ignores `next` misses nothing. With `--limit` the answer holds that many items and the cursor of the next one.
 
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{client::Url, messages::Facts};
 
-/// Items in one request: few requests, and an answer of a few megabytes at the usual size of a value.
+/// The items in one request. This keeps requests few, and an answer to a few megabytes with values of the usual size.
 const PAGE_ITEMS: u32 = 500;
 
 /// The cells of one row, each with the message id of its column.
@@ -99,7 +99,7 @@ impl<'a> Pages<'a> {
         self.session.screen.print(&format!("{text}]{next}}}"))
     }
 
-    /// The items of the next page; none after the last.
+    /// Fetches the items of the next page, or returns `None` after the last.
     pub async fn next(&mut self) -> Done<Option<Vec<Value>>> {
         if (self.begun && self.after.is_none()) || self.wanted == Some(0) {
             return Ok(None);
@@ -113,7 +113,7 @@ impl<'a> Pages<'a> {
         self.begun = true;
         let items = answer["items"].as_array_mut().map(std::mem::take).unwrap_or_default();
         let next = answer["next"].as_str().map(str::to_owned);
-        // A node that names the same cursor again would keep us here for ever.
+        // A node that repeats a cursor would otherwise cause an endless loop.
         self.after = next.filter(|next| Some(next) != self.after.as_ref() && !items.is_empty());
         if let Some(wanted) = &mut self.wanted {
             *wanted = wanted.saturating_sub(u32::try_from(items.len()).unwrap_or(u32::MAX));
@@ -131,7 +131,7 @@ impl<'a> Pages<'a> {
         all.into_iter().collect()
     }
 
-    /// The part that was asked for, out of the whole.
+    /// Fetches the whole listing, and returns the requested part.
     async fn cut(&mut self) -> Done<Vec<Value>> {
         let mut answer = self.session.get(&self.url).await?;
         self.begun = true;
@@ -153,7 +153,7 @@ impl<'a> Pages<'a> {
         Ok(items.into_iter().take(end).skip(first).collect())
     }
 
-    /// The cursor of what was not asked for.
+    /// The cursor of the remaining items, if there are any.
     #[must_use]
     pub fn rest(&self) -> Option<String> {
         self.after.clone()

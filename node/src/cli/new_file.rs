@@ -1,5 +1,6 @@
-//! A file of our own: readable by its owner alone, under its name once it is whole and durable, and never in the place of another unless
-//! that was asked for.
+//! Writes a new file that only its owner can read.
+//!
+//! It gets its name only once it is complete and durable, and replaces another file only if the user asked for that.
 
 use std::{
     fs::File,
@@ -13,7 +14,7 @@ use tempfile::NamedTempFile;
 use super::error::{CliError, Done};
 use crate::messages::Facts;
 
-/// What becomes of a file that has the name already.
+/// What happens to an existing file of the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Former {
     Kept,
@@ -30,10 +31,10 @@ pub struct NewFile {
 }
 
 impl NewFile {
-    /// Begins it.
+    /// Creates the temporary file.
     ///
     /// # Errors
-    /// Something with that name is there, or the directory takes no file.
+    /// The name is taken, or no file can be created in the directory.
     pub fn begin(to: &Path, former: Former) -> Done<Self> {
         let failed = |error: io::Error| CliError::file(to, &error);
         // A device or a directory is never replaced.
@@ -50,10 +51,10 @@ impl NewFile {
         Ok(Self { to: to.to_owned(), directory: directory.to_owned(), former, file })
     }
 
-    /// Puts it under its name, durably.
+    /// Gives the file its name, durably.
     ///
     /// # Errors
-    /// The disk is full or refuses; nothing is left then.
+    /// The disk is full or fails. The temporary file is then deleted.
     pub fn finish(self) -> Done {
         let Self { to, directory, former, file } = self;
         let failed = |error: io::Error| CliError::file(&to, &error);
@@ -106,7 +107,7 @@ mod tests {
     #[test]
     fn a_directory_a_socket_and_a_link_to_nothing_are_never_replaced() {
         let place = tempfile::tempdir().unwrap();
-        // Like a device, and nobody misses it where this does not hold.
+        // A socket stands in for a device, since nothing is lost if a failing test replaces it.
         let socket = place.path().join("socket");
         drop(std::os::unix::net::UnixListener::bind(&socket).unwrap());
         let link = place.path().join("link");

@@ -1,4 +1,4 @@
-//! What the command line needs to know about a verb besides its options: the JSON that it prints, and an example.
+//! Notes on a command for its help and errors, such as the JSON that it prints and an example.
 
 use serde_json::{Value, json};
 use utoipa::ToSchema;
@@ -6,35 +6,35 @@ use utoipa::ToSchema;
 /// Renders the keys of a type. It only runs when help is shown.
 type Shape = fn() -> String;
 
-/// One verb's notes, as its noun's `verbs!` table gives them.
+/// One command's notes, as its feature's `commands!` table gives them.
 #[derive(Default)]
 pub struct Notes {
-    /// Each shape follows a text: the option that selects it.
+    /// The shapes of its JSON, each with the option that selects it.
     shapes: Vec<(&'static str, Shape)>,
     /// A whole command, shown when an argument is missing.
     pub example: Option<&'static str>,
-    /// Whether the verb ends with a reminder if an ask waits for an answer.
+    /// Whether the command ends with a reminder if an ask waits for an answer.
     pub reminds: bool,
 }
 
 impl Notes {
-    /// For a verb that prints this type of the control API.
+    /// For a command that prints this type of the control API.
     pub fn json<T: ToSchema>() -> Self {
         Self::default().or::<T>("")
     }
 
-    /// For a verb that prints a listing of this type.
+    /// For a command that prints a listing of this type.
     pub fn items<T: ToSchema>() -> Self {
         let listing: Shape = || format!(r#"{{"items":[{}],"next"?}}"#, shape_of::<T>());
         Self { shapes: vec![("", listing)], ..Self::default() }
     }
 
-    /// For a verb that builds its JSON itself.
+    /// For a command that builds its JSON itself.
     pub fn keys(keys: &'static str) -> Self {
         Self { shapes: vec![(keys, String::new)], ..Self::default() }
     }
 
-    /// With `option`, the verb prints this type instead.
+    /// With `option`, the command prints this type instead.
     pub fn or<T: ToSchema>(mut self, option: &'static str) -> Self {
         self.shapes.push((option, shape_of::<T>));
         self
@@ -48,7 +48,7 @@ impl Notes {
         Self { reminds: true, ..self }
     }
 
-    /// The keys as `--help` shows them; empty if the verb prints no JSON.
+    /// The keys as `--help` shows them, or an empty text if the command prints no JSON.
     pub fn json_keys(&self) -> String {
         let shapes = self.shapes.iter().map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
         shapes.collect::<Vec<_>>().join("; ")
@@ -60,7 +60,7 @@ fn shape_of<T: ToSchema>() -> String {
     shape(&schema, &named)
 }
 
-/// A JSON schema in short. A plain value has no shape, unless its description begins by listing its `words`.
+/// Summarises a JSON schema. A scalar has no shape, unless its description begins with a list of words in backticks.
 fn shape(schema: &Value, named: &Value) -> String {
     let each = |parts: &[Value]| parts.iter().map(|part| shape(part, named)).collect::<String>();
     if let Some((_, name)) = schema["$ref"].as_str().and_then(|path| path.rsplit_once('/')) {

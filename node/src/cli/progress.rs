@@ -1,5 +1,7 @@
-//! How far a file was read: a bar on a terminal after a second, else a line every five seconds; with `--json` a `{"progress":…}` line on
-//! stderr.
+//! Shows on stderr how much of a file has been read.
+//!
+//! After a second, a terminal gets a progress bar. Otherwise a line is printed every five seconds, which is
+//! `{"progress":…}` with `--json`.
 
 use std::{
     fs::File,
@@ -17,7 +19,6 @@ use tokio::time::interval;
 use super::{error::Done, screen::Screen};
 use crate::messages::Facts;
 
-/// How progress is shown.
 enum Progress {
     Bar(indicatif::ProgressBar),
     Lines,

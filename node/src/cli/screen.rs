@@ -1,15 +1,14 @@
-//! What a person or a program sees: stdout is the answer and nothing else, stderr is everything said beside it.
+//! Prints a command's output, with the answer on stdout and everything else on stderr.
 //!
-//! One value decides how: JSON or text, which language, whether there is a terminal and how wide it is, whether colour may be used, and
-//! whether the reader asked for text that a screen reader can follow (`ALLOD_ACCESSIBLE`, `ACCESSIBLE`, `TERM=dumb`): no boxes, no
-//! redraws, tables as `name: value` lines.
+//! A [`Screen`] knows the form (JSON or text), the language, the terminal's width, and whether colour is allowed. It
+//! also knows whether the user asked for output that a screen reader can follow (`ALLOD_ACCESSIBLE`, `ACCESSIBLE`,
+//! `TERM=dumb`). That has no boxes and no redraws, and shows tables as `name: value` lines.
 //!
-//! A reader that goes away ends no command by itself, since exit 0 has to mean that the command was done. A command that only
-//! shows something, or whose output must be seen, asks [`Screen::still_read`].
+//! A closed pipe does not end a command by itself, since exit code 0 must mean that the command was done. A command
+//! that only shows something, or whose output must be seen, calls [`Screen::still_read`].
 
 use std::{
-    io,
-    io::{IsTerminal, Write},
+    io::{self, IsTerminal, Write},
     sync::atomic::{AtomicBool, Ordering},
 };
 
@@ -32,7 +31,7 @@ use crate::{
 
 /// Blanks between two columns.
 const GAP: u16 = 2;
-/// The longest cell of a pipe's column that the others are padded for.
+/// The widest cell to which a column is padded in a pipe.
 const PADDED_MAX: usize = 80;
 
 /// Whether stdout is for a program.
@@ -48,7 +47,7 @@ pub struct Screen {
     messages: &'static Messages,
     layout: Layout,
     colour: bool,
-    /// Columns of the terminal that stdout is; none for a pipe or a file, which is never wrapped.
+    /// The terminal's width. It is `None` for a pipe or a file, which is never wrapped.
     columns: Option<u16>,
     zone: TimeZone,
     /// Whether stdout was closed from the start, or its reader has gone.
@@ -69,7 +68,7 @@ pub struct Table {
 }
 
 impl Table {
-    /// A table with these columns: message ids.
+    /// Creates a table whose column titles are these message ids.
     #[must_use]
     pub fn new(screen: &Screen, columns: &[&str]) -> Self {
         Self { headers: columns.iter().map(|id| screen.word(id)).collect(), rows: Vec::new() }
@@ -82,7 +81,7 @@ impl Table {
         Self { headers: stripped(headers), rows: rows.into_iter().map(stripped).collect() }
     }
 
-    /// One more row. Cells are stripped of what could move a cursor.
+    /// Adds a row. Its cells are stripped of what could move a cursor.
     pub fn row<const N: usize>(&mut self, cells: [String; N]) {
         debug_assert_eq!(N, self.headers.len());
         self.rows.push(cells.iter().map(|cell| plain(cell)).collect());
@@ -94,7 +93,6 @@ impl Table {
         self.rows.is_empty()
     }
 
-    /// The longest word of each column.
     fn widest_words(&self) -> Vec<usize> {
         let widest = |cell: &String| cell.split(' ').map(UnicodeWidthStr::width).max().unwrap_or_default();
         let cells = |column: usize| self.rows.iter().map(move |row| &row[column]);
@@ -103,7 +101,7 @@ impl Table {
             .collect()
     }
 
-    /// Columns of a terminal in which no word is cut.
+    /// The narrowest terminal in which no word is cut.
     fn width_min(&self) -> usize {
         self.widest_words().iter().map(|width| width + usize::from(GAP)).sum::<usize>().saturating_sub(GAP.into())
     }
@@ -120,7 +118,7 @@ impl Table {
 }
 
 impl Screen {
-    /// The screen that environment and terminal give.
+    /// Configures the output from the environment and the terminal.
     #[must_use]
     pub fn of_environment(form: Form, lang: Lang) -> Self {
         let named = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty() && value != "0");
@@ -172,7 +170,7 @@ impl Screen {
         &self.zone
     }
 
-    /// A sentence in the reader's language. Of an id it shows the beginning.
+    /// Formats a message in the reader's language, with ids in their short form.
     #[must_use]
     pub fn text(&self, id: &str, facts: &Facts) -> String {
         abridged(&self.messages.text(id, facts))
@@ -197,7 +195,7 @@ impl Screen {
         self.messages.has(id)
     }
 
-    /// A word of JSON in the reader's language: `state-active`; the word itself if the catalogue lacks it.
+    /// Translates a JSON word by the message `FAMILY-WORD`, such as `state-active`. Without one, it returns the word.
     #[must_use]
     pub fn term(&self, family: &str, word: &str) -> String {
         let id = format!("{family}-{}", word.replace('_', "-"));
@@ -213,7 +211,7 @@ impl Screen {
         }
     }
 
-    /// A time of JSON for people; empty for none.
+    /// Formats an RFC 3339 time for people. A missing one gives an empty text.
     #[must_use]
     pub fn time(&self, value: &impl Text) -> String {
         time_text::parse_rfc3339(value.as_text()).map(|time| self.moment(time)).unwrap_or_default()
@@ -225,7 +223,7 @@ impl Screen {
         time_text::show(time, self.lang(), &self.zone)
     }
 
-    /// One JSON document on a line of stdout, at once.
+    /// Prints one JSON document on a line of stdout, and flushes it.
     pub fn json(&self, value: &Value) -> Done {
         self.print(&value.to_string())
     }
@@ -240,12 +238,12 @@ impl Screen {
         if self.is_json() { self.json(answer) } else { self.say(id, facts) }
     }
 
-    /// A line on stdout, at once.
+    /// Prints a line on stdout, and flushes it.
     pub fn print(&self, line: &str) -> Done {
         self.put(|out| writeln!(out, "{line}"))
     }
 
-    /// Bytes on stdout, at once.
+    /// Writes bytes to stdout, and flushes them.
     pub fn write(&self, bytes: &[u8]) -> Done {
         self.put(|out| out.write_all(bytes))
     }
@@ -259,46 +257,46 @@ impl Screen {
         Ok(())
     }
 
-    /// Fails with [`CliError::PipeClosed`] if some of stdout has reached nobody.
+    /// Fails with [`CliError::PipeClosed`] if stdout has been closed.
     pub fn still_read(&self) -> Done {
         if self.is_unread.load(Ordering::Relaxed) { Err(CliError::PipeClosed) } else { Ok(()) }
     }
 
-    /// A sentence on stdout.
+    /// Prints a message on stdout.
     pub fn say(&self, id: &str, facts: &Facts) -> Done {
         self.print(&self.text(id, facts))
     }
 
-    /// A table on stdout.
+    /// Prints a table on stdout, unless it is empty.
     pub fn table(&self, table: Table) -> Done {
         if table.is_empty() { Ok(()) } else { self.print(&self.draw(table)) }
     }
 
-    /// A line on stderr: what a person needs beside the answer. Nothing depends on whether it can be written.
+    /// Prints a line on stderr, and ignores errors.
     pub fn note(&self, line: &str) {
         let mut err = io::stderr().lock();
         let _ = writeln!(err, "{line}");
         let _ = err.flush();
     }
 
-    /// A sentence on stderr for a person. With `--json` it is left out.
+    /// Prints a message on stderr, except with `--json`.
     pub fn remark(&self, id: &str, facts: &Facts) {
         if !self.is_json() {
             self.note(&self.text(id, facts));
         }
     }
 
-    /// Says how to read on, if a listing has more.
+    /// Prints how to continue a listing, if it has more items.
     pub fn note_more(&self, cursor: Option<String>) {
         if let Some(cursor) = cursor {
-            // A cursor may be an id, and works only whole.
+            // A cursor may be an id, and must not be shortened.
             if !self.is_json() {
                 self.note(&self.messages.text("more-follow", &Facts::none().text("cursor", cursor)));
             }
         }
     }
 
-    /// The table as lines.
+    /// Renders a table as text.
     #[must_use]
     pub fn draw(&self, table: Table) -> String {
         let table = table.without_empty_columns();
@@ -343,7 +341,7 @@ impl Screen {
         drawn.trim_fmt()
     }
 
-    /// One thing's properties: `name: value` lines with the names aligned; empty ones are left out.
+    /// Prints aligned `name: value` lines, and leaves out empty values.
     pub fn properties(&self, properties: &[(&str, String)]) -> Done {
         let shown: Vec<(String, String)> = properties
             .iter()
@@ -362,7 +360,7 @@ impl Screen {
     }
 }
 
-/// Columns for a pipe or a file: nothing is wrapped, and one long cell does not push those of all other rows apart.
+/// Renders a table for a pipe or a file. Nothing is wrapped, and one long cell does not widen the other rows.
 fn draw_unwrapped(table: &Table) -> String {
     let rows: Vec<&Vec<String>> = std::iter::once(&table.headers).chain(&table.rows).collect();
     let width = |column: usize| {

@@ -1,4 +1,4 @@
-//! `service`: starts the node with the computer.
+//! The `service` command, which makes the node start at login.
 
 use std::{fs, io, path::Path, time::Duration};
 
@@ -9,14 +9,14 @@ use serde_json::json;
 use tokio::time::sleep;
 
 use super::{
-    Session, arguments,
-    arguments::ServiceAction,
+    Session,
+    arguments::{self, ServiceAction},
     asking,
     error::{CliError, Done},
 };
 use crate::{client::Url, messages::Facts};
 
-/// How long a node that was started may take until it answers: it reads its store through after a loss of power.
+/// How long a started node may take to answer. After a power cut it reads its whole store.
 const START_DEADLINE: Duration = Duration::from_secs(20);
 const PAUSE: Duration = Duration::from_millis(100);
 

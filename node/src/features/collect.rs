@@ -1,4 +1,4 @@
-//! Folders whose files the daemon brings in as they appear.
+//! Folders whose files the daemon imports as they appear.
 
 pub mod commands;
 mod disk;

@@ -1,4 +1,4 @@
-//! The register of companies: who has something of the person, how that is known, and where a letter goes.
+//! The register of companies that hold the person's data, with the evidence for each and the address for letters.
 
 pub mod commands;
 mod country;

@@ -1,4 +1,4 @@
-//! Domains: a company proves its own, and a person's node checks those of its companies.
+//! Domain proofs, which a company publishes and a person's node checks.
 
 pub mod check;
 pub mod commands;

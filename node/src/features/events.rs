@@ -1,4 +1,4 @@
-//! Events as they happen.
+//! Live stream of the node's events.
 
 pub mod commands;
 pub mod routes;

@@ -1,4 +1,4 @@
-//! What companies give unasked, and the one yes after which it counts as one's own.
+//! Records that companies give unasked, which count as the person's own once accepted.
 
 pub mod commands;
 pub mod page;

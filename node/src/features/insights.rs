@@ -1,4 +1,4 @@
-//! Finding and adding up: `search`, `query`, and what was spent and used.
+//! Search, SQL queries, and sums of what the person spent and used.
 
 mod chart;
 pub mod commands;

@@ -1,11 +1,17 @@
-//! The node itself: creating, running, locking and checking it.
+//! Creating, running, locking and checking the node itself.
 
 pub mod commands;
 mod open;
 pub mod routes;
 
 use self::routes::{DoctorJson, OpenedJson, StatusJson, StoppedJson, VaultJson};
-use crate::cli::{Session, arguments, arguments::NoArgs, error::Done, notes::Notes, service};
+use crate::cli::{
+    Session,
+    arguments::{self, NoArgs},
+    error::Done,
+    notes::Notes,
+    service,
+};
 
 super::commands! {
     Init(commands::InitArgs) => commands::init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);

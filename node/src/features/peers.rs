@@ -1,4 +1,4 @@
-//! Paired peers: listing, renaming and syncing them, and how each is doing.
+//! Listing, renaming and syncing paired peers, and showing their state.
 
 pub mod commands;
 pub mod domain;

@@ -23,5 +23,5 @@ super::commands! {
         Notes::json::<RemovedJson>().example("allod remove contact/me/phone").reminding();
 }
 
-/// What people call the card that is `contact/me`.
+/// Record ids that people use for their own card in place of `me`.
 pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];

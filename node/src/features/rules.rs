@@ -1,4 +1,4 @@
-//! Rules: who is always refused, and which company gets again what it had.
+//! Rules that answer asks automatically, by refusing them or by lending a company what it had before.
 
 pub mod commands;
 pub mod page;

@@ -1,4 +1,4 @@
-//! Watching what becomes of a loan: a month with unusual use, and a company's notice of a breach.
+//! Alerts about lent data: a month with unusual use, and a company's notice of a breach.
 
 pub mod commands;
 pub mod page;

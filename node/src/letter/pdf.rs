@@ -1,4 +1,4 @@
-//! Lays letters out on A4 and writes them as a PDF with its font inside. All lengths are points.
+//! Lays letters out on A4 and writes them as a PDF with an embedded font. All lengths are in points.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -61,7 +61,7 @@ fn advance(letter: char) -> f32 {
     scaled(glyph(letter).and_then(|glyph| FACE.glyph_hor_advance(glyph)).unwrap_or_default())
 }
 
-/// Splits off what fits into one line: at a space, or inside a word that is longer than the line.
+/// Splits off what fits into one line. It breaks at a space, or inside a word that is longer than the line.
 fn first_line(text: &str, room: f32) -> (&str, &str) {
     let mut width = 0.0;
     for (place, letter) in text.char_indices() {
@@ -77,7 +77,7 @@ fn first_line(text: &str, room: f32) -> (&str, &str) {
 #[derive(Default)]
 struct Sheets {
     pages: Vec<Content>,
-    /// The height of the next line.
+    /// The vertical position of the next line.
     y: f32,
     /// Numbers the glyphs that were used, for the part of the font that goes into the file.
     subset: GlyphRemapper,
@@ -138,7 +138,7 @@ impl Sheets {
     }
 }
 
-/// Each letter begins on a new page.
+/// Writes letters as one PDF, each beginning on a new page.
 pub fn write(letters: &[&Letter]) -> Vec<u8> {
     let mut sheets = Sheets::default();
     letters.iter().for_each(|letter| sheets.letter(letter));
@@ -160,7 +160,7 @@ pub fn write(letters: &[&Letter]) -> Vec<u8> {
     pdf.finish()
 }
 
-/// The table from glyphs back to characters is what lets a reader copy and search the text.
+/// Embeds the used glyphs, with a table back to characters so that a reader can copy and search the text.
 fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
     let [font, descendant, descriptor, file, table] = [(); 5].map(|()| next.bump());
     pdf.type0_font(font)

@@ -1,9 +1,11 @@
 //! Access control, which runs before any screen.
 //!
-//! A request must name our own host, which only a browser that was sent here knows; one that changes something must come from our own page
-//! and carry the token of the session. A session begins with a link that is good once, lives in a cookie that no script and no other site
-//! gets at. After half an hour without a click the page closes for every session, new ones included, until the passphrase is typed.
-//! While an assistant is connected, a link is not enough: each session stays closed until the passphrase is typed in it.
+//! A request must name the page's own host, which only a browser that was sent here knows. A request that changes
+//! something must also come from the page itself and carry the session's token.
+//!
+//! A session begins with a single-use link, and is kept in a cookie that scripts and other sites cannot use. After half
+//! an hour without a click, every session, even a new one, needs the passphrase. While an assistant is connected, a
+//! link is not enough, and the passphrase must be typed in each session.
 
 use std::{
     collections::VecDeque,
@@ -41,16 +43,16 @@ use crate::client::Url;
 /// The form that connects an assistant.
 pub const ASSISTANTS: &str = "/assistants";
 
-/// How long a link is good.
+/// How long a link is valid.
 const TICKET_LIFETIME: Duration = Duration::from_secs(60);
-/// Links that are good at once.
+/// The most links that are valid at once.
 const TICKETS_MAX: usize = 8;
-/// After this without a click the page asks for the passphrase.
+/// The page asks for the passphrase after this long without a click.
 pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
-/// Browsers and windows at once.
+/// The most sessions at once, across browsers and windows.
 const SESSIONS_MAX: usize = 16;
 const COOKIE_NAME: &str = "allod";
-/// The script says so when it looks for news without a click.
+/// The header that the script sets when it refreshes without a click.
 const BY_ITSELF: &str = "x-by-itself";
 
 /// Says whether a request comes from our own origin. No script can set it.
@@ -59,16 +61,17 @@ const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// What is served without a session: where a company's link lands, and the stylesheet of that page.
+/// Paths served without a session: the landing page for a company's link, and its stylesheet.
 const PUBLIC: [&str; 2] = ["/link", "/style.css"];
 
-/// Links and sessions. They live in memory: after a restart `allod open` makes another.
+/// Links and sessions. They are kept in memory, so a restart needs a new `allod open`.
 #[derive(Default)]
 pub struct Auth {
     pub gate: OnceLock<Arc<Gate>>,
     tickets: Mutex<VecDeque<(String, Instant)>>,
     sessions: Mutex<VecDeque<Session>>,
-    /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set back.
+    /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set
+    /// back.
     clicked: Mutex<Option<(Instant, SystemTime)>>,
 }
 
@@ -77,7 +80,7 @@ struct Session {
     token: String,
     /// The passphrase was typed in this session while an assistant was connected.
     proved: bool,
-    /// What was done, for the next page to say.
+    /// The status message for the next screen.
     said: Option<Markup>,
 }
 
@@ -86,7 +89,7 @@ fn same(one: &str, other: &str) -> bool {
 }
 
 impl Auth {
-    /// A ticket that is good once.
+    /// Creates a single-use ticket for a link.
     pub fn ticket(&self) -> String {
         let ticket = letters();
         let mut tickets = locked(&self.tickets);
@@ -117,7 +120,7 @@ impl Auth {
         self.is_guarded() && self.with(headers, |session| session.proved) != Some(true)
     }
 
-    /// Every session has to give the passphrase again.
+    /// Makes every session give the passphrase again.
     pub fn forget_proofs(&self) {
         locked(&self.sessions).iter_mut().for_each(|session| session.proved = false);
     }
@@ -126,7 +129,7 @@ impl Auth {
         *locked(&self.clicked) = Some((Instant::now(), SystemTime::now()));
     }
 
-    /// Drops what the next pages would have said.
+    /// Drops the pending status messages.
     pub fn forget_said(&self) {
         locked(&self.sessions).iter_mut().for_each(|session| session.said = None);
     }
@@ -159,7 +162,7 @@ fn token_of(uri: &Uri) -> Option<&str> {
     uri.query()?.split('&').find_map(|pair| pair.strip_prefix("token="))
 }
 
-/// Whether these headers carry a session that is awake. It stays as it is.
+/// Whether these headers carry a session that needs no passphrase now. This does not count as a click.
 pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
     page.0.auth.with(headers, |_| ()).is_some() && !page.0.auth.is_closed() && !page.0.auth.lacks_proof(headers)
 }
@@ -168,7 +171,7 @@ pub fn is_known(page: &Page, headers: &HeaderMap) -> bool {
 enum Verdict {
     /// It names another host.
     Elsewhere,
-    /// It is a link without the host name, as it stands on a browser's command line.
+    /// It is a valid link to `localhost`, the form that is passed on a browser's command line.
     Launched,
     /// It has no session, or would change something and does not come from our own page.
     Foreign,
@@ -202,7 +205,7 @@ fn judge(page: &Page, request: &Request) -> Verdict {
 pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Response {
     let verdict = judge(&page, &request);
     let mut response = match verdict {
-        // Nobody who ends up here by chance learns what is here.
+        // A stray request must not learn what runs here.
         Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
         Verdict::Launched => {
             let (host, query) = (page.place().host(), request.uri().query().unwrap_or_default());
@@ -223,7 +226,8 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
     response
 }
 
-/// Answers, unless the first assistant is added meanwhile: a program could begin a form before that and finish it later.
+/// Runs the request, but aborts it if the first assistant is added meanwhile. A program could otherwise start a form
+/// before that and finish it later.
 async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
     let gate = page.0.auth.gate.get().filter(|gate| !gate.is_closed() && request.uri().path() != ASSISTANTS);
     let Some(gate) = gate else { return next.run(request).await };
@@ -234,7 +238,7 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
     }
 }
 
-/// A link from `allod open`: a session begins, and the address is left behind.
+/// Handles a link from `allod open`. It starts a session, and redirects away from the ticket's address.
 pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Uri) -> Response {
     if !page.0.auth.take(&ticket) {
         return come_in_first(&page);
@@ -245,22 +249,23 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
     if query.one("launched") != "true" {
         return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
     }
-    // Some browsers hold a strict cookie back along redirects that began at another host, so a page of ours takes the last step.
+    // Some browsers withhold a strict cookie on redirects that began at another host, so one of our pages makes the
+    // last step.
     let locale = Locale::new(page.lang());
     let content = html! { h1 { "Allod" } p { a href=(path) { (locale.word("page-go-on")) } } };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
     (headers, bare(&locale, StatusCode::OK, "Allod", &content)).into_response()
 }
 
-/// Somebody with a session: what every screen is made for.
+/// Request context of a signed-in user, which every screen receives.
 pub struct PageContext {
     pub page: Page,
     pub locale: Locale,
     pub token: String,
-    /// What was done before this page.
+    /// The status message that the previous action left.
     pub said: Option<Markup>,
     headers: HeaderMap,
-    /// The address of this screen; that of Today for a form.
+    /// The address of this screen. For a submitted form, it is that of Today.
     pub here: Uri,
     pub query: Sent,
 }
@@ -281,17 +286,17 @@ impl PageContext {
         Some((Self { page: page.clone(), locale, query, token, said, headers: headers.clone(), here }, asleep))
     }
 
-    /// The screen that asks for the passphrase and then comes back here.
+    /// Returns the path of the screen that asks for the passphrase and then comes back here.
     pub fn opening(&self) -> String {
         Url::new("/open").with("then", &self.here.to_string()).as_str().to_owned()
     }
 
-    /// Keeps what was done for the next page to say.
+    /// Stores a status message for the next screen.
     pub fn say_next(&self, said: Markup) {
         self.page.0.auth.with(&self.headers, |session| session.said = Some(said));
     }
 
-    /// The passphrase was right: the session is awake again.
+    /// Unlocks the session after the passphrase was accepted.
     pub fn wake(&self) {
         let auth = &self.page.0.auth;
         if auth.is_closed() {
@@ -314,7 +319,7 @@ impl FromRequestParts<Page> for PageContext {
     }
 }
 
-/// Somebody with a session that may have fallen asleep: for the one screen that wakes it.
+/// Request context of a session that may need the passphrase. Only the screen that asks for it uses this.
 pub struct Sleeper(pub PageContext);
 
 impl FromRequestParts<Page> for Sleeper {

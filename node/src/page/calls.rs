@@ -1,4 +1,5 @@
-//! A screen's calls to the control API. An error becomes the screen that explains it; the `try_` calls leave it to the caller.
+//! A screen's calls to the control API. An error becomes the screen that explains it; the `try_` calls leave it to the
+//! caller.
 //!
 //! Each answer is read into its route's type, and one that does not fit is an error.
 //!
@@ -75,7 +76,7 @@ impl PageContext {
         self.try_post(url, body).await.map_err(|error| self.trouble(&error))
     }
 
-    /// For a route that takes the passphrase each time.
+    /// Posts to a route that requires the passphrase each time.
     pub async fn post_proved<T: DeserializeOwned>(
         &self,
         url: &Url,
@@ -91,7 +92,7 @@ impl PageContext {
         self.get(&Url::new("/v1/peers").part(name)).await
     }
 
-    /// The same guest on a screen about this peer, so that a person is not called "it".
+    /// Adapts the context to a screen about this peer, so that a person is not called "it".
     pub async fn about(mut self, peer: &str) -> Self {
         self.locale.of_person = self.peer(peer).await.is_ok_and(|peer| peer.kind.as_text() == "person");
         self
@@ -110,7 +111,7 @@ impl PageContext {
     }
 }
 
-/// The items of a listing, page by page, until it ends or has given `most`.
+/// Fetches the items of a listing page by page, until it ends or at least `most` are fetched.
 pub async fn all<T: DeserializeOwned>(client: &Client, url: &Url, most: usize) -> Result<Vec<T>, ClientError> {
     let (mut found, mut after) = (Vec::new(), None::<String>);
     loop {

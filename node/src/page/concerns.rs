@@ -1,4 +1,4 @@
-//! What is wrong with a company, and what it has not confirmed, in the terminal's sentences.
+//! Wording for a company's problems and unconfirmed purges, taken from the terminal's messages.
 
 use maud::{Markup, html};
 
@@ -8,7 +8,7 @@ use crate::{
     messages::Facts,
 };
 
-/// All that is wrong with a company although the relationship goes on.
+/// Renders a company's problems that do not stop the relationship.
 pub fn about(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
     let sentences = peer.concerns.iter().filter_map(|concern| {
         locale.terminal(&concern.id, &Facts::none().number("count", concern.count).text("peer", &peer.peer))
@@ -16,7 +16,7 @@ pub fn about(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
     (!peer.concerns.is_empty()).then(|| html! { (sentences.collect::<Vec<_>>().join(" ")) })
 }
 
-/// Why the company has not confirmed that it dropped one of these grants, if more is known than that it was not reached.
+/// Explains why the company has not confirmed a purge of one of these grants, unless it simply was not reached.
 pub fn unconfirmed(locale: &Locale, grants: &[GrantJson]) -> Option<Markup> {
     let grant = grants.iter().find(|grant| matches!(grant.unconfirmed.as_text(), "heard" | "lost"))?;
     let id = if grant.unconfirmed.as_text() == "lost" { "purge-unconfirmed-lost" } else { "purge-unconfirmed-heard" };

@@ -1,4 +1,4 @@
-//! The HTML document around a screen, and the screens for somebody who has not come in.
+//! The HTML document around a screen, and the screens for a visitor who is not signed in.
 
 use axum::{
     http::{StatusCode, header::CONTENT_TYPE},
@@ -14,7 +14,7 @@ pub const LOGO: &str = concat!(
     r#"<path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#,
 );
 
-/// A whole document as an answer.
+/// Wraps `body` in a complete HTML document.
 pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, body: &Markup) -> Response {
     let page = html! {
         (DOCTYPE)
@@ -32,7 +32,7 @@ pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, b
     (status, [(CONTENT_TYPE, "text/html; charset=utf-8")], page.into_string()).into_response()
 }
 
-/// A screen without places: the first visit, a locked node, and whoever has no session.
+/// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a session.
 pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) -> Response {
     let body = html! {
         a.skip href="#page" { (locale.word("page-skip")) }
@@ -42,7 +42,7 @@ pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) 
     document(status, locale.lang(), title, "frame asking", &body)
 }
 
-/// For a request without a session: nothing of the person, and how to come in.
+/// Answers a request without a session. It explains how to sign in, and shows nothing personal.
 pub fn come_in_first(page: &Page) -> Response {
     let locale = Locale::new(page.lang());
     let content = html! {

@@ -1,4 +1,4 @@
-//! How far the first visit has come, and how `allod open` finds one that another process serves.
+//! State of the first visit, and the socket by which `allod open` finds one that another process serves.
 
 use std::{
     path::Path,
@@ -22,10 +22,10 @@ use super::{Page, locked};
 /// How long the node may take to start after its home is made.
 pub const START_WITHIN: Duration = Duration::from_secs(60);
 
-/// A home was made, and this opens it.
+/// Receives the new home's passphrase once the home is made.
 pub type Made = oneshot::Receiver<Option<Zeroizing<String>>>;
 
-/// How far a first visit is; over from the start where there is a home.
+/// Progress of the first visit. If a home exists, it is over from the start.
 #[derive(Clone, Default)]
 pub struct FirstVisit(Arc<Mutex<Stage>>);
 
@@ -35,7 +35,7 @@ pub enum Stage {
     Over,
     /// No home yet.
     Asking { name: String, made: oneshot::Sender<Option<Zeroizing<String>>> },
-    /// The home is there but for its mark.
+    /// The home exists, but is still marked as unfinished.
     Words {
         asked: [usize; 3],
         keyring: bool,
@@ -47,7 +47,7 @@ pub enum Stage {
 }
 
 impl FirstVisit {
-    /// A visit to make a home, and what tells that it is made.
+    /// Starts a first visit, and returns it with the receiver that signals the finished home.
     #[must_use]
     pub fn begin() -> (Self, Made) {
         let (made, told) = oneshot::channel();
@@ -58,7 +58,7 @@ impl FirstVisit {
         locked(&self.0)
     }
 
-    /// Hands out new links for as long as the visit lasts, so that a person who closed the browser goes on where they were.
+    /// Serves new links while the visit lasts, so that a person who closed the browser can continue.
     pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
         let listener = Listener::bind_named(&socket(&page.0.home));
         tokio::spawn(async move {
@@ -89,7 +89,8 @@ impl FirstVisit {
     }
 }
 
-/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the other is.
+/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the
+/// other is.
 fn socket(home: &Path) -> String {
     let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
     format!("allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))

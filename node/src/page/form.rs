@@ -1,4 +1,4 @@
-//! The parts that forms are made of.
+//! Shared form controls.
 
 use maud::{Markup, Render, html};
 
@@ -19,7 +19,9 @@ pub fn search_form(locale: &Locale, path: &str, [label, example]: [&str; 2], val
 pub struct Field<'f> {
     pub name: &'f str,
     pub label: Markup,
+    /// The `type` attribute.
     pub kind: &'f str,
+    /// The `autocomplete` attribute.
     pub complete: &'f str,
     pub value: &'f str,
 }
@@ -30,14 +32,14 @@ impl<'f> Field<'f> {
         Self { name, label, kind: "text", complete: "off", value }
     }
 
-    /// `p1` and `p2`, which [`Sent::new_passphrase`](super::Sent::new_passphrase) reads.
+    /// Renders the fields `p1` and `p2`, which [`Sent::new_passphrase`](super::Sent::new_passphrase) reads.
     pub fn new_passphrase(locale: &Locale, label: &str, is_wrong: bool) -> Markup {
         let field =
             |name, id| Field { name, label: locale.word(id), kind: "password", complete: "new-password", value: "" };
         html! { (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again")) }
     }
 
-    /// The field; if it is wrong, with the focus and tied to the sentence `#said` that says why.
+    /// Renders the field. If it is wrong, it gets the focus and refers to the error message `#said`.
     pub fn checked(&self, is_wrong: bool) -> Markup {
         html! {
             div.field {
@@ -95,7 +97,7 @@ impl<'c> Choice<'c> {
 }
 
 impl PageContext {
-    /// A button that unfolds a form. `button` is the id of the text that sends it.
+    /// Renders a button that unfolds a form. `button` is the message id of the submit button.
     pub fn drawer(&self, summary: Markup, action: &str, button: &str, fields: Markup) -> Markup {
         html! {
             details {
@@ -107,7 +109,7 @@ impl PageContext {
         }
     }
 
-    /// The end of a confirmation: a button that sends `hidden`, and a link to `back` whose text has the id `no`.
+    /// Renders a confirmation's buttons: one that submits `hidden`, and a link to `back` with the message id `no`.
     pub fn confirm(&self, action: &str, hidden: &[(&str, &str)], yes: Markup, back: &str, no: &str) -> Markup {
         html! {
             form.actions method="post" action=(self.to(action)) {

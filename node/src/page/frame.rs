@@ -1,4 +1,4 @@
-//! The frame around each screen, and what several screens are made of.
+//! The frame around each screen, error screens, and small pieces of shared markup.
 
 use allod_protocol::model::refusal::Code;
 use axum::{
@@ -24,7 +24,7 @@ use crate::{
 /// The names below `/companies` that are screens, and not companies.
 const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
 
-/// The places that are always in sight.
+/// The tabs of the main navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
     Today,
@@ -42,7 +42,7 @@ impl Tab {
     ];
 }
 
-/// A page that could not be made: what is shown instead.
+/// The response that is sent instead of a screen that failed.
 pub struct Trouble(Box<Response>);
 
 impl IntoResponse for Trouble {
@@ -57,10 +57,10 @@ impl From<Response> for Trouble {
     }
 }
 
-/// What a screen's function gives.
+/// The return type of a screen's function.
 pub type Shown = Result<Response, Trouble>;
 
-/// No such page.
+/// Renders the "not found" screen.
 pub async fn nothing_there(context: PageContext) -> Response {
     let locale = &context.locale;
     let content = html! {
@@ -93,22 +93,22 @@ impl PageContext {
             }
             script src="/page.js" {}
         };
-        // The browser leaves the screen when the page closes, with scripts off too.
+        // This makes the browser leave the screen when the session times out, even with scripts off.
         let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, self.opening());
         ([(REFRESH, closes)], document(StatusCode::OK, locale.lang(), title, class, &body)).into_response()
     }
 
-    /// A screen with its places.
+    /// Renders a screen with the main navigation.
     pub fn screen(&self, room: Tab, title: &str, content: &Markup) -> Response {
         self.framed(room, "frame", title, content)
     }
 
-    /// A screen that asks one thing: on a phone the places are out of the way.
+    /// Renders a screen that asks one thing. On a phone, the navigation is hidden.
     pub fn question(&self, room: Tab, title: &str, content: &Markup) -> Response {
         self.framed(room, "frame asking", title, content)
     }
 
-    /// Where a form is sent: with the token, without which nothing is changed.
+    /// Returns a form's action, with the session's token that every change requires.
     #[must_use]
     pub fn to(&self, path: &str) -> String {
         format!("{path}{}token={}", if path.contains('?') { '&' } else { '?' }, self.token)
@@ -125,7 +125,7 @@ impl PageContext {
         self.tell(path, html! { span.best { (said) } })
     }
 
-    /// What went wrong, what is safe, and what to do.
+    /// Renders an error screen that says what went wrong, what is safe, and what to do.
     pub fn trouble(&self, error: &ClientError) -> Trouble {
         let locale = &self.locale;
         let (id, status, why) = match error {
@@ -141,7 +141,7 @@ impl PageContext {
                     Code::Damaged | Code::Forked => "page-trouble-damaged",
                     _ => "page-trouble-refused",
                 };
-                // The title says all there is to say about something that is gone; the terminal's sentence would add ids.
+                // The title is enough for something that is gone. The terminal's sentence would only add ids.
                 (id, crate::api::errors::status(code), (code != Code::NotFound).then(|| self.reason(error)))
             }
             ClientError::NotRunning if self.page.0.first.is_under_way() => {
@@ -169,7 +169,7 @@ impl PageContext {
         (status, self.screen(Tab::Today, &locale.text(id, []), &content)).into_response().into()
     }
 
-    /// The first of the two lines that the terminal would show: what happened.
+    /// Returns the first of the terminal's two error lines, which says what happened.
     #[must_use]
     pub fn reason(&self, error: &ErrorBody) -> String {
         let known = self.locale.terminal(&error.id, &Facts::of_map(&error.facts));
@@ -213,12 +213,12 @@ pub fn late(said: impl Render) -> Markup {
     html! { span.late { (said) } }
 }
 
-/// The way back.
+/// Renders the link back to the previous screen.
 pub fn back(path: &str, name: impl Render) -> Markup {
     html! { a.back href=(path) { (name) } }
 }
 
-/// The places inside one place.
+/// Renders the navigation within one tab.
 pub fn local(locale: &Locale, label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
     html! {
         nav.local aria-label=(locale.text(label, [])) {
@@ -234,7 +234,7 @@ pub fn lent_row(label: &str, value: &str) -> Markup {
     html! { div { dt { (bdi(label)) } dd.value { mark { (value) } } } }
 }
 
-/// A stroke for each thing that a company has.
+/// Renders a tally mark for each thing that a company has, up to eight.
 pub fn tally(count: usize) -> Markup {
     html! { span.tally aria-hidden="true" { @for _ in 0..count.min(8) { i {} } } }
 }
@@ -247,14 +247,14 @@ pub fn company(peer: &str) -> Markup {
 /// The page of a company.
 #[must_use]
 pub fn company_path(peer: &str) -> String {
-    // A browser takes two names for steps between folders, and a few are screens.
-    // No name begins with a space, and `route` removes it again.
+    // A browser treats `.` and `..` as path steps, and a few names are screens. These get a leading space, which no
+    // name has and which `route` removes again.
     let is_taken = matches!(peer, "." | "..") || SCREENS.contains(&peer);
     let name = if is_taken { format!(" {peer}") } else { peer.to_owned() };
     Url::new("/companies").part(&name).as_str().to_owned()
 }
 
-/// The stylesheet, the script and the icon: nothing of the person is in them.
+/// Serves the stylesheet, the script and the icon, which contain nothing personal.
 pub async fn asset(uri: axum::http::Uri) -> Response {
     let (kind, text) = match uri.path() {
         "/style.css" => ("text/css; charset=utf-8", include_str!("style.css")),

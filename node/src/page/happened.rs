@@ -1,4 +1,4 @@
-//! What happened: the logs that both sides keep, told in sentences.
+//! The history screen, which shows the logs of both sides as sentences.
 
 use axum::Router;
 use maud::{Markup, Render, html};
@@ -13,8 +13,7 @@ use super::{
     paging::LINES,
     route::get,
     sent::Sent,
-    things,
-    things::texts,
+    things::{self, texts},
     usual,
 };
 use crate::api::json::{EntryJson, Text};
@@ -28,7 +27,7 @@ pub struct Event {
     pub at: String,
     pub when: String,
     pub said: Markup,
-    /// The company, if this tells that it used something.
+    /// The company, if this event reports that it used something.
     used_by: Option<String>,
 }
 
@@ -40,7 +39,7 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
     };
     let locale = &context.locale;
     let mut events: Vec<Event> = events(locale, &entries).take(most).collect();
-    // A company's own page says it beside its chart.
+    // A company's own page already shows unusual use beside its chart.
     let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
     for event in &mut events {
         let Some(peer) = event.used_by.take().filter(|peer| !judged.contains(peer)) else { continue };
@@ -68,7 +67,7 @@ fn events(locale: &Locale, entries: &[std::sync::Arc<EntryJson>]) -> impl Iterat
     })
 }
 
-/// An entry as a sentence; nothing for what only machines say to each other.
+/// Words an entry as a sentence. Returns `None` for entries that only concern the nodes.
 fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     let ours = entry.direction == "sent";
     let facts = &entry.summary_of.facts;
@@ -123,7 +122,7 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     };
     let purpose = format!("page-for-{}", fact("purpose"));
     let purpose = if locale.has(&purpose) { locale.text(&purpose, []) } else { String::new() };
-    // A report counts each field, and one look at an address is one use.
+    // A report counts each field, but reading a whole address is one use.
     let count = (facts.get("count").and_then(serde_json::Value::as_u64).unwrap_or_default()
         / selectors.len().max(1) as u64)
         .max(1);
@@ -137,20 +136,20 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     Some(locale.say(id, parts))
 }
 
-/// "your address and your name", marked: a company has them.
+/// Names things that a company has, highlighted, such as "your address and your name".
 #[must_use]
 pub fn mention(locale: &Locale, selectors: &[&str]) -> Markup {
     let named: Vec<Markup> = named(locale, selectors).into_iter().map(marked).collect();
     locale.some_of(&named)
 }
 
-/// The same, where no company has them.
+/// Works like [`mention`], without the highlight.
 #[must_use]
 pub fn mention_own(locale: &Locale, selectors: &[&str]) -> Markup {
     locale.some_of(&named(locale, selectors))
 }
 
-/// "Phone and Address", where they are the other side's.
+/// Names the other side's things, such as "Phone and Address".
 #[must_use]
 pub fn mention_theirs(locale: &Locale, selectors: &[&str]) -> Markup {
     let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
@@ -211,7 +210,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
     Ok(context.screen(Tab::Today, &locale.text("page-happened-title", []), &content))
 }
 
-/// The words of a sentence in small letters, still escaped.
+/// Returns the text of a sentence in lowercase, still escaped.
 fn without_tags(sentence: &Markup) -> String {
     sentence.0.split(['<', '>']).step_by(2).collect::<String>().to_lowercase()
 }

@@ -1,4 +1,4 @@
-//! Who has what: the grants that are in force, by company.
+//! The active and suspended grants, grouped by company.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -16,7 +16,7 @@ pub struct Lent {
 pub struct Holding {
     pub peer: String,
     pub selectors: Vec<String>,
-    /// The latest end; none if one of them has none.
+    /// The latest end of its grants, or `None` if one has no end.
     pub until: Option<Timestamp>,
 }
 
@@ -36,7 +36,7 @@ impl Lent {
         Ok(lent)
     }
 
-    /// The part of it that is kept up to date: these companies get a new value, and the others keep the old one.
+    /// Returns the grants that are kept up to date. Their companies get a new value, and the others keep the old one.
     #[must_use]
     pub fn following(&self) -> Self {
         let follows =
@@ -44,14 +44,14 @@ impl Lent {
         Self { grants: self.grants.iter().filter(follows).cloned().collect() }
     }
 
-    /// The companies that have a selector of which this is true.
+    /// Returns the companies that hold a selector matching `is_wanted`.
     pub fn having(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<Holding> {
         let mut holdings = self.by_company();
         holdings.retain(|holding| holding.selectors.iter().any(|selector| is_wanted(selector)));
         holdings
     }
 
-    /// By company, in the order of their names.
+    /// Groups the grants by company, in order of name.
     #[must_use]
     pub fn by_company(&self) -> Vec<Holding> {
         let mut holdings: BTreeMap<&str, Holding> = BTreeMap::new();
@@ -78,7 +78,7 @@ impl Lent {
                 continue;
             }
             let (peer, until) = (grant.peer.as_str(), time(&grant.until));
-            // The grants of one company stand together.
+            // The grants of one company are adjacent.
             match holders.last_mut().filter(|(known, _)| *known == peer) {
                 Some((_, known)) => *known = known.zip(until).map(|(a, b)| a.max(b)),
                 None => holders.push((peer, until)),

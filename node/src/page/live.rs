@@ -1,4 +1,4 @@
-//! What happens while a page is open: the script is told that there is something new, and looks. No value goes this way.
+//! Event stream that tells an open page to refresh. It carries no values.
 
 use std::convert::Infallible;
 
@@ -29,7 +29,7 @@ async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
     };
     let told = stream::unfold(events, |mut events| async move {
         events.next().await.ok()??;
-        // One look is enough for all that came at once.
+        // One refresh covers all events that arrived together.
         events.forget_ready();
         Some((Ok::<_, Infallible>(Event::default().event("news").data("1")), events))
     });

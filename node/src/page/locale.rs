@@ -1,7 +1,7 @@
-//! What the page says: sentences of the catalogue with names, values, numbers and days put in.
+//! Localised text for the page: catalogue messages filled with names, values, numbers and dates.
 //!
-//! A page's sentence may hold `<b>` and `<mark>`, since it is built in; whatever is put into it is escaped first, and names that came from
-//! elsewhere are isolated, so that one written from right to left turns nothing around but itself.
+//! A message may contain `<b>` and `<mark>`, since it is built in. Its arguments are escaped first. Names from
+//! elsewhere are also isolated, so that a right-to-left name cannot reorder the text around it.
 
 use allod_formats::time_text;
 use allod_protocol::model::time::Timestamp;
@@ -14,13 +14,13 @@ use crate::{
     messages::{Facts, Lang, Messages, plain},
 };
 
-/// Something that a sentence is about.
+/// An argument of a message.
 pub enum Part<'p> {
     /// A name that came from elsewhere.
     Name(&'p str),
     Number(u64),
     Text(String),
-    /// What is marked already.
+    /// Markup that is already escaped.
     Marked(Markup),
 }
 
@@ -60,17 +60,17 @@ impl From<Markup> for Part<'_> {
     }
 }
 
-/// One reader's language and day.
+/// One reader's language, time zone and current time.
 #[derive(Clone)]
 pub struct Locale {
     lang: Lang,
     now: ZonedDateTime,
-    /// The screen is about a person. A sentence that has a form ending in `-person` is said in that form.
+    /// Whether the screen is about a person. If so, a message's `-person` variant is used where it exists.
     pub of_person: bool,
 }
 
 impl Locale {
-    /// For a reader of this language, now and here.
+    /// Creates a locale for this language, with the system's time and time zone.
     #[must_use]
     pub fn new(lang: Lang) -> Self {
         Self { lang, now: ZonedDateTime::now(), of_person: false }
@@ -96,19 +96,19 @@ impl Locale {
         self.messages().has(id)
     }
 
-    /// A sentence without anything put in.
+    /// Renders a message without arguments.
     #[must_use]
     pub fn word(&self, id: &str) -> Markup {
         PreEscaped(self.messages().word(&self.form(id)))
     }
 
-    /// A sentence.
+    /// Renders a message with its arguments.
     #[must_use]
     pub fn say<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> Markup {
         PreEscaped(self.fill(&self.form(id), &parts, true))
     }
 
-    /// A sentence as plain text: for titles, labels that are read aloud, and notifications.
+    /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
     #[must_use]
     pub fn text<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> String {
         self.fill(id, &parts, false)
@@ -136,7 +136,7 @@ impl Locale {
         self.say(id, [("peers", names.into()), ("count", peers.len().into())])
     }
 
-    /// What the terminal says to this, in its own catalogue, as plain text.
+    /// Returns the first line of one of the terminal's messages as plain text, if the catalogue has it.
     #[must_use]
     pub fn terminal(&self, id: &str, facts: &Facts) -> Option<String> {
         self.has(id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(id, facts).0))
@@ -149,7 +149,7 @@ impl Locale {
         self.messages().two_lines(failure.id, &failure.facts.into())
     }
 
-    /// Several in one sentence: "a, b and c".
+    /// Joins parts as in "a, b and c".
     #[must_use]
     pub fn list(&self, parts: &[Markup]) -> Markup {
         let and = self.messages().word("page-and");
@@ -161,7 +161,7 @@ impl Locale {
         }
     }
 
-    /// As [`Locale::list`], for what may be very many: "a, b, c and 26 others".
+    /// Works like [`Locale::list`], but shortens a long list to "a, b, c, d and 26 others".
     #[must_use]
     pub fn some_of(&self, parts: &[Markup]) -> Markup {
         const NAMED: usize = 4;
@@ -171,7 +171,7 @@ impl Locale {
         self.list(&[&parts[..NAMED], &[self.say("page-others", [("count", (parts.len() - NAMED).into())])]].concat())
     }
 
-    /// A decimal number such as `-1234.50` with the signs of the reader's language.
+    /// Formats a decimal such as `-1234.50` with the separators of the reader's language.
     #[must_use]
     pub fn amount(&self, written: &str) -> String {
         let (sign, digits) = written.strip_prefix('-').map_or(("", written), |digits| ("\u{2212}", digits));
@@ -187,7 +187,7 @@ impl Locale {
         shown + &fraction.replace('.', point)
     }
 
-    /// `January`, and `January 2025` in another year.
+    /// Formats a month as `January`, or `January 2025` in another year.
     #[must_use]
     pub fn month(&self, time: Timestamp) -> String {
         let Some(local) = self.local(time) else { return String::new() };
@@ -195,7 +195,7 @@ impl Locale {
         if local.year() == self.now.year() { month } else { format!("{month} {}", local.year()) }
     }
 
-    /// `since 09:12 today`, `since 3 March`.
+    /// Formats a start as `since 09:12 today` or `since 3 March`.
     #[must_use]
     pub fn since(&self, time: Timestamp) -> String {
         if self.local(time).is_some_and(|time| time.date() == self.now.date()) {
@@ -210,7 +210,7 @@ impl Locale {
         Some(jiff::Timestamp::from_millisecond(millis).ok()?.to_zoned_datetime(self.now.time_zone().clone()))
     }
 
-    /// The name of a day without its year, or with it if that is another than this one and more than a year away.
+    /// Formats a date. The year is shown only if it is not the current one and the date is more than 300 days away.
     #[must_use]
     pub fn date_text(&self, date: Date) -> String {
         let long = long_date(date, self.lang);
@@ -219,18 +219,18 @@ impl Locale {
         if with_year { long } else { long.rsplit_once(' ').unwrap_or_default().0.to_owned() }
     }
 
-    /// `3 March`, `3 March 2028`.
+    /// Formats the local date as `3 March` or `3 March 2028`.
     #[must_use]
     pub fn date(&self, time: Timestamp) -> String {
         self.local(time).map_or_else(String::new, |time| self.date_text(time.date()))
     }
 
-    /// The same for a time in RFC 3339; empty if it is none.
+    /// Works like [`Locale::date`] for an RFC 3339 time. Returns an empty string for other text.
     pub fn day(&self, text: &(impl Text + ?Sized)) -> String {
         time(text).map_or_else(String::new, |time| self.date(time))
     }
 
-    /// `09:12`, `9 h 12`.
+    /// Formats the time of day as `09:12` or `9 h 12`.
     #[must_use]
     pub fn clock(&self, time: Timestamp) -> String {
         let Some(time) = self.local(time) else { return String::new() };
@@ -240,7 +240,7 @@ impl Locale {
         }
     }
 
-    /// `Today, 09:12`, `Yesterday`, `Saturday`, `3 March`.
+    /// Formats a past time as `Today, 09:12`, `Yesterday`, `Saturday` or `3 March`.
     #[must_use]
     pub fn moment(&self, time: Timestamp) -> String {
         let Some(local) = self.local(time) else { return String::new() };
@@ -260,7 +260,7 @@ impl Locale {
         names.split('|').nth(place).unwrap_or_default().to_owned()
     }
 
-    /// `Monday 11 January`.
+    /// Formats today's date, such as `Monday 11 January`.
     #[must_use]
     pub fn today(&self) -> String {
         format!("{} {}", self.weekday(&self.now), self.date_text(self.now.date()))
@@ -276,7 +276,7 @@ impl Locale {
         }
     }
 
-    /// `until 3 March`, with the day in bold; `with no end` where there is none.
+    /// Renders `until 3 March` with the day in bold, or `with no end`.
     #[must_use]
     pub fn until(&self, time: Option<Timestamp>) -> Markup {
         let Some(time) = time else { return self.word("page-no-end") };
@@ -288,7 +288,7 @@ impl Locale {
         }
     }
 
-    /// Days from now, as a day of a form: `2027-04-11`.
+    /// Returns the date that is `days` from today.
     #[must_use]
     pub fn day_ahead(&self, days: i64) -> Date {
         self.now.date().saturating_add(jiff::Span::new().days(days))
@@ -307,13 +307,13 @@ pub fn time(text: &(impl Text + ?Sized)) -> Option<Timestamp> {
     time_text::parse_rfc3339(text.as_text())
 }
 
-/// A name that came from elsewhere: escaped, isolated, without what could move text around.
+/// Renders an untrusted name, escaped, isolated, and without characters that could reorder text.
 #[must_use]
 pub fn bdi(name: &str) -> Markup {
     html! { bdi { (plain(name)) } }
 }
 
-/// Marked: a company has it, or would get it.
+/// Highlights something that a company has or would get.
 #[must_use]
 pub fn marked(text: impl Render) -> Markup {
     html! { mark { (text) } }

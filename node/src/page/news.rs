@@ -1,6 +1,7 @@
-//! What is worth the person's attention: one ranked list behind Today and the notifications.
+//! The ranked list of news behind Today and the notifications.
 //!
-//! A noun adds to it with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in `screens/news.rs`.
+//! A feature adds to it with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in
+//! `screens/news.rs`.
 
 use std::time::Duration;
 
@@ -39,7 +40,7 @@ pub enum Rank {
 }
 
 impl Rank {
-    /// Whether somebody waits. Such news is notified within the hour; of the rest, one item a week.
+    /// Whether somebody is waiting. Such news is notified within the hour. Of the rest, one item is notified each week.
     pub fn is_pressing(self) -> bool {
         self <= Self::Waits
     }
@@ -49,6 +50,7 @@ impl Rank {
 pub struct Item {
     pub rank: Rank,
     pub link: String,
+    /// The title and line of its notification, if it has one.
     pub notice: Option<(String, String)>,
     title: Markup,
     line: Markup,
@@ -62,7 +64,7 @@ impl Item {
         Self { rank, link, notice: None, title, line, end: None, actions: None }
     }
 
-    /// What stands at the end of the title's row: a day or an amount.
+    /// Sets the text at the end of the title's row, such as a day or an amount.
     pub fn end(self, end: Markup) -> Self {
         Self { end: Some(end), ..self }
     }
@@ -72,7 +74,7 @@ impl Item {
         Self { actions: Some(actions), ..self }
     }
 
-    /// The item as a notification. Others may see the screen, so it holds no value and names nothing delicate.
+    /// Sets the item's notification. Others may see the screen, so it must hold no value and name nothing delicate.
     pub fn notice(self, title: String, line: String) -> Self {
         Self { notice: Some((title, line)), ..self }
     }
@@ -91,7 +93,7 @@ impl Render for Item {
     }
 }
 
-/// What a source works with. Notifications are made without a browser, so this is less than a `PageContext`.
+/// Context of a news source. Notifications are made without a browser, so it has less than a [`PageContext`].
 pub struct Reader {
     pub locale: Locale,
     page: Page,

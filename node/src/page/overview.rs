@@ -1,7 +1,7 @@
-//! What most screens show about all companies, cached in memory: who has what, who asks, and what happened last. It holds no values.
+//! In-memory cache of the grants, open asks and latest log entries of all companies. It holds no values.
 //!
-//! Before each use the API is asked which relationships have changed, and those are read again. So a screen is never out of date, and it
-//! does not read a thousand relationships to show five lines.
+//! Before each use, the API is asked which relationships have changed, and those are read again. So a screen is never
+//! out of date, and it does not read a thousand relationships to show five lines.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -13,7 +13,7 @@ use crate::{
     client::Url,
 };
 
-/// Entries of the logs that are kept.
+/// How many log entries are cached.
 pub const LATEST: usize = 500;
 
 /// One relationship.
@@ -65,7 +65,7 @@ impl PageContext {
             Some(known) if changed.is_empty() && known.asks_revision == Some(changes.asks) => {
                 return Ok(Arc::clone(known));
             }
-            // A relationship that was erased can't be read; then all of them are.
+            // An erased relationship can't be read. In that case, everything is read again.
             Some(known) => Overview::clone(known).updated(self, &changed).await.ok(),
             None => None,
         };

@@ -13,7 +13,7 @@ const COMPANY_PLACES: &[(&str, &str)] = &[
     ("/connect", "page-companies-connect"),
 ];
 
-/// The places inside Companies.
+/// Renders the navigation within Companies.
 #[must_use]
 pub fn company_places(locale: &Locale, here: &str) -> Markup {
     local(locale, "page-place-companies", here, COMPANY_PLACES)
@@ -22,13 +22,13 @@ pub fn company_places(locale: &Locale, here: &str) -> Markup {
 const DATA_PLACES: [(&str, &str); 3] =
     [("/data", "page-data-records"), ("/insights", "insights-place"), ("/import", "page-data-import")];
 
-/// The places inside My data.
+/// Renders the navigation within My data.
 #[must_use]
 pub fn data_places(locale: &Locale, here: &str) -> Markup {
     local(locale, "page-place-data", here, &DATA_PLACES)
 }
 
-/// The page that takes these back; all of it if none are named.
+/// Returns the path of the screen that revokes these selectors, or everything if there are none.
 #[must_use]
 pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
     let url = Url::new("/take-back").with("from", peer);

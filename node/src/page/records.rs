@@ -1,4 +1,4 @@
-//! The person's own records, as several screens fetch and summarise them.
+//! Helpers with which several screens fetch and summarise the person's own records.
 
 use maud::html;
 use serde::de::DeserializeOwned;
@@ -9,15 +9,15 @@ use super::{
     frame::{Tab, Trouble},
     locale::Locale,
     places::record_path,
-    things,
-    things::ME,
+    things::{self, ME},
 };
 use crate::{api::json::FieldJson, client::Url};
 
 /// How long a page waits for the search index.
 const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 
-/// Asks the search index. After unlocking or a large import it is still being filled, and a page says so instead.
+/// Calls a route that needs the search index. If the index is still being built, after unlocking or a large import,
+/// returns a waiting screen instead.
 pub async fn indexed<T: DeserializeOwned>(context: &PageContext, url: &Url) -> Result<T, Trouble> {
     tokio::time::timeout(INDEX_AWAITED, context.get(url)).await.unwrap_or_else(|_| {
         let locale = &context.locale;
@@ -32,7 +32,7 @@ pub async fn indexed<T: DeserializeOwned>(context: &PageContext, url: &Url) -> R
     })
 }
 
-/// What stands beside its name: an amount with its day, or how to reach a person.
+/// Returns the summary beside a record's name: an amount with its day, or how to reach a person.
 pub fn beside(locale: &Locale, fields: &Value) -> String {
     let one = |name: &str| things::value_named(locale, fields, name);
     let amount = match things::named(fields, "amount") {

@@ -1,6 +1,7 @@
-//! Makes a route of a screen's function. All share one axum handler, because axum compiles a tower of services for each.
+//! Turns a screen's function into a route.
 //!
-//! The function takes a [`PageContext`], then optionally a `String` with the path's parameters joined by `/`, then optionally a [`Sent`].
+//! All screens share one axum handler, because axum compiles a tower of services for each. The function takes a
+//! [`PageContext`], then optionally a `String` with the path's parameters joined by `/`, then optionally a [`Sent`].
 
 use std::sync::Arc;
 

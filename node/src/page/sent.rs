@@ -46,13 +46,13 @@ impl Sent {
         Some(self.one(name)).filter(|value| !value.is_empty())
     }
 
-    /// The value of a field; empty if it was left out.
+    /// The trimmed value of a field, or an empty string if it is missing.
     #[must_use]
     pub fn one(&self, name: &str) -> &str {
         self.exact(name).trim()
     }
 
-    /// The same with the spaces around it, which are part of a passphrase.
+    /// The value without trimming, since spaces are part of a passphrase.
     #[must_use]
     pub fn exact(&self, name: &str) -> &str {
         self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value)
@@ -70,7 +70,7 @@ impl Sent {
         }
     }
 
-    /// All values of a name: what was ticked.
+    /// All values of a name, such as the ticked checkboxes.
     #[must_use]
     pub fn all(&self, name: &str) -> Vec<&str> {
         self.0.iter().filter(|(known, _)| known == name).map(|(_, value)| value.as_str()).collect()
@@ -82,7 +82,8 @@ impl Sent {
         fields.filter(|(_, value)| !value.is_empty()).collect()
     }
 
-    /// Where to go afterwards: to connect with a company's `link`, or to `then`. It is a page of ours, and never another site.
+    /// Returns where to redirect afterwards: to the pairing screen with a company's `link`, or to `then`. It is never
+    /// another site.
     pub fn then(&self) -> String {
         if let Some(link) = self.some("link") {
             return Url::new("/connect").with("text", link).as_str().to_owned();

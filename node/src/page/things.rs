@@ -1,4 +1,6 @@
-//! Fields as a person sees them: "Address", not `contact/me/street` and two others; "17 April 1991", not `1991-04-17`.
+//! Labels, groups and formats fields for people.
+//!
+//! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
 
 use allod_protocol::model::{
     path::{FieldName, Kind, Selector},
@@ -16,10 +18,10 @@ use crate::{
 
 /// The record of the person's own details.
 pub const ME: &str = "contact/me";
-/// What makes an address, in the order in which one is written: lines, then postcode and city, then the country.
+/// The fields of an address, in the order in which they are written.
 const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
 
-/// One thing: a field, or the fields that people take for one.
+/// A field, or a group of fields that people see as one, such as an address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Thing {
     pub label: String,
@@ -54,7 +56,7 @@ pub fn schema(kind: &str) -> Option<&'static Schema> {
     Schema::of(&Kind::parse(kind).ok()?)
 }
 
-/// What a field is called: by its schema, else by its own name as words. `phone_2` is the second phone.
+/// Returns a field's label from its schema, or else from its name. `phone_2` is the second phone.
 #[must_use]
 pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
@@ -78,7 +80,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     }
 }
 
-/// Fields in the order in which people write them: that of the kind's schema, with the ways to reach somebody before the address.
+/// Sorts fields in the order of their kind's schema. Unknown fields come last.
 #[must_use]
 pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
     let place = |field: &FieldJson| {
@@ -105,7 +107,7 @@ pub fn kind_label(locale: &Locale, kind: &str) -> String {
     }
 }
 
-/// `chloé-besson` as `Chloé Besson`. The id of a given record says nothing, so its kind stands in for it.
+/// Turns `chloé-besson` into `Chloé Besson`. A given record's id means nothing, so its kind is used instead.
 fn as_name(locale: &Locale, kind: &str, id: &str) -> String {
     if id.starts_with("given-") {
         return kind_label(locale, kind);
@@ -119,7 +121,7 @@ fn as_words(name: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
-/// What a selector is called: the field's name alone for the person's own details, else with whose or of how many it is.
+/// Returns a selector's label. Unless it is one of the person's own details, the label also names the record or kind.
 #[must_use]
 pub fn selector_label(locale: &Locale, selector: &str) -> String {
     let (kind, id, field) = parts(selector);
@@ -131,7 +133,7 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
     }
 }
 
-/// "your address": how a thing of the person's own details stands in a sentence.
+/// Words one of the person's own details for a sentence, such as "your address".
 #[must_use]
 pub fn yours(locale: &Locale, label: &str) -> String {
     let mut letters = label.chars();
@@ -186,7 +188,7 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
     }
 }
 
-/// An amount of money: with both digits of its cents, if it has any.
+/// Formats an amount of money, with two digits of cents if it has any.
 #[must_use]
 pub fn money(locale: &Locale, decimal: &Value) -> String {
     let written = read(locale, decimal);
@@ -215,7 +217,7 @@ pub fn read(locale: &Locale, value: &Value) -> String {
     }
 }
 
-/// Things for a person out of selectors and their values. Fields of one address become one thing where there are several of them.
+/// Groups selectors and their values into things. Several fields of one address become one thing.
 #[must_use]
 pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<Thing> {
     type Parts = Vec<(usize, String)>;
@@ -262,7 +264,7 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
     let mut written = String::new();
     let mut last = None;
     for (place, line) in &lines {
-        // The postcode stands before the city, in one line.
+        // The postcode and the city share a line.
         written.push_str(match last {
             None => "",
             Some(3) if *place == 4 => " ",
@@ -279,7 +281,7 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
     Thing { label, value: written, ..thing }
 }
 
-/// What it is for, as a sentence's end: "to deliver your order".
+/// Words the purpose as the end of a sentence, such as "to deliver your order".
 #[must_use]
 pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
     let id = format!("page-for-{purpose}");

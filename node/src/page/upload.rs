@@ -1,4 +1,6 @@
-//! The files of a form, read as they arrive. Mail and large archives pass through and are never whole in memory or on disk.
+//! Reads the files of a form as they arrive.
+//!
+//! Mail and large archives are streamed, and are never whole in memory or on disk.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -15,13 +17,13 @@ use axum::{
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
 
-/// All that is kept of the files of one form. Bytes.
+/// The limit for all kept files of one form together.
 const KEPT_MAX_BYTES: usize = 512 * 1024 * 1024;
-/// An archive up to this size is kept and read by its table of contents, which works for every ZIP file. Bytes.
+/// An archive up to this size is buffered and read by its table of contents, which works for every ZIP file.
 const WHOLE_ARCHIVE_MAX_BYTES: usize = 32 * 1024 * 1024;
-/// What is kept of any other file while it is looked at: more than [`Opener::open`] reads of a plain one. Bytes.
+/// How much of any other file is buffered for inspection. This is more than [`Opener::open`] reads of a plain file.
 const BEGINNING_BYTES: usize = 256 * 1024;
-/// Files of one form, those inside large archives included. Count.
+/// The most files in one form, including those inside large archives.
 const FILES_MAX: usize = 1_000_000;
 
 /// What a form with files sent.
@@ -31,7 +33,7 @@ pub struct Upload {
     pub files: Vec<(Member, bool)>,
     /// All mail together, under the name of its first file.
     pub mail: Option<(String, Survey)>,
-    /// The files that were given up while they were looked at.
+    /// The files that were given up during inspection.
     pub stopped: Vec<(String, Stopped)>,
     pub kind: String,
     kept_bytes: usize,
@@ -108,7 +110,7 @@ impl Upload {
                             return Err(why);
                         }
                     };
-                    // An archive that breaks off is named in its own place.
+                    // A truncated archive appears as a member with the archive's own name.
                     let is_packed = member.name != name;
                     self.add(member, is_packed);
                 }

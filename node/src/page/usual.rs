@@ -1,4 +1,4 @@
-//! How often a company uses what it has in a month, and whether that is more than usual.
+//! Counts a company's monthly uses of lent data, and finds unusual months.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ pub fn count(used: &UsedJson) -> u64 {
     used.count.min(u32::MAX.into())
 }
 
-/// The uses of the person's things in each month that had some, by `2027-01`.
+/// Sums the uses of the person's data by month, with keys such as `2027-01`.
 pub fn by_month(used: &[UsedJson]) -> BTreeMap<&str, u64> {
     let mut months = BTreeMap::new();
     for one in used.iter().filter(|one| one.direction == "given") {

@@ -1,8 +1,8 @@
-//! Help, completions and man pages: one source, the command's own description, with its texts from the catalogue.
+//! Builds help, shell completions and man pages from clap's description and the message catalogue.
 //!
-//! A verb's text is `help-VERB`, an option's `help-VERB-OPTION` or, where several verbs share it, `help-any-OPTION`.
-//! `--help` adds what a script has to know: the JSON keys, and that text may change and JSON may not. The exit codes
-//! stand below `allod --help` and on each page of the manual.
+//! A command's text is `help-COMMAND`. An option's text is `help-COMMAND-OPTION`, or `help-any-OPTION` if several
+//! commands share it. `--help` adds the JSON keys for scripts, and says that text may change while JSON may not. The
+//! exit codes are listed below `allod --help` and on each man page.
 
 use std::{
     fs,
@@ -71,7 +71,7 @@ pub fn command(lang: Lang) -> Command {
     command
 }
 
-/// The same with what `--help` and the manual add below each verb, which takes too long to build for every command.
+/// Like [`command`], with the details that `--help` and the manual add. They take too long to build at every start.
 pub fn long(lang: Lang) -> Command {
     command(lang).mut_subcommands(|verb| {
         let after = after_help(verb.get_name(), Messages::of(lang));
@@ -112,7 +112,7 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
             return arg;
         }
         place += 1;
-        // What belongs to the verb first, in the order of its description; what every verb takes last.
+        // The command's own options come first, in their declared order, and the global ones last.
         let order = match arg.get_id().as_str() {
             "home" | "json" | "lang" => 800,
             "help" | "version" => 900,
@@ -139,7 +139,7 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
     })
 }
 
-/// What a script has to know.
+/// The text below a command's help, with further notes and its JSON keys.
 fn after_help(verb: &str, messages: &Messages) -> String {
     let keys = features::notes(verb).json_keys();
     let mut text = String::new();
@@ -154,7 +154,6 @@ fn after_help(verb: &str, messages: &Messages) -> String {
     text.trim_end().to_owned()
 }
 
-/// A verb for its manual page, where the exit codes stand below what `--help` says.
 fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     if command.get_name() == "allod" {
         return command;
@@ -163,14 +162,13 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     command.after_long_help(format!("{after}\n\n{}", messages.word("help-exit-codes")).trim_start().to_owned())
 }
 
-/// `completions SHELL`.
 pub(super) fn completions(session: &Session, args: Completions) -> Done {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command(session.screen.lang()), "allod", &mut script);
     session.screen.write(&script)
 }
 
-/// `man`, of one verb or all of them into a directory.
+/// Runs `man`, which prints one page or writes all of them into a directory.
 pub(super) fn man(session: &Session, args: Man) -> Done {
     let messages = Messages::of(session.screen.lang());
     let mut all = long(session.screen.lang());

@@ -1,4 +1,4 @@
-//! Wrong usage: what clap found, in our two lines or as JSON, with exit code 2; and help, which is no error.
+//! Converts clap's errors into usage errors with exit code 2, and prints help.
 
 use std::ffi::OsString;
 
@@ -16,17 +16,17 @@ use crate::{
     messages::{Facts, Lang},
 };
 
-/// The arguments that are options: those before `--`.
+/// The arguments before `--`, which may be options.
 fn options(typed: &[OsString]) -> impl Iterator<Item = &str> {
     typed.iter().skip(1).take_while(|word| *word != "--").filter_map(|word| word.to_str())
 }
 
-/// Whether errors are to be JSON: known before, and even if, the rest cannot be read.
+/// Whether `--json` was given. This works even if the other arguments can't be parsed.
 pub fn names_json(typed: &[OsString]) -> bool {
     options(typed).any(|word| word == "--json")
 }
 
-/// What was typed, with `help`, `help VERB` and `version` in place of a verb read as the options of that name.
+/// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
 pub fn with_help_as_option(typed: Vec<OsString>) -> Vec<OsString> {
     let takes_value = |word: &OsString| word == "--home" || word == "--lang";
     let mut verb = 1;
@@ -44,7 +44,7 @@ pub fn with_help_as_option(typed: Vec<OsString>) -> Vec<OsString> {
     typed
 }
 
-/// The language that was asked for, if it is one.
+/// The language that `--lang` names, if it is supported.
 pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
     let words: Vec<&str> = options(typed).collect();
     let joined = words.iter().find_map(|word| word.strip_prefix("--lang="));
@@ -53,7 +53,7 @@ pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
     Lang::ALL.into_iter().find(|lang| asked.eq_ignore_ascii_case(lang.as_str()))
 }
 
-/// Prints help, or turns what clap found into an ending.
+/// Prints help, or converts clap's error into a [`CliError`].
 pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: Form, lang: Lang) -> Done {
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => {
@@ -121,9 +121,9 @@ fn explain(error: &clap::Error, help: &str) -> CliError {
     }
 }
 
-/// What a command cannot do without, as the catalogues call it, and a line that has it.
+/// The error for a missing argument, with an example that includes it.
 fn missing(option: &str, facts: Facts, help: &str) -> CliError {
-    // `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>`, `<GRANT|PEER>`
+    // Clap names it as `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>` or `<GRANT|PEER>`.
     let named = option.split_once('<').map_or(option, |(_, value)| value);
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
@@ -134,7 +134,7 @@ fn missing(option: &str, facts: Facts, help: &str) -> CliError {
     )
 }
 
-/// `allod VERB --help`, of the verb that was typed.
+/// `allod COMMAND --help` for the command that was typed.
 fn help_of(typed: &[OsString], command: &Command) -> String {
     let mut before = "";
     for word in options(typed) {

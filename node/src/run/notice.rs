@@ -1,6 +1,9 @@
 //! Prints a line in the node's terminal when a peer asks for something. It never names a field or a value.
 
-use std::{io, io::Write, sync::Arc};
+use std::{
+    io::{self, Write},
+    sync::Arc,
+};
 
 use allod_core::daemon::event_buffer::{EventBuffer, EventJson};
 

@@ -1,4 +1,4 @@
-//! Homes and processes: what a start may find, and what it does about it.
+//! Tests of starting and stopping a node, with homes in all kinds of states.
 
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
@@ -129,7 +129,7 @@ async fn a_passphrase_is_needed_and_must_be_right() {
 async fn what_a_killed_daemon_left_behind_is_no_hindrance() {
     let home = TestHome::new(None);
     stopped(home.start(&script(), None).await).await;
-    // A killed process leaves its socket and its lock file, and nobody who holds them.
+    // A killed process leaves its socket and its lock file behind.
     drop(std::os::unix::net::UnixListener::bind(home.socket()).unwrap());
     fs::write(home.dir().join("lock"), "1\n").unwrap();
     fs::write(home.dir().join("vault.new"), "half a vault").unwrap();
@@ -169,7 +169,7 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
     let locked =
         || Parts { locked: true, passphrase: Ways { file: None, prompt: None }, ..home.parts(&script(), None) };
     let key = || Key::Passphrase("open sesame".to_owned().into());
-    // Also the very first time, when there is no store yet.
+    // This also holds at the first start, when there is no store yet.
     for _ in 0..2 {
         let daemon = Daemon::start(locked()).await.unwrap();
         let is_locked = async || daemon.node().engine().store().await.unwrap().locked;
@@ -178,7 +178,7 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
         assert!(!is_locked().await);
         stopped(daemon).await;
     }
-    // A store that is gone is not taken for one that was never there.
+    // A lost store must not be mistaken for one that never existed.
     fs::remove_dir_all(home.dir().join(init::STORE)).unwrap();
     let daemon = Daemon::start(locked()).await.unwrap();
     assert_eq!(daemon.node().unlock(key()).await.unwrap_err().id, "node-store-damaged");
@@ -308,7 +308,7 @@ async fn a_node_whose_store_is_gone_from_its_place_stops() {
     fs::rename(&store, &away).unwrap();
     let failure = timeout(PATIENCE, daemon.until(std::future::pending())).await.unwrap().unwrap_err();
     assert_eq!((failure.id, failure.code.exit()), ("node-home-moved", 1));
-    // Not even its last words went to another place.
+    // The shutdown must not have recreated the store.
     assert!(!store.exists());
     fs::rename(&away, &store).unwrap();
     stopped(home.start(&script(), None).await).await;
@@ -360,7 +360,8 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     let node = daemon.node();
     node.lock().await.unwrap();
     let typed = |text: &str| Key::Passphrase(text.to_owned().into());
-    // The phrase is known at once, a passphrase only after a while: without turns the engine would have the vault of before.
+    // A phrase opens the vault at once, and a passphrase takes a while. Without the mutex the engine would get the old
+    // vault.
     let phrase = Key::Phrase(home.phrase.clone().into());
     let changing = node.change_passphrase(phrase, Some("second".to_owned().into()));
     let (changed, _) = tokio::join!(changing, node.unlock(typed("first")));

@@ -1,4 +1,4 @@
-//! Bringing in files: chosen or dropped, read by the node, and what came of each.
+//! Screens that import files, show the result for each, and undo an import.
 
 mod table;
 
@@ -15,8 +15,7 @@ use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use crate::{
-    client,
-    client::{Body, ClientError, IMPORT_DEADLINE, Url},
+    client::{self, Body, ClientError, IMPORT_DEADLINE, Url},
     features::imports::{
         routes::{HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
         survey::send_survey,
@@ -34,7 +33,7 @@ const IMPORTS_MAX: usize = 10_000;
 const SKIPPED_SHOWN: usize = 20;
 /// Left-out files of archives that are named.
 const FILES_SHOWN: usize = 200;
-/// The largest table that is kept after it came in, so that its reading can be corrected. Bytes.
+/// The largest table that is kept in memory after its import, so that its reading can be corrected.
 const CORRECTED_MAX_BYTES: usize = 16 * 1024 * 1024;
 /// The kinds that are offered for a file that Allod does not recognise.
 const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
@@ -50,7 +49,7 @@ pub fn routes() -> Router<Page> {
         .route("/import/{id}/undo", get_post(undo_first, undo))
 }
 
-/// What came of the files that were brought in last, until the page was seen.
+/// The results of the most recent upload.
 #[derive(Default)]
 pub struct Brought {
     outcomes: Mutex<Vec<Outcome>>,
@@ -58,7 +57,7 @@ pub struct Brought {
     pub people: Mutex<BTreeSet<String>>,
 }
 
-/// A file, and what came of it.
+/// A file and the result of importing it.
 #[derive(Clone)]
 struct Outcome {
     name: String,
@@ -77,7 +76,7 @@ struct Table {
 }
 
 impl Outcome {
-    /// Whether it comes in only after the person answered.
+    /// Whether it is imported only after the person has answered.
     const fn waits(&self) -> bool {
         self.read.is_err() && self.table.is_some()
     }
@@ -195,7 +194,7 @@ fn import_of(outcomes: &[Outcome]) -> Option<&str> {
     outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?.import.as_deref())
 }
 
-/// Where the next file of that import goes.
+/// Returns the URL that adds a file to the same import.
 fn next_of(outcomes: &[Outcome]) -> Url {
     Url::new("/v1/import").with_some("import", import_of(outcomes))
 }
@@ -266,12 +265,12 @@ struct Held<'v> {
     file: &'v str,
 }
 
-/// What a yes would change. A record about another customer is not among it.
+/// Returns the held-back values that a confirmation would change. Records about another customer are excluded.
 fn held_for_a_yes(answer: &ImportedJson) -> impl Iterator<Item = &HeldBackJson> {
     answer.held_back.iter().filter(|held| !held.about_other)
 }
 
-/// What waits for a choice, each field once.
+/// Returns the values that wait for a choice, each field once.
 fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     let mut all: Vec<Held<'_>> = Vec::new();
     for outcome in outcomes {
@@ -454,7 +453,7 @@ fn is_pdf(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("pdf"))
 }
 
-/// What came of a file that was read.
+/// Renders the result of a file that was read.
 fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
     let skipped = &answer.skipped;
     let first = answer.brought.first().map_or("", |first| &first.record);
@@ -519,7 +518,7 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
     }
 }
 
-/// Where and why, in the reader's language.
+/// Returns where and why a part was skipped, in the reader's language.
 fn left_out(locale: &Locale, part: &SkippedJson) -> String {
     let id = &part.id;
     if locale.has(id) {

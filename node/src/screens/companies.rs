@@ -1,4 +1,4 @@
-//! Companies, and one of them: what it has, how it used that, what it lends, and how to end it.
+//! Screens that list the companies, and show what one of them holds, uses and lends.
 
 use std::collections::BTreeMap;
 
@@ -21,13 +21,13 @@ use crate::{
     page::{
         Holding, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, company_path,
         company_places, covers, get, get_post, go, happened, marked, mention_own, post, search_form, take_back_path,
-        tally, texts, things,
-        things::{gather, of_fields},
+        tally, texts,
+        things::{self, gather, of_fields},
         time, usual,
     },
 };
 
-/// Values of one company that a page shows; the rest is in its list.
+/// How many of one company's values its page shows.
 const VALUES_SHOWN: usize = 200;
 
 pub fn routes() -> Router<Page> {
@@ -43,7 +43,7 @@ fn count_things(locale: &Locale, holding: &Holding) -> usize {
     gather(locale, holding.selectors.iter().map(|selector| (selector.as_str(), None)).collect()).len()
 }
 
-/// A tally, and "4 things until 3 March".
+/// Renders a tally and a text such as "4 things until 3 March".
 pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
     let count = count_things(locale, holding);
     html! {
@@ -52,7 +52,7 @@ pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
     }
 }
 
-/// `q` is part of a name. `has` is a thing that they have: a word like `address`, or a path.
+/// Lists the companies. `q` filters by name, and `has` by a thing that they hold, such as `address` or a path.
 async fn all(context: PageContext, wanted: Sent) -> Shown {
     if let Some(what) = wanted.some("has") {
         return register::having(&context, what).await;
@@ -143,7 +143,7 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
     Ok(context.screen(Tab::Companies, &locale.text("page-place-companies", []), &content))
 }
 
-/// What is out of the ordinary with a company; nothing if nothing is.
+/// Describes a company's state if it is unusual.
 fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
     let name = &peer.peer;
     match peer.state.as_str() {
@@ -228,7 +228,7 @@ async fn one(context: PageContext, name: String) -> Shown {
         (uses(locale, &name, &used))
         (crate::features::watching::page::why_form(&context, &name, &used))
         @if !told.is_empty() {
-            // Each look at these values is counted and reported, so the page does not look by itself.
+            // Each read of these values is counted and reported, so the page does not refresh by itself.
             section.part data-still {
                 h2 { (locale.word("page-company-told")) }
                 ul.ledger {
@@ -269,7 +269,7 @@ async fn one(context: PageContext, name: String) -> Shown {
     Ok(context.screen(Tab::Companies, &name, &content))
 }
 
-/// Says what a clock that ran ahead has ended, unless that is lent again.
+/// Reports the loans that a clock running ahead has ended, unless they were renewed.
 async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding>) -> Result<Option<Markup>, Trouble> {
     let overview = context.overview().await?;
     let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
@@ -281,7 +281,7 @@ async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding
         .then(|| context.locale.say("page-ended-early", [("peer", peer.into()), ("things", things.into())])))
 }
 
-/// Until when and for what.
+/// Renders until when and for what purposes the company has its loans.
 fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
     for purpose in lent.grants.iter().map(|grant| things::purpose(locale, &grant.purpose)) {
@@ -323,7 +323,7 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
     }
 }
 
-/// How often it used what it has, month by month, and this month's uses in a table.
+/// Renders the company's uses by month, and the latest month's uses in a table.
 fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
     let months = usual::by_month(used);
     let Some((&newest, &times)) = months.last_key_value() else {

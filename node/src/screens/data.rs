@@ -1,4 +1,4 @@
-//! My data: the list of kinds, the search, and each record with who has its values and where they came from.
+//! The "My data" screens: the list of kinds, the search, and each record with its holders and sources.
 
 use std::collections::BTreeSet;
 
@@ -18,8 +18,8 @@ use crate::{
     },
     page::{
         Field, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, beside, company,
-        data_places, get, go, indexed, marked, own_details, record_path, search_form, take_back_path, tally, things,
-        things::{ME, field_label, kind_label, of_fields, parts},
+        data_places, get, go, indexed, marked, own_details, record_path, search_form, take_back_path, tally,
+        things::{self, ME, field_label, kind_label, of_fields, parts},
         time,
     },
 };
@@ -46,7 +46,7 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/data", get(all)).route("/data/{kind}", get(of_kind)).route("/data/{kind}/{id}", get(record))
 }
 
-/// The screen, and its name, that stands in for the raw records of this kind or path.
+/// Returns the path and title of the screen that replaces the raw records of this kind or path.
 fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
     OWN_SCREENS.into_iter().find(|(kind, ..)| *kind == parts(path).0).map(|(_, screen, name)| (screen, name))
 }
@@ -127,7 +127,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
     Ok(context.screen(Tab::Data, &locale.text("page-place-data", []), &content))
 }
 
-/// "4 companies have some of it", or that it is not lent.
+/// Renders "4 companies have some of it", or that it is not lent.
 fn who_has_some(locale: &Locale, count: usize) -> Markup {
     html! { p.end.until { (tally(count)) (locale.say("page-have-some", [("count", count.into())])) } }
 }
@@ -320,7 +320,7 @@ async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJs
         return Ok(vec![field.clone()]);
     }
     let url = Url::new("/v1/history").with("path", &field.path).with("limit", "50");
-    // A record is shown without its past rather than not at all.
+    // If the history can't be read, the record is still shown.
     let versions: Option<Items<FieldJson>> = context.get_if_any(&url).await?;
     Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }
@@ -441,7 +441,7 @@ fn one_field(
     }
 }
 
-/// "typed by you", "from contacts.vcf", "from Clairval".
+/// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
 fn source(locale: &Locale, field: &FieldJson) -> Markup {
     match field.source.as_str() {
         "typed" => locale.word("page-source-typed"),

@@ -12,8 +12,8 @@ use crate::{
     features::records::routes::WrittenJson,
     page::{
         Field, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, covers, get_post, go, is_refusal,
-        post, record_path, things,
-        things::{ME, field_label, parts},
+        post, record_path,
+        things::{self, ME, field_label, parts},
     },
 };
 
@@ -35,7 +35,7 @@ pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str)
     })
 }
 
-/// "Saved. Clairval has the new one."
+/// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
 fn saved(locale: &Locale, answer: &WrittenJson) -> Markup {
     let told = |state: &str| -> Vec<&str> {
@@ -99,7 +99,7 @@ async fn set_again(context: PageContext, sent: Sent) -> Shown {
     save(&context, &sent.filled(""), &context.query.then()).await
 }
 
-/// The field that a person means by these words: that of the schema with this label, else a name made of them.
+/// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(locale: &Locale, kind: &str, words: &str) -> String {
     let wanted = words.to_lowercase();
     let known = things::schema(kind).and_then(|schema| {
@@ -208,7 +208,7 @@ async fn remove(context: PageContext, sent: Sent) -> Shown {
     Ok(go(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
 }
 
-/// The person's own details, from whichever form they were written in.
+/// Saves the person's own details from any form that asks for them.
 async fn me(context: PageContext, sent: Sent) -> Shown {
     let (fields, then) = (sent.filled(&format!("{ME}/")), context.query.then());
     if fields.is_empty() {

@@ -1,4 +1,4 @@
-//! The ways into the register: from mail and payments, from the public list, and by hand.
+//! Screens that add companies to the register from mail and payments, from the public list, or by hand.
 
 use axum::{
     Router,
@@ -23,7 +23,7 @@ use crate::{
     },
 };
 
-/// Paid companies that stand above the form of the others.
+/// How many paid companies are shown above the form for the others.
 const PAID_SHOWN: usize = 8;
 
 pub fn routes() -> Router<Page> {
@@ -160,7 +160,8 @@ async fn keep(context: PageContext, sent: Sent) -> Shown {
     Ok(go(&format!("/companies/found?skip={}", skipped as usize + kept.len())))
 }
 
-/// Passes on `q`, which is searched in the public list, and `name`, the company of the register whose address is looked for.
+/// Passes on `q`, which is searched in the public list, and `name`, the company of the register whose address is looked
+/// for.
 fn with_search(context: &PageContext, path: &str) -> Url {
     Url::new(path).with("q", context.query.exact("q")).with("name", context.query.exact("name"))
 }

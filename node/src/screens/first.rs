@@ -1,14 +1,13 @@
-//! The first visit: from a language to a home with a passphrase, whose words were written down.
+//! Screens of the first visit, which create a home with a passphrase and a recovery phrase.
 //!
-//! No node runs yet, so these screens make the home themselves, as `init` does: the mark of an unfinished home stands until three of the 24
-//! words were typed back, and the words are in memory until then and never again. Then the node starts, in the same process, with the
-//! passphrase that was chosen.
+//! No node runs yet, so these screens make the home themselves, as `init` does. The home stays marked as unfinished
+//! until three of the 24 words are typed back, and the words are in memory only until then. The node then starts in the
+//! same process, with the chosen passphrase.
 
 use std::{path::Path, time::Duration};
 
 use allod_core::{
-    daemon,
-    daemon::{InitOptions, RestoreOptions, init, restore::read_backup},
+    daemon::{self, InitOptions, RestoreOptions, init, restore::read_backup},
     failure::Failure,
 };
 use allod_protocol::step::command::NodeKind;
@@ -37,7 +36,7 @@ use crate::{
     },
 };
 
-/// A backup that is chosen here. Bytes.
+/// The largest backup that can be uploaded here.
 const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 
 pub fn routes() -> Router<Page> {
@@ -56,7 +55,7 @@ impl PageContext {
         bare(&self.locale, StatusCode::OK, title, content)
     }
 
-    /// What was said before this screen.
+    /// Renders the status message of the previous step.
     fn said_first(&self) -> Markup {
         html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
     }

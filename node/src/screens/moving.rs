@@ -1,4 +1,4 @@
-//! Moving house: one change, who gets it, and who has it now.
+//! Screens that change the person's address, and show which companies have received it.
 
 use axum::Router;
 use maud::{Markup, html};
@@ -10,8 +10,8 @@ use crate::{
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
         Holding, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, covers, get, get_post, go,
-        own_details, take_back_path, things,
-        things::{ME, of_fields},
+        own_details, take_back_path,
+        things::{self, ME, of_fields},
         time,
     },
 };
@@ -140,7 +140,7 @@ async fn sent(context: PageContext) -> Shown {
     let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at.as_str());
     let (by_letter, unaddressed) = letters::rows(&context, changed.max().unwrap_or_default()).await?;
 
-    // No event tells that a company has taken a value.
+    // No event reports that a company has received a value.
     let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.online));
     let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {

@@ -1,4 +1,4 @@
-//! The nouns that have news for Today and the notifications.
+//! The list of features that have news for Today and the notifications.
 
 use futures::{FutureExt, future::BoxFuture};
 

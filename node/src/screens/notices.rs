@@ -1,4 +1,4 @@
-//! What Allod tells the person while no page is open: a title, a line, and the screen that a click opens.
+//! Desktop notifications, each with a title, a line, and the screen that a click opens.
 //!
 //! A notification never holds a value, nor the name of a thing that is asked for.
 
@@ -11,7 +11,7 @@ use std::{
 
 use allod_core::daemon::event_buffer::EventJson;
 use allod_formats::time_text;
-use allod_platform::{desktop, desktop::notification::Notification};
+use allod_platform::desktop::{self, notification::Notification};
 use futures::future::join_all;
 use maud::Markup;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
@@ -26,9 +26,9 @@ use crate::{
 
 /// A company that asks again within this time gets no second notification.
 const QUIET: Duration = Duration::from_secs(10 * 60);
-/// News that nobody waits for comes once a week at most.
+/// News that is not pressing is notified at most once a week.
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
-/// How often deadlines are looked at, and how soon again if the node was locked.
+/// How often deadlines are checked, and how soon again if the node was locked.
 const DEADLINES_EVERY: Duration = Duration::from_secs(3_600);
 const LOCKED_AGAIN: Duration = Duration::from_secs(60);
 /// At login the node may be up before the desktop, so a notification is tried this often, with a pause between.
@@ -58,8 +58,8 @@ impl Page {
         });
     }
 
-    /// Opens a locked node with the keyring if the person chose that, then sends notifications until it is dropped.
-    /// `unattended` says that nobody is about to see the page.
+    /// Unlocks the node with the keyring if the person chose that, then sends notifications until the future is
+    /// dropped. `unattended` means that nobody is about to see the page.
     pub async fn speak_up(self, unattended: bool) {
         let start = async {
             let status = self.client().fetch::<StatusJson>(&Url::new("/v1/status")).await;
@@ -116,7 +116,7 @@ impl Page {
                 // Hashed, so that no name stays in memory when the node is locked.
                 let peer = std::hash::BuildHasher::hash_one(&names, &event.peer);
                 told.retain(|_, at| at.elapsed() < QUIET);
-                // The person waits for an assistant's next question, so a yes ends the quiet time.
+                // The person waits for an assistant's next question, so an answer ends the quiet time.
                 if event.event == "answered" && self.auth().is_guarded() {
                     told.remove(&peer);
                 }
@@ -166,8 +166,8 @@ struct Told {
 }
 
 impl Told {
-    /// What to notify now: all that is pressing and new, and the best of the rest if a week has passed.
-    /// If a source failed, `items` is not complete, and weekly news that it lacks may still be current.
+    /// Returns what to notify now: all new pressing items, and the best of the rest if a week has passed. If a source
+    /// failed, `items` is incomplete, and weekly news that it lacks may still be current.
     fn choose(&mut self, mut items: Vec<Item>, is_complete: bool, mut is_week_over: bool) -> Vec<Item> {
         let (pressing, mut weekly) = (take(&mut self.pressing), take(&mut self.weekly));
         items.sort_by_key(|item| item.rank);

@@ -1,4 +1,4 @@
-//! When the computer restarts: Allod stays locked, unless the person chose that the keyring opens it.
+//! The setting that lets the keyring unlock Allod after a restart. Without it, Allod stays locked.
 
 use axum::Router;
 use maud::{Markup, html};
@@ -14,13 +14,13 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/settings/restart", post(change))
 }
 
-/// The box, with what it means beside it.
+/// Renders the checkbox with its explanation.
 pub fn choice(locale: &Locale, ticked: bool) -> Markup {
     let hint = html! { (locale.word("page-keyring-means")) " " (locale.word("agent-keyring-means")) };
     Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(locale.word("page-keyring"), hint)
 }
 
-/// Its line in Settings.
+/// Renders its entry in Settings.
 pub fn setting(context: &PageContext) -> Markup {
     let (locale, chosen) = (&context.locale, context.page.uses_keyring());
     html! {

@@ -1,4 +1,4 @@
-//! Settings: how Allod is doing, getting in, a copy of everything, leaving; and the locked screen.
+//! The Settings screens (status, passphrase, language, backup and export) and the unlock screen.
 
 use allod_formats::{
     export::{Document, ExportFormat},
@@ -26,7 +26,7 @@ use crate::{
     page::{Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, late, post},
 };
 
-/// After so many days a copy is old.
+/// A backup counts as old after this many days.
 const COPY_OLD_DAYS: u64 = 30;
 
 pub fn routes() -> Router<Page> {
@@ -219,7 +219,7 @@ async fn language(context: PageContext, sent: Sent) -> Response {
     go("/settings")
 }
 
-/// Reads through everything, which takes a while where there is much.
+/// Runs the doctor's checks. They read the whole store, which can take a while.
 async fn check(context: PageContext) -> Shown {
     let answer: DoctorJson = context.get(&Url::new("/v1/doctor")).await?;
     let locale = &context.locale;
@@ -306,7 +306,7 @@ async fn ask_first(Sleeper(context): Sleeper) -> Shown {
     Ok(ask(&context, "", None).await)
 }
 
-/// The passphrase, or the 24 words. Locked or only closed: the title says which.
+/// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the session.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let locale = &context.locale;
     let status = context.try_get::<StatusJson>(&Url::new("/v1/status")).await;

@@ -1,4 +1,4 @@
-//! Today: what needs the person, what happened, and who has what.
+//! The Today screen, which shows what needs the person, what happened, and who holds what.
 
 use axum::{Router, response::Response, routing};
 use futures::future::join_all;
@@ -45,7 +45,8 @@ async fn today(context: PageContext) -> Shown {
     let doubts = crate::features::peers::page::of_all(&context).await?;
     let has_address = find("street").is_some();
     let (mut news, is_complete) = gather(&context).await;
-    let pressing = usize::from(!doubts.0.is_empty()) + asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
+    let pressing =
+        usize::from(!doubts.0.is_empty()) + asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
     news.extend(ask_items(&context.locale, &asks));
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();
@@ -128,7 +129,7 @@ async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
     (answers.into_iter().flatten().flatten().flatten().collect(), is_complete)
 }
 
-/// The first day without details: an address is what companies ask for most.
+/// Renders Today for a new user. It asks for an address, which companies want most often.
 fn begin(context: &PageContext, name: &str) -> Response {
     let locale = &context.locale;
     let content = html! {
@@ -148,7 +149,7 @@ fn begin(context: &PageContext, name: &str) -> Response {
     context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
 }
 
-/// Street, postcode and city.
+/// Renders the fields for street, postcode and city.
 #[must_use]
 pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> Markup {
     // Values are only given when a form comes back with something left out.

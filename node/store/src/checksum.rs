@@ -1,11 +1,11 @@
 //! A checksum of the whole store, which each commit updates and a full scan can verify.
 //!
-//! An engine that skips part of its log shows stale rows, which a row count would not reveal. So the checksum also has the sum of all rows'
-//! digests. Any missing, extra or stale row changes it.
+//! An engine that skips part of its log shows stale rows, which a row count would not reveal. So the checksum also has
+//! the sum of all rows' digests. Any missing, extra or stale row changes it.
 
 use sha2::{Digest, Sha256};
 
-/// Rows and the sum of their digests.
+/// The number of rows and the sum of their digests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Content {
     rows: u64,
@@ -13,7 +13,6 @@ pub(super) struct Content {
 }
 
 impl Content {
-    /// Adds a row.
     pub(super) fn add(&mut self, key: &[u8], stored: &[u8]) {
         self.rows = self.rows.wrapping_add(1);
         self.sum = self.sum.wrapping_add(digest(key, stored));

@@ -1,8 +1,9 @@
 //! A lower bound on the number of commits, kept outside the engine's files.
 //!
-//! After an unclean shutdown an engine takes the first unreadable record for the end of its log. Damage then looks like an earlier state,
-//! which may lack a revocation. So each durable commit is also counted here, in place and without a sync. After a power cut the count may
-//! be behind the engine, but never ahead. An engine that opens with fewer commits is damaged.
+//! After an unclean shutdown an engine takes the first unreadable record for the end of its log. Damage then looks like
+//! an earlier state, which may lack a revocation. So each durable commit is also counted here, in place and without a
+//! sync. After a power cut the count may be behind the engine, but never ahead. An engine that opens with fewer commits
+//! is damaged.
 //!
 //! Writes alternate between two slots, so a torn write leaves one intact. An inconsistent slot is ignored.
 
@@ -15,10 +16,10 @@ use std::{
 use allod_platform::file::{self, Positioned};
 
 const FILE: &str = "commits";
-/// A slot holds the count and its bitwise complement. Bytes.
+/// A slot holds the count and its bitwise complement.
 const SLOT_BYTES: usize = 16;
 
-/// The open count.
+/// The open file of the commit count.
 #[derive(Debug)]
 pub(super) struct Tally {
     file: File,
@@ -26,7 +27,7 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    /// Opens the count in `dir`, or begins one. The caller syncs the directory.
+    /// Opens or creates the count in `dir`. The caller syncs the directory.
     pub(super) fn open(dir: &Path) -> io::Result<Self> {
         let path = dir.join(FILE);
         let stored = stored(dir)?;
@@ -41,12 +42,12 @@ impl Tally {
         Ok(Self { file, at_least })
     }
 
-    /// How many commits there were when this was opened, at least.
+    /// A lower bound on the number of commits at the time of opening.
     pub(super) fn at_least(&self) -> u64 {
         self.at_least
     }
 
-    /// Counts up to a commit that is durable.
+    /// Records the number of commits. The last of them must be durable.
     pub(super) fn count(&self, commits: u64) -> io::Result<()> {
         self.file.write_all_at(&slot(commits), (commits % 2) * SLOT_BYTES as u64)
     }
@@ -113,7 +114,7 @@ mod tests {
         fs::write(&path, &begun).unwrap();
         tally.count(1).unwrap();
         assert!(!counts_nothing(dir.path()).unwrap());
-        // Damage to both slots is no proof that there never was anything.
+        // Damage to both slots does not prove that the store was always empty.
         fs::write(&path, vec![7; begun.len()]).unwrap();
         assert!(!counts_nothing(dir.path()).unwrap());
     }

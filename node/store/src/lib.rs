@@ -1,8 +1,26 @@
-//! The store engines: sled, redb, and one in memory.
+//! Durable key-value storage for a node, on sled or redb.
 //!
-//! [`open()`] returns one of them behind the protocol's trait. The caller knows from the vault whether a store must exist. If it must, a
-//! missing, empty or torn file is reported as damage and never replaced by a new store. Panics in an engine are caught and become faults.
-//! After a fault, every call returns that same fault.
+//! [`open()`] returns the engine that an [`EngineName`] chooses, behind the protocol's [`Store`] trait. A commit is
+//! atomic, and is on the disk when it returns. [`MemoryStore`] implements the same trait for tests.
+//!
+//! The caller knows from the vault whether a store must exist. If it must, a missing, empty or torn file is reported as
+//! damage and never replaced by a new store. Panics in an engine are caught and become a [`StoreFault`]. After a fault,
+//! every call returns that same fault.
+//!
+//! # Example
+//!
+//! ```
+//! use allod_protocol::step::store::Batch;
+//! use allod_store::{EngineName, open};
+//!
+//! let dir = tempfile::tempdir().unwrap();
+//! let mut store = open(EngineName::Sled, dir.path(), false).unwrap();
+//!
+//! let mut batch = Batch::new();
+//! batch.put(b"city".to_vec(), b"Lyon".to_vec());
+//! store.commit(&batch).unwrap();
+//! assert_eq!(store.get(b"city").unwrap(), Some(b"Lyon".to_vec()));
+//! ```
 
 mod checksum;
 mod commit_count;
@@ -26,7 +44,7 @@ pub use self::memory::MemoryStore;
 /// Keys that begin with this byte are reserved for the engines' own rows.
 pub const RESERVED_TABLE: u8 = 0xFE;
 
-/// Which engine keeps the store; `store.engine` in the settings.
+/// The database that holds the store, as `store.engine` in the settings names it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum EngineName {
@@ -38,7 +56,7 @@ pub enum EngineName {
 }
 
 impl EngineName {
-    /// As written in the settings.
+    /// The engine's name in the settings.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -47,7 +65,6 @@ impl EngineName {
         }
     }
 
-    /// The engine's main data file.
     fn data_file(self) -> &'static str {
         match self {
             Self::Sled => sled::DATA_FILE,
@@ -55,7 +72,7 @@ impl EngineName {
         }
     }
 
-    /// The other one.
+    /// The other engine.
     #[must_use]
     pub fn other(self) -> Self {
         match self {
@@ -103,7 +120,7 @@ pub fn is_absent(engine: EngineName, dir: &Path) -> bool {
     !dir.join(engine.data_file()).exists()
 }
 
-/// The engine that keeps the store in `dir`, if it is another one than this.
+/// Returns the other engine if the store in `dir` belongs to that one.
 #[must_use]
 pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
     (is_absent(engine, dir) && !is_absent(engine.other(), dir)).then(|| engine.other())
@@ -121,8 +138,8 @@ fn clear(dir: &Path) -> io::Result<()> {
     allod_platform::home::sync_directory(dir)
 }
 
-/// Retries while the engine's file is locked. A forked child holds our locks until it calls exec. No other node can have the store, because
-/// the home has its own lock.
+/// Retries while the engine's file is locked. A forked child holds our locks until it calls exec. No other node can
+/// have the store, because the home has its own lock.
 fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl Fn(&E) -> bool) -> Result<T, E> {
     for _ in 0..40 {
         match open() {
@@ -133,13 +150,13 @@ fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl F
     open()
 }
 
-/// Whether the store in `dir` was closed cleanly. Ask before opening it, since that removes the note.
+/// Whether the store in `dir` was closed cleanly. Call this before opening it, which removes the shutdown mark.
 #[must_use]
 pub fn ended_cleanly(dir: &Path) -> bool {
     matches!(shutdown_mark::read(dir), Ok(Some(_)))
 }
 
-/// The engines treat a missing or empty file as a new store, which would silently lose everything.
+/// Fails if the data file is missing or empty. The engines would take it for a new store and silently lose everything.
 fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
     match allod_platform::home::if_found(fs::metadata(dir.join(engine.data_file())))
         .map_err(|error| fault_of(&error))?
@@ -163,7 +180,7 @@ fn fault_of(error: &io::Error) -> StoreFault {
     }
 }
 
-/// The sizes of all files below `dir`.
+/// The total size of the files below `dir`. Unreadable ones count as 0.
 pub fn size_of_files_bytes(dir: &Path) -> u64 {
     let Ok(entries) = fs::read_dir(dir) else { return 0 };
     entries

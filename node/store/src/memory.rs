@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, ops::Bound};
 
 use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 
-/// Rows in memory, durable as long as the process.
+/// A store whose rows are in memory, and are lost when it is dropped.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MemoryStore {
     rows: BTreeMap<Vec<u8>, Vec<u8>>,

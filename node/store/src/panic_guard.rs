@@ -1,8 +1,8 @@
 //! Catches panics of the store engines, and keeps a failed engine from being used again.
 //!
-//! The engines assert on their files, so damage shows as a panic on our thread or one of theirs. [`Health`] turns it into a [`StoreFault`]
-//! and returns the first fault for all later calls, since the engine's memory may no longer match the disk. Panic messages may quote rows,
-//! so the fault names only the source location.
+//! The engines assert on their files, so damage shows as a panic on our thread or one of theirs. [`Health`] turns it
+//! into a [`StoreFault`] and returns the first fault for all later calls, since the engine's memory may no longer match
+//! the disk. Panic messages may quote rows, so the fault names only the source location.
 
 use std::{
     cell::{Cell, OnceCell, RefCell},
@@ -38,7 +38,6 @@ impl Health {
         })
     }
 
-    /// A call failed.
     pub(super) fn has_failed(&self) -> bool {
         self.fault.get().is_some()
     }

@@ -1,9 +1,10 @@
-//! redb 4.6: one file, copy on write, a checksum on every page.
+//! The store on redb 4.6, which uses one copy-on-write file with a checksum on every page.
 //!
-//! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum (0.4 s for a million rows), and falls
-//! back to the previous commit if the last one is torn. An acknowledged commit that was damaged later looks the same, so a [`Tally`] counts
-//! commits outside the file. Quick repair is off, since it skips that check and costs a second sync in each commit. After a clean shutdown
-//! only small files are verified. [`Store::check`] verifies any size.
+//! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum (0.4 s for a million
+//! rows), and falls back to the previous commit if the last one is torn. An acknowledged commit that was damaged later
+//! looks the same, so a [`Tally`] counts commits outside the file. Quick repair is off, since it skips that check and
+//! costs a second sync in each commit. After a clean shutdown only small files are verified. [`Store::check`] verifies
+//! any size.
 
 use std::{
     cell::RefCell,
@@ -22,19 +23,16 @@ use crate::{
     past_the_lock, shutdown_mark,
 };
 
-/// The one file.
 pub(super) const DATA_FILE: &str = "store.redb";
 
-/// Pages that redb keeps in memory. Bytes.
 const CACHE_BYTES: usize = 16 * 1024 * 1024;
-/// Files up to this size are checked whenever they are opened: 1 ms a MiB, a few times that where the disk is slow. Bytes.
+/// Files up to this size are verified at each open. That takes 1 ms for each MiB, or a few on a slow disk.
 const CHECKED_AT_OPEN_MAX_BYTES: u64 = 16 * 1024 * 1024;
 /// All rows. The number is the layout's version.
 const ROWS: TableDefinition<'_, &[u8], &[u8]> = TableDefinition::new("allod store 1");
-/// How many commits there were: the one row of its table.
+/// A table whose only row is the number of commits.
 const COMMITS: TableDefinition<'_, (), u64> = TableDefinition::new("allod commits");
 
-/// The store in a file of redb's.
 pub(super) struct RedbStore {
     /// Only `drop` takes it. It is in a cell because the integrity check needs exclusive access.
     db: RefCell<Option<Database>>,
@@ -48,7 +46,7 @@ pub(super) struct RedbStore {
 }
 
 impl RedbStore {
-    /// Opens what is in `dir`, or makes it unless it `must_exist`.
+    /// Opens the store in `dir`. A missing one is created unless it `must_exist`.
     pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
         let path = dir.join(DATA_FILE);
         let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
@@ -184,7 +182,7 @@ impl Drop for RedbStore {
             // Closing would mark the file as sound. The process is about to end.
             std::mem::forget(db);
         } else {
-            // Without a note the next open takes the end for a crash, which loses nothing but time.
+            // Without a shutdown mark the next open assumes a crash, which costs only time.
             let _ = caught(|| {
                 db.close().map_err(fault_in)?;
                 shutdown_mark::leave(&self.place, self.size_bytes()).map_err(|error| fault_of(&error))
@@ -203,7 +201,6 @@ fn commits_in(db: &Database) -> Result<u64, StoreFault> {
     Ok(commits.get(()).map_err(fault_in)?.map_or(0, |count| count.value()))
 }
 
-/// Classifies an error of redb.
 fn fault_in(error: impl Into<::redb::Error>) -> StoreFault {
     match error.into() {
         ::redb::Error::Io(error) => fault_of(&error),

@@ -1,8 +1,8 @@
 //! A copy of an engine's files, so that a failed open can be rolled back.
 //!
-//! If sled can't read part of its log, even briefly, it overwrites that part and all that follows. So every byte is read before sled
-//! starts, which reveals a failing disk while nothing is lost. Stores of moderate size are also kept in memory, and restored if the open
-//! fails.
+//! If sled can't read part of its log, even briefly, it overwrites that part and all that follows. So every byte is
+//! read before sled starts, which reveals a failing disk while nothing is lost. Stores of moderate size are also kept
+//! in memory, and restored if the open fails.
 
 use std::{
     fs::{self, File},
@@ -15,9 +15,9 @@ use allod_platform::{
     home,
 };
 
-/// The largest store that is kept in memory. Larger ones are only read. Bytes.
+/// The largest store that is kept in memory. Larger ones are only read.
 pub(super) const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
-/// The chunk in which files are read, compared and written. Bytes.
+/// The size of the chunks in which files are read, compared and written.
 const PIECE_BYTES: usize = 1024 * 1024;
 
 /// Files and their content, unless they were too large to be kept.
@@ -51,7 +51,6 @@ impl Former {
         Ok(Self { dir: dir.to_owned(), files: keep.then_some(files) })
     }
 
-    /// Whether the files can be restored.
     pub(super) fn holds_files(&self) -> bool {
         self.files.is_some()
     }
@@ -118,7 +117,7 @@ mod tests {
 
     use super::*;
 
-    /// What this process has read of files so far.
+    /// The number of bytes that this process has read so far.
     fn read_bytes() -> u64 {
         let told = fs::read_to_string("/proc/self/io").unwrap();
         told.lines().find_map(|line| line.strip_prefix("rchar: ")).unwrap().parse().unwrap()

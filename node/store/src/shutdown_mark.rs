@@ -1,15 +1,15 @@
-//! A note that is written at a clean shutdown and removed at the next open.
+//! A marker file that is written at a clean shutdown and removed at the next open.
 //!
-//! An engine can't tell a complete log from a truncated one. The note holds a number that the engine must find again, or the store is
-//! damaged. The number is written twice, and a note whose copies differ is ignored.
+//! An engine can't tell a complete log from a truncated one. The mark holds a number that the engine must find again,
+//! or the store is damaged. The number is written twice, and a mark whose copies differ is ignored.
 
 use std::{fs, io, path::Path};
 
-use allod_platform::{home, home::Pinned};
+use allod_platform::home::{self, Pinned};
 
 const FILE: &str = "ended";
 
-/// Writes the note, unless the directory has been replaced by another, for which it would be wrong.
+/// Writes the mark, unless the directory has been replaced by another, for which it would be wrong.
 pub(super) fn leave(place: &Pinned, number: u64) -> io::Result<()> {
     if !place.is_kept() {
         return Ok(());
@@ -17,7 +17,7 @@ pub(super) fn leave(place: &Pinned, number: u64) -> io::Result<()> {
     home::replace_file(&place.path().join(FILE), format!("{number} {number}\n").as_bytes())
 }
 
-/// The noted number, if the last shutdown was clean.
+/// Returns the mark's number, if the last shutdown was clean.
 pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
     let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default()).unwrap_or_default();
     let mut numbers = text.split_whitespace().map(|word| word.parse().ok());
@@ -27,7 +27,7 @@ pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
     }
 }
 
-/// Removes the note durably, since this run may end in a crash.
+/// Removes the mark durably, since this run may end in a crash.
 pub(super) fn remove(dir: &Path) -> io::Result<()> {
     home::if_found(fs::remove_file(dir.join(FILE)))?;
     home::sync_directory(dir)

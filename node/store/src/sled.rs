@@ -1,15 +1,17 @@
-//! sled 0.34.7, made durable.
+//! The store on sled 0.34.7, with added syncs and damage detection.
 //!
-//! sled's `flush` does not wait for the device, so a power cut would lose acknowledged writes. Each commit is therefore one batch, a
-//! `flush`, and a sync of the data file. The directory is synced after each open, and sled's background flush is off. Syncing the data file
-//! is enough because [`slices`] keeps rows too short for blob files.
+//! sled's `flush` does not wait for the device, so a power cut would lose acknowledged writes. Each commit is therefore
+//! one batch, a `flush`, and a sync of the data file. The directory is synced after each open, and sled's background
+//! flush is off. Syncing the data file is enough because [`slices`] keeps rows too short for blob files.
 //!
-//! On damage sled either panics, which [`Health`] catches, or skips and overwrites the unreadable part. To detect that, each batch also
-//! writes a [`Mark`]. Its commit count is compared with the shutdown note and the [`Tally`], which reveals a truncated log. Its [`Content`]
-//! checksum reveals a gap in the middle. A small store is verified at each open, and a large one in the background after an unclean
-//! shutdown. If an open fails or loses commits, [`Former`] restores the files. Half-written snapshots are deleted first
-//! ([`remove_unfinished_snapshots`]). A snapshot only saves reading the log, so one that can't be read is dropped too, if the
-//! store then passes all those checks ([`SledStore::recover`]).
+//! On damage sled either panics, which [`Health`] catches, or skips and overwrites the unreadable part. To detect that,
+//! each batch also writes a [`Mark`]. Its commit count is compared with the shutdown mark and the [`Tally`], which
+//! reveals a truncated log. Its [`Content`] checksum reveals a gap in the middle. A small store is verified at each
+//! open, and a large one in the background after an unclean shutdown. If an open fails or loses commits, [`Former`]
+//! restores the files.
+//!
+//! Half-written snapshots are deleted first ([`remove_unfinished_snapshots`]). A snapshot only saves reading the log,
+//! so an unreadable one is deleted too, if the store then passes all those checks ([`SledStore::recover`]).
 
 use std::{
     cell::Cell,
@@ -19,47 +21,43 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_platform::{home, home::Pinned};
+use allod_platform::home::{self, Pinned};
 use allod_protocol::step::store::{Batch, Counted, Row, Store, StoreFault, View};
 
 use crate::{
     RESERVED_TABLE,
     checksum::Content,
-    commit_count,
-    commit_count::Tally,
+    commit_count::{self, Tally},
     damaged, fault_of,
     panic_guard::{Health, caught},
     past_the_lock,
     rollback::Former,
-    shutdown_mark, slices,
-    slices::Head,
+    shutdown_mark,
+    slices::{self, Head},
 };
 
-/// Where sled keeps its log, in its directory.
 pub(super) const DATA_FILE: &str = "db";
 
 /// The prefix of sled's snapshot files, and the suffix of unfinished ones.
 const SNAPSHOT: &str = "snap.";
 const UNFINISHED: &str = ".generating";
-/// A snapshot ends with its length and its CRC-32. Bytes.
+/// A snapshot ends with its length and its CRC-32.
 const SNAPSHOT_END_BYTES: usize = 12;
-/// The directory, within the store's, of a copy on which a recovery is tried.
+/// The subdirectory in which a recovery is tried on a copy of the store.
 const TRIAL: &str = "trial";
 
-/// Pages that sled keeps in memory: with 4 or 64 MiB, reads among a million rows differ by less than a sixth. Bytes.
+/// The size of sled's page cache. With 4 or 64 MiB, read times among a million rows differ by less than a sixth.
 const CACHE_BYTES: u64 = 16 * 1024 * 1024;
-/// Files up to this size are counted whenever they are opened, as redb's are checked. Bytes.
+/// Stores up to this size are verified at each open, as with redb.
 const COUNTED_AT_OPEN_MAX_BYTES: u64 = 16 * 1024 * 1024;
-/// One step of the verification reads about this much, so it delays callers no more than a full commit does. Bytes.
+/// One step of the verification reads about this much, so it delays callers no more than a full commit does.
 const PIECE_BYTES: usize = 256 * 1024;
-/// The row that says that this is a store of ours.
 const MARK_KEY: &[u8] = &[RESERVED_TABLE];
-/// How its rows are laid out.
+/// The prefix of the mark, which names the version of the row layout.
 const LAYOUT: &[u8] = b"allod store 2";
 
-/// The store in a directory of sled's.
 pub(super) struct SledStore {
-    /// Taken by `drop` alone.
+    /// Only `drop` takes it.
     db: Option<::sled::Db>,
     data: File,
     place: Pinned,
@@ -92,22 +90,22 @@ enum Verified {
 }
 
 impl SledStore {
-    /// Opens what is in `dir`, or makes it unless it `must_exist`.
+    /// Opens the store in `dir`. A missing one is created unless it `must_exist`.
     pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
         let former = Former::read(dir).map_err(|error| fault_of(&error))?;
         match Self::open_or_restore(dir, must_exist, Verified::Later, &former) {
             Err(damage @ StoreFault::Damaged { .. }) => match Self::recover(dir, &former) {
                 Ok(Some(store)) => Ok(store),
                 Ok(None) | Err(StoreFault::Damaged { .. }) => Err(damage),
-                // A disk that is too full for the attempt is no reason to send anybody to a backup.
+                // A disk that is too full for the attempt must not be reported as damage, which would advise a restore.
                 Err(fault) => Err(fault),
             },
             opened => opened,
         }
     }
 
-    /// Opens the store without its unreadable snapshots, if it has any, and if a count of commits can prove that nothing
-    /// is lost. After a failure the files are as they were.
+    /// Opens the store without its unreadable snapshots, if it has any, and if a count of commits can prove that
+    /// nothing is lost. After a failure the files are as they were.
     fn recover(dir: &Path, former: &Former) -> Result<Option<Self>, StoreFault> {
         let io = |error: io::Error| fault_of(&error);
         let unreadable = unreadable_snapshots(dir).map_err(io)?;
@@ -190,7 +188,7 @@ impl SledStore {
         Ok(store)
     }
 
-    /// An open may have made each of sled's files, and replaced its snapshot.
+    /// Syncs sled's other files and the directory, since an open may have created them or replaced the snapshot.
     fn sync_files(&self) -> io::Result<()> {
         File::open(self.place.path().join("conf"))?.sync_all()?;
         home::sync_directory(self.place.path())?;
@@ -220,7 +218,7 @@ impl Mark {
 }
 
 impl Count {
-    /// Whether a key was counted.
+    /// Whether the verification has passed this key.
     fn is_past(&self, key: &[u8]) -> bool {
         self.last.as_deref().is_some_and(|last| key <= last)
     }
@@ -292,15 +290,15 @@ impl Store for SledStore {
             let mut writes = ::sled::Batch::default();
             for (key, value) in batch.writes() {
                 let new = value.map(|value| slices::rows_of(key, value)).unwrap_or_default();
-                // This read also bounds memory: sled counts a page against its cache only when it is read. A million blind writes took 4
-                // GB.
+                // This read also bounds memory: sled counts a page against its cache only when it is read. A million
+                // blind writes took 4 GB.
                 let old = read(db, key)?;
                 for content in [Some(&mut mark.content), passed(&mut count, key)].into_iter().flatten() {
                     old.iter().for_each(|old| content.take(key, old));
                     new.first().iter().for_each(|(key, head)| content.add(key, head));
                 }
                 if let Some(old) = old {
-                    // Slices beyond the new ones, and the head if there is no new one.
+                    // Remove the slices beyond the new ones, and the head if the row is deleted.
                     for number in new.len().saturating_sub(1)..Head::read(&old)?.slices() {
                         writes.remove(slices::slice_key(key, number));
                     }
@@ -315,7 +313,7 @@ impl Store for SledStore {
             writes.insert(MARK_KEY, mark.to_bytes());
             db.apply_batch(writes).map_err(|error| fault_in(&error))?;
             db.flush().map_err(|error| fault_in(&error))?;
-            // Durable before acknowledged: `flush` is no sync.
+            // `flush` does not sync, and a commit must be durable before it is acknowledged.
             self.data.sync_all().map_err(|error| fault_of(&error))
         })?;
         self.mark = mark;
@@ -356,10 +354,10 @@ impl Drop for SledStore {
             // Closing would write, and may wait for threads that are gone. The process is about to end.
             std::mem::forget(db);
         } else {
-            // Without a note the next open takes the end for a crash, which loses nothing but time.
+            // Without a shutdown mark the next open assumes a crash, which costs only time.
             let _ = caught(|| {
                 drop(db);
-                // No note is written while the verification after the last crash is unfinished.
+                // No shutdown mark is written while the verification after the last crash is unfinished.
                 if self.count.is_some() {
                     return Ok(());
                 }
@@ -369,7 +367,7 @@ impl Drop for SledStore {
     }
 }
 
-/// The count's content, if the count is past the key.
+/// The running verification's checksum, if the verification has passed this key.
 fn passed<'a>(count: &'a mut Option<Count>, key: &[u8]) -> Option<&'a mut Content> {
     count.as_mut().filter(|count| count.is_past(key)).map(|count| &mut count.content)
 }
@@ -378,8 +376,9 @@ fn read(db: &::sled::Db, key: &[u8]) -> Result<Option<::sled::IVec>, StoreFault>
     db.get(key).map_err(|error| fault_in(&error))
 }
 
-/// Deletes snapshots that a kill left half written. sled filters them by the wrong suffix, so it would load one and fail on its checksum.
-/// The previous snapshot still exists. Nothing is deleted while another process has the store open.
+/// Deletes snapshots that a kill left half written. sled filters them by the wrong suffix, so it would load one and
+/// fail on its checksum. The previous snapshot still exists. Nothing is deleted while another process has the store
+/// open.
 fn remove_unfinished_snapshots(dir: &Path) -> io::Result<()> {
     let Some(data) = home::if_found(File::open(dir.join(DATA_FILE)))? else { return Ok(()) };
     if data.try_lock().is_err() {
@@ -395,7 +394,8 @@ fn remove_unfinished_snapshots(dir: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// The snapshots that sled refuses to read. There are none while the store is open anywhere, since it could not be opened again.
+/// Finds the snapshots that sled refuses to read. Returns none while the store is open elsewhere, since it could not be
+/// opened again.
 fn unreadable_snapshots(dir: &Path) -> io::Result<Vec<PathBuf>> {
     let mut unreadable = Vec::new();
     let Some(data) = home::if_found(File::open(dir.join(DATA_FILE)))? else { return Ok(unreadable) };
@@ -419,7 +419,8 @@ fn is_whole_snapshot(bytes: &[u8]) -> bool {
     !content.is_empty() && end.ends_with(&crc.sum().to_le_bytes())
 }
 
-/// Copies the files of `dir`, except those `left_out`, to a directory that a killed attempt may have left behind.
+/// Copies the files of `dir`, except those `left_out`, to `to`. Anything that an interrupted attempt left there is
+/// removed first.
 fn copy_without(dir: &Path, left_out: &[PathBuf], to: &Path) -> io::Result<()> {
     home::remove(to)?;
     home::create_directory(to)?;

@@ -1,24 +1,23 @@
 //! Splits long values, so that sled keeps all rows in its one data file.
 //!
-//! sled moves a page that exceeds a quarter of a segment to a blob file, which we do not sync. A page has up to 17 rows, so rows of 4 KiB
-//! keep it at half that size. A longer value becomes a head under its own key and numbered slices in the reserved table, all in one batch.
-//! A head is `WHOLE` and the value, or `SLICED`, the length and a digest that reveals stale slices.
+//! sled moves a page that exceeds a quarter of a segment to a blob file, which we do not sync. A page has up to 17
+//! rows, so rows of 4 KiB keep it at half that size. A longer value becomes a head under its own key and numbered
+//! slices in the reserved table, all in one batch. A head is `WHOLE` and the value, or `SLICED`, the length and a
+//! digest that reveals stale slices.
 
 use allod_protocol::step::store::{Row, StoreFault};
 use sha2::{Digest, Sha256};
 
 use crate::{RESERVED_TABLE, damaged};
 
-/// The longest value that sled gets to see, marker included. Bytes.
+/// The longest value that sled is given, including its marker byte.
 pub(super) const STORED_MAX_BYTES: usize = 4 * 1024;
-/// Slices of one value: what 16 bits can number. Count.
+/// The most slices of one value, since their numbers have 16 bits.
 const SLICES_MAX: usize = u16::MAX as usize + 1;
-/// The longest value in all. Bytes.
 const VALUE_MAX_BYTES: usize = STORED_MAX_BYTES * SLICES_MAX;
 
 const WHOLE: u8 = 0;
 const SLICED: u8 = 1;
-/// The length of a long value's digest. Bytes.
 const DIGEST_BYTES: usize = 16;
 
 /// The row under a value's own key.
@@ -29,7 +28,6 @@ pub(super) enum Head<'a> {
 }
 
 impl<'a> Head<'a> {
-    /// Reads the row of a key.
     pub(super) fn read(stored: &'a [u8]) -> Result<Self, StoreFault> {
         match stored.split_first() {
             Some((&WHOLE, value)) => Ok(Self::Whole(value)),
@@ -43,7 +41,6 @@ impl<'a> Head<'a> {
         }
     }
 
-    /// How many slices go with it.
     pub(super) fn slices(&self) -> usize {
         match self {
             Self::Whole(_) => 0,
@@ -51,7 +48,7 @@ impl<'a> Head<'a> {
         }
     }
 
-    /// The value, its slices read with `read`.
+    /// Assembles the value, and fetches its slices with `read`.
     pub(super) fn value<T: AsRef<[u8]>>(
         &self,
         key: &[u8],

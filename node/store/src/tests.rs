@@ -1,4 +1,4 @@
-//! What every engine owes, and what each owes beyond that.
+//! Tests of the store engines, and the helpers that they share.
 
 mod conformance;
 mod damage;
@@ -20,11 +20,10 @@ use tempfile::TempDir;
 use crate::{EngineName, MemoryStore, beginning_with, ended_cleanly, open};
 
 const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
-/// Tells a test that it is the child of itself, and where its files are.
+/// The variable that marks a test as a child process, and names its directory.
 const CHILD_DIR: &str = "ALLOD_STORE_TEST_CHILD_DIR";
-/// Tells such a child which engine it tests.
 const CHILD_ENGINE: &str = "ALLOD_STORE_TEST_CHILD_ENGINE";
-/// Far beyond what a child takes: longer means that it hangs.
+/// A child that takes longer than this is assumed to hang.
 const CHILD_TIME: Duration = Duration::from_secs(300);
 
 /// A store under test, in a directory of its own.
@@ -52,7 +51,7 @@ impl Subject {
         self.store().commit(batch).unwrap();
     }
 
-    /// As after a clean end and a new start; memory has neither.
+    /// Closes and reopens the store, unless it is in memory.
     fn reopen(&mut self) {
         if let Some(engine) = self.engine {
             drop(self.store.take());
@@ -70,7 +69,6 @@ impl Drop for Subject {
     }
 }
 
-/// Every engine, one after the other, memory last.
 fn each_engine(test: impl Fn(&mut Subject)) {
     for engine in [Some(EngineName::Sled), Some(EngineName::Redb), None] {
         println!("{engine:?}");
@@ -78,19 +76,18 @@ fn each_engine(test: impl Fn(&mut Subject)) {
     }
 }
 
-/// Files of sled's that no sync of ours covers.
+/// Asserts that sled made no blob files, which our syncs do not cover.
 fn assert_no_blobs(dir: &Path) {
     assert_eq!(fs::read_dir(dir.join("blobs")).unwrap().count(), 0, "sled made a file beside its log");
 }
 
-/// One put.
 fn put(key: &[u8], value: &[u8]) -> Batch {
     let mut batch = Batch::new();
     batch.put(key.to_vec(), value.to_vec());
     batch
 }
 
-/// Where this test is the child of itself: its directory and engine.
+/// Returns the directory and the engine if this test runs as a child process.
 fn as_child() -> Option<(std::path::PathBuf, EngineName)> {
     let dir = std::env::var_os(CHILD_DIR)?;
     Some((dir.into(), serde_json::from_value(std::env::var(CHILD_ENGINE).unwrap().into()).unwrap()))
@@ -106,7 +103,7 @@ fn child(before: &[&str], test: &str, engine: EngineName, dir: &Path) -> Command
     command
 }
 
-/// Runs `command` to its end; one that hangs fails the test.
+/// Runs `command` to its end, and fails the test if it hangs.
 fn finish(command: &mut Command) -> Output {
     let process = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     let id = process.id();
@@ -118,7 +115,7 @@ fn finish(command: &mut Command) -> Output {
     }
 }
 
-/// Whether system calls can be traced here; if not, why.
+/// Checks that system calls can be traced here, or returns the reason why not.
 fn tracing_is_possible() -> Result<(), String> {
     let output = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
     match output {
@@ -155,7 +152,7 @@ fn where_a_store_must_be_none_is_made() {
 
 #[test]
 fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something_never_is() {
-    // What redb and sled leave where they are killed at their first syncs.
+    // These are the files that redb and sled leave if they are killed at their first syncs.
     let conf: &[u8] = b"segment_size: 524288\nuse_compression: false\nversion: 0.34\n";
     let cuts = [
         (EngineName::Redb, "store.redb", vec![0; 1 << 20]),
@@ -171,7 +168,7 @@ fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something
         let mut store = open(engine, &dir, false).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         drop(store);
-        // The vault beside it may be an older one, which knows of no store.
+        // The vault may be an older copy, which does not know that a store exists.
         fs::write(dir.join(file), &left).unwrap();
         for _ in 0..2 {
             match open(engine, &dir, false) {
@@ -190,7 +187,7 @@ fn a_store_that_ended_in_order_is_never_begun_again() {
         let mut store = open(engine, dir.path(), false).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         drop(store);
-        // Neither the count nor an older vault beside it knows of anything in it.
+        // Neither the commit count nor an older vault shows that the store ever had content.
         fs::remove_file(dir.path().join("commits")).unwrap();
         let data = dir.path().join(engine.data_file());
         fs::write(&data, "damaged").unwrap();

@@ -1,5 +1,6 @@
-//! What is asked before anything is lent, ended or removed, at a terminal that `script` of util-linux lends: whoever only presses Enter
-//! has agreed to nothing.
+//! Tests of the confirmations before anything is lent, ended or removed, where Enter alone agrees to nothing.
+//!
+//! They run at a pseudo-terminal from util-linux's `script`.
 
 use std::{
     fs,
@@ -17,7 +18,7 @@ use super::fake::{Answer, Fake, Request, words};
 
 /// Far longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(30);
-/// How each question ends that has two answers.
+/// The end of every yes-or-no question.
 const YES_NO: &str = "[y/N] ";
 
 /// What a person saw and what the node was asked.
@@ -51,7 +52,8 @@ fn acme() -> Answer {
     answer(("GET", "/v1/peers/acme"), r#"{"peer": "acme", "state": "paired"}"#)
 }
 
-/// A line that asks, what the node says before, the order that it asks about with what the node says to that, and what the person must see.
+/// A command that asks for confirmation, the node's answers before it, the request that it guards with its answer, and
+/// what the person must see.
 struct Case<'a> {
     line: &'a str,
     before: Vec<Answer>,
@@ -60,7 +62,7 @@ struct Case<'a> {
     shown: &'a str,
 }
 
-/// A line at a terminal, against a node with these answers; each of `typed` is a question's end and what is typed when it stands there.
+/// Runs a command at a terminal against a scripted node. Each of `typed` is the end of a question, and the reply to it.
 fn talk(answers: &[Answer], line: &str, typed: &[(&str, &str)]) -> Talk {
     let fake = Fake::answering(answers.iter().cloned());
     let plain = fake.command(&words(line), "C.UTF-8");
@@ -189,12 +191,12 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             let talk = talk(&answers, line, typed);
             assert_eq!((talk.status, talk.asked(order)), (5, None), "{line}: {}", talk.screen);
             assert!(talk.screen.contains("Nothing was done."), "{line}: {}", talk.screen);
-            // And it was said what it is about.
+            // The screen showed what the question is about.
             assert!(talk.screen.contains(shown) && !talk.screen.contains("g-2bbbbbbb"), "{line}: {}", talk.screen);
             let is_proven =
                 line.starts_with("remove") || talk.screen.contains("calls itself Acme; nobody has checked this");
             assert!(is_proven, "{line}: {}", talk.screen);
-            // What the peer lends ends with the relationship alone.
+            // What the peer lends us ends only with the relationship.
             assert_eq!(talk.screen.contains("g-4ddddddd"), line == "forget acme", "{line}: {}", talk.screen);
         }
         answers.push(answer(order, done));
@@ -366,7 +368,7 @@ fn words_that_nobody_said_are_the_same_are_different() {
     assert_eq!((talk.status, talk.asked(order)), (5, Some(r#"{"same":false}"#)), "{}", talk.screen);
     assert!(talk.screen.contains("1 abaca  2 abbey"), "{}", talk.screen);
     assert!(talk.screen.contains("you said that the words differ"), "{}", talk.screen);
-    // Nobody can be looked up who is not known yet.
+    // A peer that is not paired yet cannot be looked up.
     assert!(talk.screen.contains("calls itself acme; nobody has checked this"), "{}", talk.screen);
 }
 

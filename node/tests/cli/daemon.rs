@@ -1,4 +1,4 @@
-//! The daemon as a process: how it starts, what it says, how it ends, and what is left when it is killed.
+//! Tests of the daemon process: its start, its output, its shutdown, and what is left after a kill.
 
 use std::{
     fs,
@@ -46,7 +46,7 @@ impl Place {
     }
 
     fn allod(&self) -> Command {
-        // Signals mean what they mean, also where the tests were started by nohup, which the node would heed.
+        // Signals are reset, since the node would keep ignoring those that `nohup` ignores.
         let mut command = Command::new("/usr/bin/env");
         command.args(["--default-signal=HUP,INT,TERM", env!("CARGO_BIN_EXE_allod")]);
         command.env_clear().env("ALLOD_HOME", self.home()).stdin(Stdio::null());
@@ -64,7 +64,7 @@ impl Place {
         Running::start(self.run())
     }
 
-    /// Starts a node that must not.
+    /// Starts a node that must refuse to start.
     fn refused(&self, mut command: Command) -> (Output, Value) {
         let began = Instant::now();
         let output = command.output().unwrap();
@@ -167,13 +167,13 @@ fn the_first_line_says_that_it_is_ready_and_where() {
     assert_eq!(status["process"], node.child.id());
 }
 
-/// Of its threads with a name: how much they give way, and how long they have run, in nanoseconds.
+/// The niceness and the run time in nanoseconds of each thread with this name.
 fn threads(process: u32, name: &str) -> Vec<(i64, u64)> {
     let all = fs::read_dir(format!("/proc/{process}/task")).unwrap().map(|thread| thread.unwrap().path());
     let named = all.filter(|thread| fs::read_to_string(thread.join("comm")).unwrap().trim() == name);
     let seen = named.map(|thread| {
         let stat = fs::read_to_string(thread.join("stat")).unwrap();
-        // The niceness is the nineteenth, and what follows the name begins with the third (proc_pid_stat(5)).
+        // Niceness is field 19, and the fields after the name begin at 3 (proc_pid_stat(5)).
         let (_, rest) = stat.rsplit_once(')').unwrap();
         let niceness = rest.split_whitespace().nth(16).unwrap().parse().unwrap();
         let ran = fs::read_to_string(thread.join("schedstat")).unwrap();
@@ -192,7 +192,7 @@ fn the_network_runs_on_threads_that_give_way_to_the_owners_work() {
     assert!(!front.is_empty() && !background.is_empty());
     let least = background.iter().map(|(niceness, _)| *niceness).min();
     assert!(front.iter().all(|(niceness, _)| Some(*niceness) < least), "{front:?} {background:?}");
-    // They would not run at all if the network were elsewhere: nobody calls.
+    // Nobody dials, so these threads run only if the network uses them.
     let ran = |threads: Vec<(i64, u64)>| threads.iter().map(|(_, ran)| ran).sum::<u64>();
     let (before, began) = (ran(background), Instant::now());
     while ran(threads(process, "background")) == before {
@@ -212,7 +212,7 @@ fn sigterm_and_stop_end_it_cleanly_and_ctrl_c_is_told_apart() {
     }
     let node = place.start();
     assert_eq!(place.call("POST", "/v1/stop", ""), json!({ "stopped": true }));
-    // At once: a start waits for one that is on its way out.
+    // The next start comes at once, and waits for the stopping node.
     let next = place.start();
     assert_eq!(node.ended().0, Some(0));
     drop(next);

@@ -1,7 +1,7 @@
-//! Failures, provoked one by one: exit code, error code and both lines, as text and as JSON.
+//! Tests of each failure's exit code, error code and two lines, as text and as JSON.
 //!
-//! Rows of `Alone` need no node. Rows of `Refused` need one: the scripted one answers with that refusal. Those that a node with nothing
-//! in it refuses too are marked `fresh`, and run against a real node when `ALLOD_FAILURES_HOME` names its home.
+//! `Alone` rows need no node, and `Refused` rows get their refusal from a scripted one. `Fresh` rows are also refused
+//! by an empty node, and run against a real one when `ALLOD_FAILURES_HOME` names its home.
 
 mod rows;
 
@@ -51,7 +51,7 @@ fn fake(row: &Row) -> Fake {
     }
 }
 
-/// What is not as the row says.
+/// Describes how the result differs from the row, if it does.
 fn check(row: &Row, real: Option<&PathBuf>) -> Option<String> {
     [false, true].into_iter().find_map(|json| differ(row, real, json))
 }

@@ -1,6 +1,7 @@
-//! A node that answers from a script, over a Unix socket in a home of its own; and the command run against it.
+//! A fake node that answers from a script over a Unix socket, for running commands against.
 //!
-//! Each answer serves one request of that method and address. What was asked beyond the script is kept, and a test that looks finds it.
+//! Each answer serves one request with its method and address. Requests beyond the script are kept for the test to
+//! check.
 
 use std::{
     collections::VecDeque,
@@ -72,7 +73,7 @@ impl Fake {
         thread::spawn(move || {
             for stream in listener.incoming() {
                 let (told, heard) = (Arc::clone(&told), Arc::clone(&heard));
-                // A client that is cut off is a client's matter.
+                // Errors of a client that disconnects are ignored.
                 thread::spawn(move || stream.map(|stream| serve(&stream, &told, &heard)));
             }
         });

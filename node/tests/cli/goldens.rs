@@ -1,9 +1,13 @@
-//! One file for each case in `node/goldens`: arguments, what the node answers, and what must be seen, in both languages.
+//! Golden tests of the command line, in both languages, with one file per case in `node/goldens`.
 //!
-//! Sections begin with `-- NAME`. `run` holds the arguments; `environment`, `stdin` and `file NAME` prepare; `api METHOD ADDRESS [STATUS]`
-//! is an answer and `sent METHOD ADDRESS` the body that must have been asked with; `stdout`, `stderr` and `status` are what must come
-//! out. `stdout fr` and `stderr fr` stand there where French differs: JSON has none, since it is never translated. `ALLOD_GOLDENS=write`
-//! writes what came out into the files, for a person to read before it is committed.
+//! Sections begin with `-- NAME`:
+//!
+//! - `run` holds the arguments, and `environment`, `stdin` and `file NAME` prepare the run.
+//! - `api METHOD ADDRESS [STATUS]` is the node's answer, and `sent METHOD ADDRESS` the expected request body.
+//! - `stdout`, `stderr` and `status` are the expected results.
+//! - `stdout fr` and `stderr fr` exist where French differs. JSON is never translated.
+//!
+//! `ALLOD_GOLDENS=write` writes the actual results into the files, for a person to review before committing.
 
 use std::{collections::BTreeMap, fs, path::PathBuf};
 

@@ -1,4 +1,4 @@
-//! The program as a process. Most tests run the command line against a node that answers from a script.
+//! Tests of the program as a process, mostly of the command line against a scripted node.
 
 mod asking;
 mod daemon;

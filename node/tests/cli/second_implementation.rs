@@ -1,4 +1,6 @@
-//! The binary against a second implementation that was written from `docs/PROTOCOL.md` alone: it pairs, is granted, reads, and is revoked.
+//! Tests the binary against a second implementation, written from `docs/PROTOCOL.md` alone.
+//!
+//! It pairs, gets a grant, reads, and is revoked.
 
 use std::{path::Path, process::Command};
 

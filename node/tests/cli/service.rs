@@ -1,4 +1,4 @@
-//! `service`, with a systemd that is a script: it starts and stops what the unit says.
+//! Tests of `service`, with a script in place of systemd that starts and stops what the unit names.
 
 use std::{fs, os::unix::fs::PermissionsExt};
 

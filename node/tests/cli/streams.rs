@@ -1,4 +1,4 @@
-//! What a fixed transcript cannot show: lines that come at once, Ctrl-C, a reader that goes away, a disk that is full.
+//! Tests of what a golden file cannot show: unbuffered lines, Ctrl-C, a closed pipe and a full disk.
 
 use std::{
     fs::File,
@@ -59,7 +59,7 @@ fn a_picture_of_an_invitation_is_its_owners_alone() {
         answer("POST", "/v1/invitations", &invitation),
         answer("GET", "/v1/pairings/v-1?seen=open", &json!({ "id": "v-1", "stage": "ended", "error": {} })),
     ]);
-    // One was there before, and open to all.
+    // The file already exists, and is readable by all.
     let old = fake.folder().join("code.png");
     std::fs::write(&old, "old").unwrap();
     std::fs::set_permissions(&old, std::fs::Permissions::from_mode(0o644)).unwrap();

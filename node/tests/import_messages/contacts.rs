@@ -1,10 +1,7 @@
-//! Contacts and JSON as programs really write them: who is who whatever the order, and what nobody may lose or invent.
+//! Tests that realistic contacts and JSON keep their identities in any order, and that no value is lost or invented.
 
 use Type::{Date, Text};
-use allod_formats::{
-    import,
-    import::{Hints, ImportItem, Imported},
-};
+use allod_formats::import::{self, Hints, ImportItem, Imported};
 use allod_protocol::model::{
     path::Kind,
     value::{Type, Value},
@@ -70,7 +67,7 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
     let written_otherwise = identity("N:Olsen;Mira;;;\nTEL:tel:22111111;ext=2\nTEL:112\nEMAIL:mira@x.y");
     assert_eq!(written_otherwise.given, None);
     assert!(uid.likely.iter().all(|likely| written_otherwise.likely.contains(likely)), "{uid:?} {written_otherwise:?}");
-    // The same name is nobody in particular.
+    // The same name alone does not identify a person.
     let (ana, other) = (identity("FN:Ana\nNOTE:a"), identity("FN:Ana\nNOTE:b"));
     assert!(ana.likely.len() == 1 && ana.likely != other.likely, "{ana:?} {other:?}");
 }
@@ -171,7 +168,7 @@ fn an_object_that_holds_the_list_is_no_record() {
             2,
         ),
         (r#"{"id":7,"name":"Chat","messages":[{"id":1,"text":"a"},{"id":2,"text":"b"}]}"#, "message", 2),
-        // These are something themselves.
+        // These objects are records themselves, although they hold lists.
         (r#"{"name":"Ana","phones":[{"type":"home","number":"1"},{"type":"work","number":"2"}]}"#, "contact", 1),
         (r#"{"data":{"name":"Ana","phones":[{"type":"home","number":"1"}]}}"#, "contact", 1),
         (r#"[{"repo":{"id":1},"labels":[{"name":"a"},{"name":"b"}]}]"#, "stamp", 1),

@@ -1,13 +1,10 @@
-//! The importers over files that are damaged, unclear or hostile: what is kept, and what is said about the rest.
+//! Tests of importing damaged, ambiguous and hostile files: what is kept, and how the rest is reported.
 
 use std::{collections::HashSet, fs, path::PathBuf};
 
 use Type::{Bytes, Decimal, Integer, Text};
 use allod_core::failure::Failure;
-use allod_formats::{
-    import,
-    import::{Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason},
-};
+use allod_formats::import::{self, Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason};
 use allod_node::messages::{Lang, Messages};
 use allod_protocol::model::{path::Kind, value::Type};
 use proptest::prelude::*;
@@ -381,7 +378,7 @@ fn samples() -> Vec<Vec<u8>> {
     paths.iter().map(|path| fs::read(path).unwrap()).collect()
 }
 
-/// Whatever the bytes: no panic, the same answer twice, and records that a store takes.
+/// Checks that any bytes cause no panic, give the same result twice, and yield only valid records.
 fn sound(bytes: &[u8], format: Option<Format>) -> Result<(), TestCaseError> {
     ["contact", "transaction"].iter().try_for_each(|word| sound_as(&kind(word), bytes, format))
 }

@@ -1,11 +1,8 @@
-//! Tables that leave something open: no amount is wrong in silence, and a map can say all that is asked.
+//! Tests that ambiguous tables never give a wrong amount silently, and that a map can answer every question.
 
 use std::{fs, path::Path};
 
-use allod_formats::{
-    import,
-    import::{Hints, ImportError, Imported, TableMap, TableMaps, Topic, Understood},
-};
+use allod_formats::import::{self, Hints, ImportError, Imported, TableMap, TableMaps, Topic, Understood};
 
 use crate::{
     kind,

@@ -1,11 +1,8 @@
-//! Tables as people get them: each line is a record or is named, and the next export of the same bank says the same.
+//! Tests that each line of a realistic table is imported or reported, and that a later export gives the same records.
 
 use std::{fs, path::PathBuf};
 
-use allod_formats::{
-    import,
-    import::{Hints, ImportError, ImportItem, Imported, TableMap, Topic},
-};
+use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported, TableMap, Topic};
 use allod_node::messages::Lang;
 use allod_protocol::model::path::Kind;
 

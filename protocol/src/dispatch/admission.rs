@@ -1,4 +1,4 @@
-//! The one way in for a verified entry: it is acted upon now, after an update of this program, or never.
+//! Decides whether a verified entry is applied now, after an update of this program, or never.
 
 use crate::{
     dispatch::kinds,
@@ -6,8 +6,7 @@ use crate::{
     peer::{
         backlog::{Backlog, Deferred},
         entry_handler::Verdict,
-        log,
-        log::Verified,
+        log::{self, Verified},
         relationship::Relationship,
     },
     step::{
@@ -27,7 +26,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> R
     let (kind, sequence) = (entry.wire().kind, entry.sequence());
     let verdict = kinds::hear(tx, peer, &mut entry)?;
     if verdict != Verdict::Applied && peer.state == PeerState::Pending {
-        // Nobody writes more than `Paired` before both confirmed: a stranger fills no disk.
+        // Only `Paired` is allowed before both sides confirm, so that a stranger cannot fill the disk.
         return Err(Misbehaviour::NotAllowed.into());
     }
     let mut backlog = Backlog::of(tx, peer.id)?;
@@ -42,7 +41,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> R
         let payload = entry.payload().map(|payload| payload.as_slice());
         let payload_bytes = payload.map_or(0, |payload| payload.len() as u64);
         let entry = Deferred { sequence, kind, received: tx.wall(), is_unreadable, payload_bytes };
-        // A peer that goes on after so many notices gets no more: it could grow our log for ever.
+        // Once the backlog is full the peer gets no more notices, or it could grow our log without limit.
         let answers = backlog.entries.len() < BACKLOG_MAX;
         let dropped = backlog.push(tx, entry, payload)?;
         if answers {
@@ -82,7 +81,7 @@ fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> Resul
     notify(tx, peer, entry, Notice::Dropped { sequence: entry.sequence, kind: entry.kind })
 }
 
-/// No notice answers a notice, or two nodes could go on for ever.
+/// Sends a notice about an unreadable entry, but never about a notice, or two nodes could loop for ever.
 fn notify(tx: &mut Tx<'_>, peer: &Relationship, about: &Deferred, notice: Notice) -> Result<(), StepError> {
     if about.is_unreadable && about.kind != Notice::KIND && peer.may_be_told() {
         log::append(tx, peer, &notice, None)?;

@@ -1,12 +1,11 @@
-//! The entries by which nodes of different versions get along: the list of what each reads, and notices.
+//! Handlers for notices, and for the list of kinds that a node reads, which let different versions work together.
 
 use crate::{
     dispatch::kinds::Body,
     exchanges::breach,
     model::id::GrantId,
     peer::{
-        capabilities,
-        capabilities::Vocabulary,
+        capabilities::{self, Vocabulary},
         domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
@@ -26,7 +25,8 @@ use crate::{
     },
 };
 
-/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we accept.
+/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we
+/// accept.
 pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), StepError> {
     let (told, first) = (Body::spoken(), first.into());
     let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
@@ -36,7 +36,7 @@ pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) 
     Ok(())
 }
 
-/// Appends our list if the peer was last told another one.
+/// Appends our list if it differs from the one last sent to the peer.
 pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     let (row, told) = (Vocabulary::of(tx, peer.id)?, Body::spoken());
     if row.told != told && peer.may_be_told() {

@@ -1,4 +1,5 @@
-//! The table of all types of cases, and what is done for each of them: deadlines, the restore, and the end of a relationship.
+//! The table of all types of cases, and what is done for each of them: deadlines, the restore, and the end of a
+//! relationship.
 
 use std::{marker::PhantomData, time::Duration};
 
@@ -46,7 +47,7 @@ const AT_ONCE: usize = 64;
 /// One side's store, and its id of a relationship.
 pub type OneSide<'a, 'tx> = (&'a Tx<'tx>, RelationshipId);
 
-/// Acts on the deadlines that have come. Returns the next one.
+/// Acts on the deadlines that have passed. Returns the next one.
 pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, StepError> {
     let time = |key: &Key| Timestamp::from_millis(key.number(1));
     for (key, row) in tx.scan::<Deadline>(&Key::table(Table::Ends), None, AT_ONCE)? {
@@ -68,7 +69,8 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, StepE
     Ok(tx.scan_raw(&Key::table(Table::Ends), None, 1)?.first().map(|(key, _)| time(key)))
 }
 
-/// A pairing that nobody confirmed is erased. If our person did, the peer is called again after 1, 2, 4, … up to 1,024 minutes.
+/// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4, … up to 1,024
+/// minutes.
 fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> Result<(), StoreFault> {
     if !erase_unconfirmed(tx, peer, tx.now)? {
         tx.touch(peer.id);
@@ -78,7 +80,7 @@ fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> Result
     Ok(())
 }
 
-/// States all that is open with a peer.
+/// Lists all open cases with a peer, for the statement after a restore.
 pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> Result<Resumed, StoreFault> {
     let open: Result<Vec<_>, _> = CASES.iter().map(|(_, of)| of.open((tx, peer))).collect();
     Ok(Resumed::of(open?.into_iter().flatten()))
@@ -101,7 +103,7 @@ pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> Result<V
     Ok(ids?.concat())
 }
 
-/// A type of case as a value, so that it can stand in a list.
+/// A type of case as a trait object, so that the types can be listed.
 trait CaseType {
     fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), StepError>;
     fn open(&self, side: OneSide<'_, '_>) -> Result<Vec<Open>, StoreFault>;

@@ -1,4 +1,5 @@
-//! The table of all kinds of entries. A new kind is one line here and an implementation of [`EntryHandler`] in its own module.
+//! The table of all kinds of entries. A new kind is one line here and an implementation of [`EntryHandler`] in its own
+//! module.
 
 use crate::{
     model::{
@@ -7,10 +8,8 @@ use crate::{
         limits::ENTRY_MAX_BYTES,
     },
     peer::{
-        entry_handler,
-        entry_handler::{EntryHandler, Lines, LogLine, Names, Verdict},
-        log,
-        log::Verified,
+        entry_handler::{self, EntryHandler, Lines, LogLine, Names, Verdict},
+        log::{self, Verified},
         relationship::Relationship,
     },
     step::{
@@ -18,8 +17,7 @@ use crate::{
         tx::{StepError, Tx},
     },
     wire::{
-        body,
-        body::WireBody,
+        body::{self, WireBody},
         doubt::Doubt,
         extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
         kind::{Draft, EntryKind},
@@ -33,7 +31,7 @@ macro_rules! kinds {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Body {
             $( $(#[$only])* $name($body), )*
-            /// What this version cannot read: kept as it is.
+            /// A body that this version cannot read, kept as it is.
             Unknown { kind: u16, bytes: Vec<u8> },
         }
 
@@ -143,7 +141,7 @@ impl Body {
         Ok(Self::decode_with_extras(kind, bytes)?.0)
     }
 
-    /// What this program reads.
+    /// The kinds, versions and even extras that this program reads.
     #[must_use]
     pub fn spoken() -> Speaks {
         let spoken = |one: &Known| Spoken {
@@ -173,7 +171,7 @@ impl Body {
     }
 }
 
-/// Hands a verified entry to its kind.
+/// Passes a verified entry to the handler of its kind.
 pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, StepError> {
     known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| (known.hear)(tx, peer, entry))
 }
@@ -183,7 +181,7 @@ pub(crate) fn lines() -> impl Iterator<Item = Lines> {
     KINDS.iter().map(|known| known.lines)
 }
 
-/// An entry of a log, of whatever kind. One that this version cannot read is no damage: it comes as [`Body::Unknown`].
+/// Reads a stored entry of any kind. One that this version cannot read is returned as [`Body::Unknown`].
 pub fn kept_body(
     tx: &Tx<'_>,
     peer: &Relationship,

@@ -1,4 +1,4 @@
-//! Two made-up releases of this program, for tests alone: the first adds a kind and an even extra, the second a case of an enum.
+//! Two fictional releases for tests: the first adds a kind and an even extra, and the second an enum variant.
 
 use serde::{Deserialize, Serialize};
 

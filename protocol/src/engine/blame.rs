@@ -1,4 +1,4 @@
-//! Who gets the answer when a step is refused.
+//! Decides who is answered when a step is refused.
 
 use crate::{
     link::session::Sessions,
@@ -44,7 +44,7 @@ impl Blame {
         }
     }
 
-    /// The other side hears nothing of what it did wrong.
+    /// Refuses the request and closes the link, without telling the peer what it did wrong.
     pub(super) fn misbehaved(self) -> Vec<Effect> {
         match self {
             Self::Request { link, exchange } => vec![Effect::Refuse { exchange }, Effect::Close { link }],

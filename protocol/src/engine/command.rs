@@ -1,4 +1,4 @@
-//! Runs each command as one step. Its answer leaves after the commit.
+//! Runs each command as one step, and replies after the commit.
 
 mod reads;
 mod records;
@@ -15,7 +15,10 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    operations::{import, restore, view, view::check},
+    operations::{
+        import, restore,
+        view::{self, check},
+    },
     peer::{
         case::Case,
         incarnation, log, naming,
@@ -23,10 +26,9 @@ use crate::{
     },
     record,
     sharing::{
-        ask,
-        ask::Ask,
-        delivery, gift, give_back, grant,
-        grant::{Grant, Terms},
+        ask::{self, Ask},
+        delivery, gift, give_back,
+        grant::{self, Grant, Terms},
         grant_history,
         lending::give,
         reading, suspended,
@@ -46,7 +48,7 @@ use crate::{
     wire::body::AskEnd,
 };
 
-/// Whether a full disk refuses this command. A task is judged by what it writes.
+/// Whether this command is refused on a full disk. A task is refused only if it turns out to write.
 fn needs_room(command: &AnyCommand) -> bool {
     matches!(
         command,
@@ -70,7 +72,7 @@ impl Live {
         }
         let output = match command {
             AnyCommand::Task(task) => return self.task(tx, ticket, task),
-            // Only a `Host` has room for assistants, and it takes these commands itself.
+            // Only a `Host` runs assistants, and it handles these commands itself.
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());
             }
@@ -242,7 +244,7 @@ impl Live {
         Ok(())
     }
 
-    /// Runs a task, and answers once the peers that it wrote to have received that, or cannot now.
+    /// Runs a task. The reply waits until each peer that it wrote to has received that, or has proved unreachable.
     fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), StepError> {
         let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
         let output = task.run_boxed(tx)?;
@@ -262,12 +264,12 @@ impl Live {
         Ok(())
     }
 
-    /// The delivery that an answer waits for. It waits only for a connected peer.
+    /// The delivery that a reply waits for. It waits only for a connected peer.
     pub(super) fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
         let because = match relationship.frozen {
             // The peer holds other entries of ours at these sequences, and accepts no replacements.
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
-            // One of two claimants does not hear it, and that may be the real one.
+            // Only one of the two claimants receives it, and the other may be the real one.
             Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => Hindrance::Contested,
             _ => self.absence(relationship.id),
         };
@@ -313,7 +315,8 @@ impl Live {
         let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
             for id in sessions.relationships() {
                 let known = Relationship::load(tx, id)?;
-                // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom we know.
+                // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom
+                // we know.
                 if known.state == PeerState::Paired
                     && addresses.iter().all(|address| known.their_profile.addresses.contains(address))
                 {
@@ -324,7 +327,7 @@ impl Live {
         };
         let (id, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
         let outbound_id = self.outbound_id();
-        self.pairings.on_errand(outbound_id, id);
+        self.pairings.on_outbound(outbound_id, id);
         tx.effect(Effect::Dial { outbound_id, addresses });
         self.next_pairing = Some(tx.now.running);
         self.pairings.watch(tx, id, PairingStage::Open, ticket)

@@ -1,8 +1,8 @@
-//! The owner has the first word: after a start, what a peer lends is read only once that peer was asked for news.
+//! Delays the first read from a lender after a start, until that lender has been asked for updates.
 //!
-//! A grant may have been revoked while this node was off. So the first read of a run waits until the peer has synced, proved unreachable or
-//! timed out. After that, our copy is read as the lease allows. A read that finds the lease expired waits in the same way while the lender is
-//! dialled.
+//! A grant may have been revoked while this node was off. So the first read of a run waits until the peer has synced,
+//! proved unreachable or timed out. After that, our copy is read as the lease allows. A read that finds the lease
+//! expired waits in the same way while the lender is dialled.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -11,14 +11,12 @@ use crate::{
     step::command::{Ticket, Why},
 };
 
-/// How long a read waits for the peer's news.
+/// How long a read waits for the peer to sync.
 const PATIENCE: Duration = Duration::from_secs(2);
-/// Peers that are remembered as heard; beyond that the memory starts over.
+/// The most peers that are remembered as synced. The set is cleared when it is full.
 const HEARD_MAX: usize = 65_536;
-/// Reads that wait at once.
 const WAITING_MAX: usize = 1_024;
 
-/// A read that waits.
 #[derive(Debug)]
 pub(super) struct WaitingRead {
     pub(super) ticket: Ticket,
@@ -29,7 +27,7 @@ pub(super) struct WaitingRead {
     deadline: Duration,
 }
 
-/// Which peers were heard in this run, and which reads wait for one.
+/// The peers that no longer delay reads in this run, and the reads that are waiting.
 #[derive(Debug, Default)]
 pub(super) struct FirstWord {
     heard: BTreeSet<RelationshipId>,
@@ -37,17 +35,14 @@ pub(super) struct FirstWord {
 }
 
 impl FirstWord {
-    /// Whether reads of this peer wait.
     pub(super) fn is_awaited(&self, relationship: RelationshipId) -> bool {
         !self.heard.contains(&relationship) && self.has_room()
     }
 
-    /// Whether one more read can wait.
     pub(super) fn has_room(&self) -> bool {
         self.waiting.len() < WAITING_MAX
     }
 
-    /// A read waits for this peer.
     pub(super) fn wait(
         &mut self,
         ticket: Ticket,
@@ -69,12 +64,11 @@ impl FirstWord {
         self.waiting.extract_if(.., |read| read.relationship == relationship).collect()
     }
 
-    /// Peers whose reads waited long enough.
+    /// The peers whose reads have timed out.
     pub(super) fn late(&self, running: Duration) -> Vec<RelationshipId> {
         self.waiting.iter().filter(|read| read.deadline <= running).map(|read| read.relationship).collect()
     }
 
-    /// When the next read stops waiting.
     pub(super) fn next_at(&self) -> Option<Duration> {
         self.waiting.iter().map(|read| read.deadline).min()
     }

@@ -1,4 +1,4 @@
-//! What tests of hostile peers stand on: our engine over a store in memory, and peers with real keys that say whatever they like.
+//! Test fixtures: our engine on an in-memory store, and peers with real keys that can send anything.
 
 use std::{cell::Cell, collections::BTreeMap, convert::Infallible, time::Duration};
 
@@ -38,7 +38,7 @@ use crate::{
 
 const T0: u64 = 1_795_000_000_000;
 
-/// SHA256(n) for n = 0, 1, …
+/// A deterministic random source that returns SHA-256 of a counter.
 #[derive(Default)]
 pub struct TestRng(u64);
 
@@ -64,7 +64,7 @@ impl TryRng for TestRng {
 
 impl TryCryptoRng for TestRng {}
 
-/// The rows, and how many were read in listings.
+/// An in-memory store, with the number of rows that scans have read.
 #[derive(Default)]
 pub struct Memory(pub BTreeMap<Vec<u8>, Vec<u8>>, pub Cell<usize>);
 
@@ -113,7 +113,7 @@ fn name16(of: &str) -> [u8; 16] {
     *name32(of).first_chunk().unwrap()
 }
 
-/// The rows of one side of a relationship: the one who did not invite is `petname`'s other side.
+/// Creates the rows for one side of a relationship. All keys are derived from the name `peer`, so both sides match.
 fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> RelationshipId {
     let of = |side: Side, what: &str| format!("{side:?} {peer} {what}");
     let other = if side == Side::Inviter { Side::Scanner } else { Side::Inviter };
@@ -149,7 +149,7 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
     relationship.id
 }
 
-/// What our side would not write, since nobody could read it, goes as bytes.
+/// Wraps a body as raw bytes, which bypasses the check that the peer can read it.
 fn whatever(body: &Body) -> Body {
     Body::Unknown { kind: body.kind(), bytes: body.encode() }
 }
@@ -161,13 +161,13 @@ pub struct Ours {
     side: Side,
     rng: TestRng,
     links: u64,
-    /// How much later it is here than when all began.
+    /// The time that has passed here since the test began.
     pub late: Duration,
-    /// What commands of our person came to.
+    /// The outcomes of our user's commands.
     pub replies: Vec<crate::step::command::Outcome>,
-    /// What watchers were told: the event, and of whom.
+    /// The watch events, each with its peer.
     pub happened: Vec<(&'static str, String)>,
-    /// The links that are up, and whether the network was told that their peer is no stranger.
+    /// The open links, and whether each was marked as protected.
     pub lines: BTreeMap<Link, bool>,
     /// How many hints were gossiped.
     pub hints: usize,
@@ -188,7 +188,7 @@ pub struct Peer {
 }
 
 impl Ours {
-    /// A node that has these peers, on this side of each pairing.
+    /// Creates a node with these peers. It takes `side` in each pairing.
     pub fn with(side: Side, peers: &[&str], state: PeerState) -> (Self, Vec<Peer>) {
         let mut rng = TestRng::default();
         let (mut memory, ours) = (Memory::default(), vault(&mut rng));
@@ -215,12 +215,12 @@ impl Ours {
         (ours, made)
     }
 
-    /// What time it is here.
+    /// The current time on our node.
     pub fn now(&self) -> Now {
         Now { wall: now().wall.after(self.late), running: now().running + self.late }
     }
 
-    /// One event. A fault ends the node, as it would a process.
+    /// Handles one event. It panics on a store fault.
     pub fn takes(&mut self, event: Event) -> Step {
         let now = self.now();
         let mut step = self.engine.handle(event, now, &mut self.rng, &self.memory).expect("no peer damages a store");
@@ -247,12 +247,12 @@ impl Ours {
         step
     }
 
-    /// How long it would sleep.
+    /// How long the engine would sleep.
     pub fn sleeps(&self) -> Option<Duration> {
         self.engine.wake_in(self.now())
     }
 
-    /// One step of the work that there is to do.
+    /// Runs one tick, and confirms a replacement of the vault if the tick asks for one.
     pub fn works(&mut self) -> Step {
         let step = self.takes(Event::Tick);
         if step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault)) {
@@ -261,7 +261,7 @@ impl Ours {
         step
     }
 
-    /// Writes into our store while the node is off, and starts it again. Peers have to say hello anew.
+    /// Writes to our store while the node is off, and restarts it. Peers have to send a new hello.
     pub fn begins_again_with(&mut self, write: impl FnOnce(&mut Tx<'_>)) {
         let now = self.now();
         let vault = self.engine.vault_bytes(&mut self.rng);
@@ -275,7 +275,7 @@ impl Ours {
         self.engine = engine;
     }
 
-    /// Puts together the requests that a step sends. Returns their errands.
+    /// Builds the requests that a step sends. Returns their outbound ids.
     pub fn sends(&mut self, step: Step) -> Vec<OutboundId> {
         let now = self.now();
         let mut outbound_ids = Vec::new();
@@ -300,12 +300,12 @@ impl Ours {
         Ok(self.replies.pop().transpose()?.and_then(crate::step::command::downcast).map(|(output, _)| output))
     }
 
-    /// Our node is started again: what was in memory only is gone, and so are the links.
+    /// Restarts our node, which loses its links and its in-memory state.
     pub fn starts_again(&mut self) {
         self.starts_again_as(settings().kind);
     }
 
-    /// The same, as a node of another kind.
+    /// Restarts our node as a node of this kind.
     pub fn starts_again_as(&mut self, kind: NodeKind) {
         let file = self.engine.vault_bytes(&mut self.rng);
         let vault = Vault::read(&file).unwrap().unlock_open().unwrap();
@@ -316,14 +316,14 @@ impl Ours {
         self.lines.clear();
     }
 
-    /// All links break.
+    /// Breaks all links.
     pub fn is_cut_off(&mut self) {
         for link in std::mem::take(&mut self.lines).into_keys() {
             self.takes(Event::LinkDown { link });
         }
     }
 
-    /// Looks into our store.
+    /// Reads our store.
     pub fn sees<T>(&mut self, look: impl FnOnce(&mut Tx<'_>) -> T) -> T {
         let (mut rng, now) = (TestRng::default(), self.now());
         look(&mut Tx::new(&self.memory, self.engine.vault_mut(), &mut rng, now))
@@ -351,7 +351,7 @@ impl Ours {
         answer
     }
 
-    /// An entry of its own that it would not write: one of another version.
+    /// Appends an entry of another version, which our node would not write itself.
     pub fn wrote(&mut self, peer: &Peer, body: &Body) {
         let now = self.now();
         let mut tx = Tx::new(&self.memory, self.engine.vault_mut(), &mut self.rng, now);
@@ -361,9 +361,9 @@ impl Ours {
         self.memory.apply(&batch);
     }
 
-    /// It calls a peer that can be dialled: over which link, and what it says.
+    /// Makes our node dial a peer. Returns the link, the outbound id and the hello.
     pub fn calls(&mut self) -> (Link, OutboundId, SessionRequest) {
-        // However long it waits after a failure.
+        // This is longer than any backoff after a failure.
         self.late += Duration::from_secs(600);
         let dialled = self.takes(Event::Tick).effects.into_iter().find_map(|effect| match effect {
             Effect::Dial { outbound_id, .. } => Some(outbound_id),
@@ -380,7 +380,7 @@ impl Ours {
         (link, outbound_id, SessionRequest::decode(&bytes).unwrap())
     }
 
-    /// The line to a peer breaks.
+    /// Breaks the link to a peer.
     pub fn loses(&mut self, peer: &Peer) {
         self.takes(Event::LinkDown { link: peer.link });
     }
@@ -390,12 +390,12 @@ impl Ours {
         assert!(self.is_welcome(peer), "not welcome");
     }
 
-    /// Whether it is, when it says hello over a new link.
+    /// Lets the peer say hello over a new link, and returns whether it is welcomed.
     pub fn is_welcome(&mut self, peer: &mut Peer) -> bool {
         self.is_welcome_as(peer, &format!("session {}", self.links + 1))
     }
 
-    /// The same, under a session id that is made from this name.
+    /// Like [`Ours::is_welcome`], with a session id derived from this name.
     pub fn is_welcome_as(&mut self, peer: &mut Peer, session: &str) -> bool {
         self.links += 1;
         peer.link = Link(self.links);
@@ -404,12 +404,13 @@ impl Ours {
         self.greeted(peer, session)
     }
 
-    /// The peer says hello over the link that is there: to our network a new connection of the same node is no new link.
+    /// The peer says hello over its existing link, since our network treats a second connection from one node as the
+    /// same link.
     pub fn greeted_again_by(&mut self, peer: &mut Peer) {
         assert!(self.greeted(peer, &format!("session {} again", self.links)), "not welcome");
     }
 
-    /// Whether the peer is welcome over the link that it has.
+    /// Lets the peer say hello over its existing link, and returns whether it is welcomed.
     pub fn greeted(&mut self, peer: &mut Peer, session: &str) -> bool {
         peer.session = SessionId(name16(session));
         let (initiator, hello) = peer.hello(self.side);
@@ -444,7 +445,7 @@ impl Peer {
         }
     }
 
-    /// A step in its own home.
+    /// Runs a step on the peer's own store.
     pub fn step<T>(&mut self, act: impl FnOnce(&mut Tx<'_>, Relationship) -> T) -> T {
         let mut tx = Tx::new(&self.memory, &self.vault, &mut self.rng, now());
         let relationship = Relationship::load(&tx, self.relationship).unwrap();
@@ -484,7 +485,7 @@ impl Peer {
         })
     }
 
-    /// Writes into its log whatever it likes.
+    /// Appends any entry to the peer's log, without checks.
     pub fn writes(&mut self, body: &Body, payload: Option<&[u8]>) -> u64 {
         self.step(|tx, relationship| log::append(tx, &relationship, &whatever(body), payload).unwrap())
     }
@@ -500,7 +501,7 @@ impl Peer {
         })
     }
 
-    /// A message with these entries, and nothing wrong in it.
+    /// A valid message with these entries.
     pub fn message(&mut self, entries: Vec<crate::wire::header::WireEntry>) -> Sync {
         self.step(|tx, relationship| {
             let their = log::theirs(tx, &relationship).unwrap();
@@ -515,7 +516,8 @@ impl Peer {
         })
     }
 
-    /// A message that shows an entry which our key signed and our home does not have, as if the home were an older copy.
+    /// A message that shows an entry which our key signed and our home does not have, as if the home were an older
+    /// copy.
     pub fn knows_more(&mut self, ours: &mut Ours, sequence: u64) -> Sync {
         let message = self.message(Vec::new());
         ours.sees(|tx| {
@@ -527,7 +529,7 @@ impl Peer {
         })
     }
 
-    /// Says it. None if it was met with silence.
+    /// Sends a message to our node. `None` if there is no answer.
     pub fn says(&mut self, ours: &mut Ours, sync: &Sync) -> Option<SessionAnswer> {
         let (counter, keys) = (self.counter, self.keys.as_ref().expect("it said hello"));
         self.counter += 1;
@@ -535,7 +537,7 @@ impl Peer {
         ours.asked(self.link, &SessionRequest::Sealed { session: self.session, counter, sealed })
     }
 
-    /// Takes in and answers the requests that a step sends. Returns the links that they came over.
+    /// Receives and answers the requests that a step sends. Returns the links that they came over.
     pub fn answers(&mut self, ours: &mut Ours, step: Step) -> Vec<Link> {
         let mut links = Vec::new();
         for effect in step.effects {
@@ -556,7 +558,7 @@ impl Peer {
         links
     }
 
-    /// Says entries of its own. None if they were met with silence.
+    /// Sends entries to our node. `None` if there is no sealed answer.
     pub fn tells(&mut self, ours: &mut Ours, entries: Vec<crate::wire::header::WireEntry>) -> Option<Sync> {
         let message = self.message(entries);
         let counter = self.counter;
@@ -569,21 +571,21 @@ impl Peer {
         }
     }
 
-    /// Writes an entry and says it. None if that was met with silence.
+    /// Appends an entry and sends it. `None` if there is no sealed answer.
     pub fn claims(&mut self, ours: &mut Ours, body: &Body, payload: Option<&[u8]>) -> Option<Sync> {
         let sequence = self.writes(body, payload);
         let entries = self.entries(sequence..=sequence);
         self.tells(ours, entries)
     }
 
-    /// Says an entry that it wrote, and takes in what comes back of a change of keys, as an honest peer would.
+    /// Sends an entry that the peer wrote, and handles any key rotation step in the answer as an honest peer would.
     pub fn says_entry(&mut self, ours: &mut Ours, sequence: u64) {
         let entries = self.entries(sequence..=sequence);
         let answer = self.tells(ours, entries).expect("an answer");
         self.hears(answer);
     }
 
-    /// Takes in what came of a change of keys.
+    /// Receives a message's entries, and applies those of a key rotation.
     pub fn hears(&mut self, said: Sync) {
         for entry in said.entries {
             self.step(|tx, mut relationship| {
@@ -596,7 +598,7 @@ impl Peer {
         }
     }
 
-    /// What we call it.
+    /// Our petname for the peer.
     pub fn name(&self) -> &str {
         &self.name
     }

@@ -1,6 +1,7 @@
-//! Looking for a peer's old home after a restore, and ending the pause if it is not found.
+//! Probes for a peer's old home after a restore, and ends the pause if it is not found.
 //!
-//! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses with its old keys every hour.
+//! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses with
+//! its old keys every hour.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -23,12 +24,11 @@ use crate::{
 
 const PROBE_EVERY: Duration = Duration::from_secs(3_600);
 
-/// The probes that are under way, and when the next are due.
 #[derive(Default)]
 pub(super) struct Probes {
-    /// By the errand of the dial, and then by that of the hello.
+    /// Keyed by the outbound id of the dial, and later by that of the hello.
     under_way: BTreeMap<OutboundId, (RelationshipId, KeySet)>,
-    /// In running time; none while no former keys are kept.
+    /// When the next probes are due, on the monotonic clock. `None` while no former keys are kept.
     pub(super) next_at: Option<Duration>,
     /// When the first pause ends.
     pub(super) pause_ends: Option<Timestamp>,
@@ -45,7 +45,6 @@ impl Probes {
 }
 
 impl Live {
-    /// Probes for every peer that is paused, and deletes former keys whose time is over.
     pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let (now, probes) = (tx.now, &mut self.probes);
         let rows = tx.scan::<FormerKeys>(&Key::table(Table::FormerKeys), None, usize::MAX)?;
@@ -84,7 +83,7 @@ impl Live {
         Ok(())
     }
 
-    /// A probe's dial or hello failed, or the hello got this answer.
+    /// Ends a probe. `answer` is the answer to its hello, or `None` if the dial or the hello failed.
     pub(super) fn probe_ended(
         &mut self,
         tx: &mut Tx<'_>,
@@ -107,7 +106,8 @@ impl Live {
         self.lift_if_due(tx, id)
     }
 
-    /// Answers a hello that was made with former keys. It may be a replay, so nothing follows before a message opens in its session.
+    /// Answers a hello that was made with former keys. It may be a replay, so nothing else happens until a message
+    /// decrypts in its session.
     pub(super) fn answer_former_home(
         &mut self,
         tx: &mut Tx<'_>,

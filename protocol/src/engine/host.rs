@@ -1,10 +1,11 @@
-//! The person's engine and the engines of their assistants, driven as one.
+//! Drives the person's engine and the engines of their assistants as one.
 //!
-//! Each assistant has an engine, a vault and a range of the store's keys to itself. The host is the network between it and the person:
-//! messages pass in memory, but are sealed, signed and checked as between any two nodes. An assistant reaches nobody else.
+//! Each assistant has its own engine, vault and range of store keys. The host acts as the network between the assistant
+//! and the person. Messages pass in memory, but are sealed, signed and checked as between any two nodes. An assistant
+//! can reach nobody else.
 //!
-//! All messages that an event causes are exchanged within its step. Both sides' writes then share one commit, so after a crash neither is
-//! ahead of the other, and no answer leaves before the read that it holds is counted on the disk.
+//! All messages that an event causes are exchanged within its step, and both sides' writes share one commit. After a
+//! crash neither side is ahead of the other, and no answer leaves before its read is counted on disk.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -39,7 +40,8 @@ const INSIDE: u64 = 1 << 63;
 /// The tickets of the host's own commands: one whose answer it reads, and one whose answer it drops.
 const AWAITED: Ticket = Ticket(u64::MAX);
 const IGNORED: Ticket = Ticket(u64::MAX - 1);
-/// Ticks that a removed assistant gets to confirm that it dropped its loans. Each loan takes one, between those of other jobs.
+/// Ticks that a removed assistant gets to confirm that it dropped its loans. Each loan takes one, between those of
+/// other jobs.
 const LAST_TICKS: usize = 256;
 
 /// The engines of one home.
@@ -54,7 +56,7 @@ pub struct Host {
 struct Holder {
     engine: Engine,
     space: [u8; 16],
-    /// Its id in the person's engine; none while the two pair.
+    /// Its relationship id in the person's engine. `None` while the two are pairing.
     relationship: Option<RelationshipId>,
     link: Option<Link>,
 }
@@ -79,7 +81,7 @@ struct Turn<'a> {
 }
 
 impl Host {
-    /// Opens all engines. Assistants end if the home was restored or has lost its passphrase.
+    /// Opens all engines. Assistants are removed if the home was restored or no longer has a passphrase.
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -140,7 +142,7 @@ impl Host {
         holders.chain(self.person.wake_in(now)).chain(self.sweeps.then_some(Duration::ZERO)).min()
     }
 
-    /// The person's engine. Every message for the network is one of its own.
+    /// The person's engine, which builds every message for the network.
     pub fn person(&mut self) -> &mut Engine {
         &mut self.person
     }
@@ -207,7 +209,7 @@ impl<'a> Turn<'a> {
         Ok(self.tell(Change::Add(Agent { name, company, relationship, space }))?)
     }
 
-    /// Nobody compares words: the invitation never leaves this step.
+    /// Pairs an assistant with the person. No words are compared, because the invitation never leaves this step.
     fn pair(&mut self, id: AgentId, name: &str) -> Result<RelationshipId, StepError> {
         let (agent, failed) = (Side::Agent(id), || StepError::from(Refusal::PairingFailed {}));
         let confirm = |id| command::Confirm { id, words: WordsAre::TheSame };
@@ -244,7 +246,8 @@ impl<'a> Turn<'a> {
         }
     }
 
-    /// One engine works per tick, because the step in which the person's engine changes a key of its vault must write nothing.
+    /// One engine works per tick, because the step in which the person's engine changes a key of its vault must write
+    /// nothing.
     fn tick(&mut self) -> Result<(), StoreFault> {
         match self.host.holders.keys().copied().find(|id| self.host.is_due(*id, self.now)) {
             Some(id) => self.run(Side::Agent(id), Event::Tick),
@@ -425,7 +428,7 @@ impl<'a> Turn<'a> {
     }
 }
 
-/// Where an assistant says that it listens. No such host can exist (RFC 6761).
+/// The address that an assistant claims to listen on. No such host can exist (RFC 6761).
 fn address(space: [u8; 16]) -> String {
     format!("/dns/{:032x}.invalid/tcp/1", u128::from_be_bytes(space))
 }

@@ -1,4 +1,4 @@
-//! Peers that hold real keys and want to bring us down, or to reach what we have with somebody else.
+//! Tests against peers that hold real keys and try to crash our node or to reach another peer's data.
 
 mod claiming;
 mod colluding;
@@ -10,7 +10,7 @@ use std::time::Duration;
 use allod_crypto::{Domain, seal};
 
 use crate::{
-    dispatch::{kinds, kinds::Body},
+    dispatch::kinds::{self, Body},
     engine::fixtures::{Ours, Peer},
     exchanges::rekey,
     model::{
@@ -73,12 +73,12 @@ pub(super) fn granted(id: GrantId) -> (Body, Vec<u8>) {
     (body, KeysPayload { keys: vec![[1; 32]] }.encode())
 }
 
-/// A cell of the city under a key of these bytes.
+/// A cell of the city, sealed under a key that repeats the byte `key`.
 pub(super) fn cell(peer: &mut Peer, key: u8, epoch: u32, version: u64) -> (CellRef, Vec<u8>) {
     cell_of(peer, id(), (CITY, None), (key, epoch, version))
 }
 
-/// A cell of a grant's first selector, and of this record under a column, under a key of these bytes.
+/// A cell of a grant's first selector, sealed under a key that repeats the byte `key`. A column needs a record.
 fn cell_of(
     peer: &mut Peer,
     grant: GrantId,
@@ -162,7 +162,7 @@ fn asked(ask: AskId, reason: &str) -> Body {
     })
 }
 
-/// The peer lends a selector live, and our person reads a field under it. Returns the nonce of the read.
+/// The peer lends a selector live, and our user reads a field under it. Returns the nonce of the read.
 fn reads_live(ours: &mut Ours, peer: &mut Peer, selector: &str, path: &str) -> [u8; 16] {
     let (Body::Granted(granted), _) = granted(id()) else { panic!("a grant") };
     let selectors = vec![selector.parse().unwrap()];
@@ -173,7 +173,6 @@ fn reads_live(ours: &mut Ours, peer: &mut Peer, selector: &str, path: &str) -> [
     last_read(ours, peer)
 }
 
-/// The nonce of the live read that our last entry asks for.
 fn last_read(ours: &mut Ours, peer: &Peer) -> [u8; 16] {
     let id = peer.ours;
     ours.sees(|tx| {
@@ -205,7 +204,7 @@ fn an_acknowledgement_of_any_number_is_borne() {
             peer.says(&mut ours, &message);
             let id = peer.ours;
             let left = ours.sees(|tx| Relationship::find(tx, id).unwrap().map(|row| row.state));
-            // What nobody confirmed is not kept for good.
+            // An unconfirmed pairing is erased instead of frozen.
             assert_eq!(left, if state == PeerState::Paired { Some(PeerState::Frozen) } else { None });
         }
     }
@@ -254,7 +253,7 @@ fn no_key_is_of_an_epoch_after_the_last() {
     }
 }
 
-/// In a log without gaps it would be the last that anybody reads.
+/// A log has no gaps, so such an entry would block all later ones.
 #[test]
 fn what_nobody_could_read_is_refused_and_never_written() {
     let (_, mut peer) = one(PeerState::Paired);
@@ -276,7 +275,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     let (body, payload) = granted(id());
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
-    // One of a version that wrote more than others read, and one whose kind was not known when it came.
+    // One entry exceeds the limits that readers accept, and the other has an unknown kind.
     ours.wrote(&peer, &asked(AskId::from_bytes([9; 16]), &"x".repeat(TEXT_MAX_BYTES + 1)));
     peer.claims(&mut ours, &Body::Unknown { kind: 4_242, bytes: vec![1] }, None).unwrap();
     let page = Page { limit: 100, after: None };
@@ -320,7 +319,7 @@ fn a_cell_of_an_older_epoch_after_a_newer_one_is_not_kept_without_its_key() {
     assert_eq!(reads(&mut ours, &peer), Ok("version 2".to_owned()));
 }
 
-/// The peer invited, and begins again and again in one session: as an honest one would after thirty days. Returns the entry.
+/// Makes the inviting peer start a key rotation, as if thirty days had passed. Returns the entry's sequence.
 pub(super) fn begins_a_change(peer: &mut Peer) -> u64 {
     peer.step(|tx, mut relationship| {
         relationship.rekeyed_at = Timestamp::from_millis(0);
@@ -329,7 +328,7 @@ pub(super) fn begins_a_change(peer: &mut Peer) -> u64 {
     })
 }
 
-/// How far our log to a peer goes, the generation that we speak, and whether a change is under way.
+/// The next sequence of our log to a peer, our key generation, and whether a rotation is in progress.
 fn change(ours: &mut Ours, id: RelationshipId) -> (u64, u32, bool) {
     ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
@@ -395,11 +394,11 @@ fn changes_of_keys_without_end_leave_two_generations() {
             let routes = tx.scan_raw(&Key::table(Table::Routes), None, usize::MAX).unwrap().len();
             (relationship.speaks, relationship.key_sets.len(), routes)
         });
-        // The first route stays, for a side that is restored.
+        // The first route is kept for restores.
         let first = usize::from(generation > 1);
         assert_eq!((speaks, sets, routes), (generation, 2, 2 + first));
     }
-    // The newest keys are good for the next session.
+    // The newest keys open the next session.
     ours.greeted_by(&mut peer);
 }
 

@@ -42,7 +42,7 @@ impl Live {
     pub(super) fn pairing_work(&mut self, tx: &mut Tx<'_>, id: InvitationId, work: Option<(Link, PairRequest)>) {
         if let Some((link, request)) = work {
             let outbound_id = self.outbound_id();
-            self.pairings.on_errand(outbound_id, id);
+            self.pairings.on_outbound(outbound_id, id);
             let message = Message::Bytes(request.encode());
             tx.effect(Effect::Send { outbound_id, link, channel: Channel::Pair, message });
         }
@@ -53,7 +53,7 @@ impl Live {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
-        if let Some(id) = self.pairings.take_errand(outbound_id) {
+        if let Some(id) = self.pairings.take_outbound(outbound_id) {
             let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
             let profile = self.first_profile(tx);
             let work = self.pairings.answered(tx, id, answer, &profile)?;
@@ -94,7 +94,7 @@ impl Live {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
-        if let Some(id) = self.pairings.take_errand(outbound_id) {
+        if let Some(id) = self.pairings.take_outbound(outbound_id) {
             self.pairings.unanswered(tx, id);
         } else if let Some(hello) = self.sessions.take_hello(outbound_id) {
             self.not_welcome(tx, hello.relationship, hello.link)?;

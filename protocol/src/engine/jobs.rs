@@ -1,4 +1,4 @@
-//! The work of each job, one step at a time.
+//! Runs background jobs, one step at a time.
 
 use super::Live;
 use crate::{
@@ -14,10 +14,10 @@ use crate::{
     wire::body::Purged,
 };
 
-/// Rows that one step of a job touches.
 const ROWS_PER_STEP: usize = 900;
 
-/// Reseals across tables until the step is full, since most tables are empty in one bucket and each step costs a commit.
+/// Reseals across tables until the step is full, since most tables are empty in one bucket and each step costs a
+/// commit.
 fn reseal_rows(
     tx: &mut Tx<'_>,
     bucket: u8,
@@ -45,7 +45,7 @@ fn reseal_rows(
 }
 
 impl Job {
-    /// Does one step's worth.
+    /// Runs one step of the job stored under `key`, and deletes the job when it is done.
     pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), StepError> {
         match self {
             Self::Reread { after } => match Backlog::next(tx, after)? {
@@ -71,7 +71,8 @@ impl Job {
                 }
                 if left > 0 {
                     let relationship = Relationship::load(tx, relationship)?;
-                    // Old bytes hold the keys that went: under the grant's bucket, and in the chain values of the peer's log.
+                    // The store's old bytes still hold the destroyed keys, in the grant's bucket and in the chain
+                    // values of the peer's log.
                     Self::reseal(tx, grant.as_bytes()[0])?;
                     Self::reseal(tx, relationship.id.as_bytes()[0])?;
                     if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
@@ -130,7 +131,6 @@ impl Job {
 }
 
 impl Live {
-    /// One step of the job whose turn it is.
     pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,

@@ -1,7 +1,7 @@
-//! Links: each stays open while something uses it.
+//! Keeps each link open for as long as something uses it.
 //!
-//! The network closes idle links of strangers but never those of authenticated peers, and links are limited. So the engine closes a link when
-//! its last session, hello, pairing or final message ends.
+//! The network closes idle links of strangers but never those of authenticated peers, and links are limited. So the
+//! engine closes a link when its last session, hello, pairing or final message ends.
 
 use std::time::Duration;
 
@@ -27,10 +27,11 @@ use crate::{
     wire::pair::PairRequest,
 };
 
-/// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node, a full node and an attacker on the path
-/// refuse hellos too.
+/// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node, a full node and an
+/// attacker on the path refuse hellos too.
 const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
-/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full week brings about 2,000.
+/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full week brings about
+/// 2,000.
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
@@ -49,7 +50,7 @@ impl Live {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.hello(tx, &relationship, link)?;
             }
-        } else if let Some(id) = self.pairings.take_errand(outbound_id) {
+        } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
             let work = self.pairings.dialled(tx, id, link)?;
             self.pairing_work(tx, id, work);
         }
@@ -57,14 +58,14 @@ impl Live {
     }
 
     pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> Result<(), StoreFault> {
-        // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses those.
+        // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses
+        // those.
         let refused = self.dialler.refusals(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
         self.greet(tx, relationship, &keys, link);
         Ok(())
     }
 
-    /// Sends a hello under these keys, and returns its errand.
     pub(super) fn greet(
         &mut self,
         tx: &mut Tx<'_>,
@@ -81,8 +82,9 @@ impl Live {
         Some(outbound_id)
     }
 
-    /// Whether a hello of this relationship is answered over this link. A company that we dialled could otherwise pass on the hello of another
-    /// company, and learn from the answer that we are that one's customer too. Who a company is, is no secret.
+    /// Whether we answer a hello of this relationship over this link. A company that we dialled could otherwise relay
+    /// another company's hello, and learn from the answer that we are that company's customer too. A company answers
+    /// any hello, since its identity is public.
     pub(super) fn may_greet(&self, link: Link, id: RelationshipId) -> bool {
         self.settings.kind == NodeKind::Vendor
             || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
@@ -110,7 +112,7 @@ impl Live {
             && let Some(relationship) = Relationship::find(tx, id)?
             && (relationship.is_unheard(tx.wall()) || relationship.may_stand_alone(tx)?)
         {
-            // Its person never confirmed, or broke off, and its node forgot us.
+            // The peer's user never confirmed the pairing or cancelled it, and its node forgot us.
             relationship.erase(tx)?;
         }
         self.release_reads_of(tx, id)
@@ -140,7 +142,7 @@ impl Live {
         tx.effect(Effect::Send { outbound_id, link, channel: Channel::Pair, message });
     }
 
-    /// Ends the errand if it declined a pairing, and returns whether it did.
+    /// Ends the outbound request if it declined a pairing, and returns whether it did.
     pub(super) fn take_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
         let link = self.declines.remove(&outbound_id);
         if let Some(link) = link {
@@ -182,7 +184,8 @@ impl Live {
         Ok(())
     }
 
-    /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no longer sees when and where we are online.
+    /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no longer sees when
+    /// and where we are online.
     pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> Result<(), StepError> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
@@ -210,17 +213,16 @@ impl Live {
     }
 }
 
-/// Whether there is any reason to be connected to a peer.
 pub(super) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     if relationship.state != PeerState::Closed {
         return Ok(true);
     }
     let own = log::own(tx, relationship)?;
-    // It has still to hear that this is over, or something remains to be settled.
+    // The peer has not yet acknowledged the end, or some case is still unsettled.
     Ok(own.acknowledged + 1 < own.next || cases::remain(tx, relationship.id)?)
 }
 
-/// Whether a relationship ended and both sides know all of it.
+/// Whether a relationship has ended and nothing remains to be exchanged.
 pub(super) fn is_over(tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
     match Relationship::find(tx, id)? {
         Some(relationship) => Ok(!wants_contact(tx, &relationship)?),

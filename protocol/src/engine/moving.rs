@@ -1,7 +1,8 @@
-//! Finding a peer again that moved: at an invitation's addresses when our person says whose it is, or by its domain's file.
+//! Finds a peer that has moved (docs/PROTOCOL.md §7.4).
 //!
-//! No pairing takes place. We say hello as in any other dial, so the inviter sees one relationship's route and nothing of the others, and
-//! only the peer itself can answer. Nothing is stored unless it does.
+//! The new addresses come from an invitation that our user attributes to the peer, or from the file at its domain. No
+//! pairing takes place. We send a hello as in any other dial, so the inviter sees one relationship's route and nothing
+//! of the others, and only the peer itself can answer. Nothing is stored unless it does.
 
 use std::time::Duration;
 
@@ -24,24 +25,22 @@ use crate::{
     wire::session::SessionAnswer,
 };
 
-/// Searches that are under way at once.
 const SEARCHES_MAX: usize = 8;
-/// A hello that fails sooner than this was refused. A later failure is silence.
+/// A hello that fails sooner than this counts as refused, and a later failure as no answer.
 const REFUSED_WITHIN: Duration = Duration::from_secs(10);
 
-/// A look for a peer at an invitation's addresses.
 pub(super) struct Search {
     ticket: Ticket,
     peer: RelationshipId,
     addresses: Vec<String>,
-    /// The link of our hello and when that left; none during the dial.
+    /// The link of our hello and when it was sent. `None` during the dial.
     greeted: Option<(Link, Duration)>,
-    /// The hello uses the keys of a restore, after the present ones were refused.
+    /// Whether the hello uses the restore keys, because the current ones were refused.
     is_second: bool,
 }
 
 impl Live {
-    /// Dials an invitation's addresses for a peer that we know. Its secret is not used, so it may have expired.
+    /// Dials an invitation's addresses for a known peer. The invitation's secret is not used, so it may have expired.
     pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> Result<(), StepError> {
         let relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
@@ -78,7 +77,7 @@ impl Live {
         Ok(())
     }
 
-    /// A search's dial or hello failed, or the hello got this answer.
+    /// Handles a search's result. `answer` is the answer to its hello, or `None` if the dial or the hello failed.
     pub(super) fn search_ended(
         &mut self,
         tx: &mut Tx<'_>,
@@ -96,7 +95,7 @@ impl Live {
             let mut relationship = Relationship::load(tx, search.peer)?;
             relationship.whereabouts.invited.clone_from(&search.addresses);
             relationship.save(tx);
-            // The answer waits for what the peer has missed, so that it can say whether that arrived.
+            // The reply waits for the entries that the peer missed, so that it can say whether they arrived.
             let own = log::own(tx, &relationship)?;
             let telling = (own.acknowledged + 1 < own.next).then(|| self.telling(&relationship, own.next - 1));
             let answer = command::Moved::output((relationship.petname, search.addresses));
@@ -105,13 +104,12 @@ impl Live {
         }
         let is_refused = self.links.contains(&link) && (answer.is_some() || tx.now.running < at + REFUSED_WITHIN);
         if is_refused && !search.is_second {
-            // A company that moved may have come there from a backup.
+            // A company that moved may have been restored from a backup.
             return self.search_greets(tx, Search { is_second: true, ..search }, link);
         }
         self.give_up(tx, &search, is_refused)
     }
 
-    /// Ends the searches whose hello went over a link that is gone.
     pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
         let cut = self.searches.extract_if(.., |_, search| search.greeted.is_some_and(|(its, _)| its == link));
         cut.collect::<Vec<_>>().iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
@@ -128,7 +126,8 @@ impl Live {
         Ok(())
     }
 
-    /// A dial did not lead to a peer. Its domain's file is read again, and both are repeated sooner while an end of a grant waits.
+    /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file. Both are retried sooner
+    /// while the end of a grant is undelivered.
     pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         let untold = view::untold(tx, &relationship)?;

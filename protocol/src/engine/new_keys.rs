@@ -1,4 +1,4 @@
-//! A change of keys with lines that break in the middle of it, and peers that begin it badly.
+//! Tests of key rotations that are interrupted by broken links or started incorrectly.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +32,6 @@ use crate::{
     },
 };
 
-/// One peer that can be dialled.
 fn one(side: Side) -> (Ours, Peer) {
     let (mut ours, mut peers) = Ours::with(side, &["one"], PeerState::Paired);
     let mut peer = peers.remove(0);
@@ -47,7 +46,7 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
     let (mut ours, mut peer) = one(Side::Scanner);
     let start = begins_a_change(&mut peer);
     peer.says_entry(&mut ours, start);
-    // Our last word on it never arrives, and neither does what we say in a session under the new keys.
+    // Our last step of the rotation never arrives, and neither do our messages under the new keys.
     let finish = peer.entries(start + 1..=start + 1);
     peer.tells(&mut ours, finish).unwrap();
     ours.loses(&peer);
@@ -56,12 +55,12 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
     let welcome = peer.welcomes(&hello);
     ours.takes(Event::Answered { outbound_id, bytes: welcome });
     ours.takes(Event::LinkDown { link });
-    // It has moved, so that we do not find it, and calls by the keys that it knows to be in use.
+    // The peer has moved, so we cannot reach it. It dials us with the keys that it knows to be in use.
     ours.greeted_by(&mut peer);
     assert!(peer.tells(&mut ours, Vec::new()).is_some());
 }
 
-/// Whether a hint under this key, of the side that scanned, makes us call.
+/// Whether a hint from the scanner under this key makes us dial.
 fn is_heard(ours: &mut Ours, key: &SecretKey) -> bool {
     ours.late += HINT_EVERY;
     let wall = ours.now().wall;
@@ -70,7 +69,7 @@ fn is_heard(ours: &mut Ours, key: &SecretKey) -> bool {
     nobody_answers(ours, step.effects)
 }
 
-/// Whether we called somebody.
+/// Fails all dials among these effects, and returns whether there were any.
 fn nobody_answers(ours: &mut Ours, effects: Vec<Effect>) -> bool {
     let mut called = false;
     for effect in effects {
@@ -87,14 +86,14 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     let (mut ours, mut peer) = one(Side::Inviter);
     ours.late = REKEY_EVERY;
     ours.takes(Event::Tick);
-    // In a session that is new it hears all from the beginning.
+    // A new session resends everything from the beginning.
     ours.loses(&peer);
     ours.greeted_by(&mut peer);
     let start = peer.tells(&mut ours, Vec::new()).unwrap();
     peer.hears(start);
     let reply = peer.step(|tx, relationship| log::own(tx, &relationship).unwrap().next - 1);
     let said = peer.entries(reply..=reply);
-    // We have the new keys, and the line breaks before the peer can.
+    // We have the new keys, and the link breaks before the peer gets them.
     let finish = peer.tells(&mut ours, said).unwrap();
     ours.loses(&peer);
     let key = |peer: &mut Peer| peer.step(|_, relationship| relationship.hint_key());
@@ -127,7 +126,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
         let step = ours.takes(Event::Tick);
         nobody_answers(&mut ours, step.effects);
     }
-    // Heard under the new keys, it hints under these.
+    // Once the peer has used the new keys, the old hint key is dropped.
     ours.greeted_by(&mut peer);
     peer.tells(&mut ours, Vec::new()).unwrap();
     let rows = ours.sees(|tx| tx.scan_raw(&Key::table(Table::HintKeys), None, 9).unwrap().len());
@@ -157,7 +156,7 @@ fn each_change_leaves_nothing_of_the_last_ones_keys_and_routes() {
             (held, routes.into_iter().map(|(key, _)| key).collect::<Vec<_>>(), Key::route(set.my_route))
         });
         assert!(held.into_iter().all(|key| keys.insert(key)), "generation {generation} has a key of another");
-        // By the first one a side is found that was restored.
+        // The first route is kept, so that a restored peer can be recognised.
         let first = first.get_or_insert_with(|| routed.clone());
         assert_eq!(BTreeSet::from_iter(routes), BTreeSet::from([first.clone(), routed]), "generation {generation}");
     }

@@ -1,4 +1,4 @@
-//! Where this node listens, and what it tells each peer about that.
+//! Tracks this node's listening addresses and announces them to peers.
 
 use std::time::Duration;
 
@@ -13,10 +13,11 @@ use crate::{
     wire::{body::Profile, hint::MAILBOXES},
 };
 
-/// Relationships that are looked at in one step after a move, so that others wait little.
+/// How many relationships one step examines after a move, so that other work is not held up.
 const PEERS_AT_ONCE: usize = 250;
 
-/// How long our addresses have to stay as they are before peers are told, or called: they come and go one by one.
+/// How long our addresses must be stable before peers are told or dialled. Addresses appear and disappear one at a
+/// time.
 const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
 
 fn is_loopback(address: &str) -> bool {
@@ -45,7 +46,8 @@ impl Live {
         self.dial_who_cannot_find_us(tx, None)
     }
 
-    /// Queues a dial to each offline peer that knows an outdated address of ours, one page per tick. A person dials all peers anyway.
+    /// Queues a dial to each offline peer that knows an outdated address of ours, one page per tick. A person dials all
+    /// peers anyway.
     pub(super) fn dial_who_cannot_find_us(
         &mut self,
         tx: &mut Tx<'_>,
@@ -73,15 +75,15 @@ impl Live {
         Ok(())
     }
 
-    /// Whether we now listen on loopback only, after announcing other addresses. The network is then down, and announcing that would lose the
-    /// peer.
+    /// Whether we now listen on loopback only, after announcing other addresses. The network is then down, and
+    /// announcing that would lose the peer.
     pub(super) fn is_cut_off_from(&self, told: &Profile) -> bool {
         !self.listening.is_empty()
             && self.reachable().iter().all(|address| is_loopback(address))
             && told.addresses.iter().any(|address| !is_loopback(address))
     }
 
-    /// Where others can dial us: what we listen on, without loopback if there is anything else.
+    /// The addresses at which others can dial us. Loopback addresses are included only if there are no others.
     pub(super) fn reachable(&self) -> Vec<String> {
         // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC address.
         let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
@@ -102,7 +104,8 @@ impl Live {
         profile
     }
 
-    /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after confirmation, before any hint.
+    /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after confirmation, before any
+    /// hint.
     pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let mut mailbox = [0];
         tx.rng.fill_bytes(&mut mailbox);

@@ -1,13 +1,10 @@
-//! Sessions under the restore keys: the offer of a new log comes first, and ordinary syncs follow.
+//! Handles sessions under the restore keys, in which the offer of a new log precedes ordinary syncs.
 
 use super::{Live, sync::Heard};
 use crate::{
     exchanges::rekey,
     model::id::RelationshipId,
-    operations::{
-        restore,
-        restore::{Taken, claim},
-    },
+    operations::restore::{self, Taken, claim},
     peer::{incarnation, log, relationship::Relationship},
     step::{
         effect::{Channel, Effect, Message, SessionRef},
@@ -49,7 +46,7 @@ impl Live {
             return Ok(());
         }
         if let Some(theirs) = objection {
-            // The keys of a restore are in every backup, and must not be enough to freeze us.
+            // The restore keys are in every backup, so they must not be enough to freeze the relationship.
             if resuming != (theirs == Objection::Replaced) {
                 claim::objected(tx, &mut relationship, theirs)?;
             }
@@ -81,7 +78,7 @@ impl Live {
             return Err(Misbehaviour::NotAllowed.into());
         }
         if begins && resuming && self.has_quota(tx, id)? {
-            // The disk has no room for the new log's first entry, so the offer is ignored for now.
+            // The disk has no space for the new log's first entry, so the offer is ignored for now.
             if let Some(known) = self.sessions.get_mut(session) {
                 known.left_entries = true;
             }
@@ -101,7 +98,7 @@ impl Live {
         let before = log::own(tx, &relationship)?.log;
         let taken = restore::offered(tx, &mut relationship, &offer)?;
         if taken == Taken::New && !resuming {
-            // A log begins once in a session.
+            // A session can begin only one new log.
             return Err(Misbehaviour::NotAllowed.into());
         }
         if let Some(admitted) = admitted {
@@ -115,7 +112,7 @@ impl Live {
         self.sync(tx, session, sync)?;
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         if taken == Taken::New && !restore::has_begun(tx, &relationship)? {
-            // Nothing can be said before both logs have their first entries.
+            // Nothing else can be exchanged until both logs have their first entries.
             return Err(Misbehaviour::Malformed.into());
         }
         if let Some(until) = relationship.doubts.paused_until.filter(|_| began && claim::is_open(&relationship)) {
@@ -153,14 +150,13 @@ impl Live {
         });
     }
 
-    /// A handshake stopped our dials to a peer, and has not led to a session with it.
+    /// Resumes dialling a peer after a handshake that did not lead to a session.
     pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
         if !self.sessions.is_coming(id) && !self.dialler.is_dialling(id) {
             self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         }
     }
 
-    /// Notes that two nodes claim to be one peer, if this answer shows it.
     pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> Result<(), StepError> {
         if self.sessions.meets_challenge(session, counter)
             && let Some(known) = self.sessions.get_mut(session)

@@ -2,10 +2,10 @@
 
 use super::Live;
 use crate::{
-    exchanges::{rules, rules::Ruled},
+    exchanges::rules::{self, Ruled},
     model::id::{AskId, RelationshipId},
     peer::{case::Case, relationship::Relationship, watch_event},
-    sharing::{ask, ask::Ask},
+    sharing::ask::{self, Ask},
     step::tx::{StepError, Tx},
     wire::body::AskEnd,
 };

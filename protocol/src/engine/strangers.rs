@@ -1,4 +1,4 @@
-//! Strangers who scan a code of ours, or show us one, and want more than to pair.
+//! Tests against strangers who abuse a pairing, as scanner or as inviter.
 
 use std::time::Duration;
 
@@ -33,14 +33,13 @@ use crate::{
     },
 };
 
-/// Somebody at the other end of a pairing: over which link, and what it is called by.
 struct Stranger {
     link: Link,
     rng: TestRng,
     secrets: BundleSecrets,
 }
 
-/// What is to be said last, and what it learnt of us.
+/// A stranger's unsent fifth message, and the id of our log that it has learnt.
 struct Last {
     attempt: Attempt,
     fifth: PairRequest,
@@ -48,7 +47,6 @@ struct Last {
 }
 
 impl Stranger {
-    /// It names its log as it likes.
     fn at(link: Link, log: Option<LogId>) -> Self {
         let mut rng = TestRng::default();
         // Each link draws its own random bytes.
@@ -63,7 +61,7 @@ impl Stranger {
         Self { link, rng, secrets: BundleSecrets::from_bytes(&bytes).unwrap() }
     }
 
-    /// Scans a code of ours and says all but the last message.
+    /// Scans an invitation of ours and sends all but the last message.
     fn scans(mut self, ours: &mut Ours, invitation: &Invitation) -> Last {
         let (state, noise) = Scanner::start(invitation, self.secrets, &mut self.rng).unwrap();
         let Some(PairAnswer::Second { attempt, noise }) = asks(ours, self.link, &PairRequest::First { noise }) else {
@@ -80,7 +78,7 @@ impl Stranger {
     }
 }
 
-/// What a side tells of itself.
+/// The sealed profile that a side sends at the end of a pairing.
 fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
     let profile = Profile { name: "somebody".to_owned(), kind: NodeKind::Person, addresses: Vec::new(), mailbox: 0 };
     let aad = Aad::new(b"pairing-profile").hash(&paired.transcript).u8(role.byte()).finish();
@@ -88,7 +86,7 @@ fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
     seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, rng)
 }
 
-/// What we say on the pairing channel.
+/// The request that a step sends on the pairing channel.
 fn said(step: Step) -> (OutboundId, PairRequest) {
     let sent = step.effects.into_iter().find_map(|effect| match effect {
         Effect::Send { outbound_id, message: Message::Bytes(bytes), .. } => Some((outbound_id, bytes)),
@@ -110,7 +108,7 @@ fn invites(ours: &mut Ours) -> (InvitationId, Invitation) {
     }
 }
 
-/// None if it was met with silence.
+/// Sends a pairing request to our node. `None` if there is no answer.
 fn asks(ours: &mut Ours, link: Link, request: &PairRequest) -> Option<PairAnswer> {
     let bytes = request.encode();
     let step = ours.takes(Event::Request { link, exchange: Exchange(1), channel: Channel::Pair, bytes });
@@ -127,12 +125,11 @@ fn stage(ours: &mut Ours, id: InvitationId) -> PairingStage {
     }
 }
 
-/// How many peers there are, in whatever state.
 fn peers(ours: &mut Ours) -> usize {
     ours.sees(|tx| Relationship::all(tx).unwrap().len())
 }
 
-/// Somebody who knows how a log of ours with another peer is called pairs as a scanner, and calls its own so.
+/// A scanner knows the id of our log with another peer, and uses it for its own log.
 #[test]
 fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_of_it() {
     let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
@@ -149,8 +146,8 @@ fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_
     assert!(matches!(met, Some(PairAnswer::Done { .. })), "a failure would tell that the id is known");
 }
 
-/// Our log's name is told while a pairing is under way. Somebody who heard it so calls a log of his own by it elsewhere, before that pairing
-/// ends.
+/// Our log's id is revealed during a pairing. Before that pairing ends, the stranger uses the id for its own log in
+/// another one.
 #[test]
 fn our_log_begins_although_somebody_took_its_id_meanwhile() {
     let mut ours = nobody();
@@ -181,7 +178,7 @@ fn a_pairing_that_failed_is_not_finished_behind_its_persons_back() {
     }
 }
 
-/// Somebody shows us a code, and calls his log as one that we keep with another.
+/// An inviter gives its log the id of a log that we have from another peer.
 #[test]
 fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
     for is_known in [true, false] {
@@ -253,7 +250,7 @@ fn a_stranger_that_was_turned_away_leaves_nothing_behind() {
     assert_eq!(peers(&mut ours), 1);
     ours.does(command::Confirm { id, words: WordsAre::Different }).unwrap();
     let left = ours.memory.0.keys().filter(|key| !before.contains(key)).map(|key| Table::of(key));
-    // When to look whether it was confirmed: that goes by itself.
+    // Only the deadline for the confirmation is left, and it expires by itself.
     assert_eq!(left.collect::<Vec<_>>(), [Some(Table::Ends)]);
 }
 

@@ -1,4 +1,4 @@
-//! Sync: takes in a peer's acknowledgements, entries and heads, and delivers what is then due.
+//! Processes a peer's acknowledgements, entries and heads, and delivers what is then due (docs/PROTOCOL.md §11).
 
 use super::{Live, links::is_over};
 use crate::{
@@ -9,12 +9,15 @@ use crate::{
         limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
         refusal::Refusal,
     },
-    operations::{restore, restore::claim},
+    operations::restore::{self, claim},
     peer::{
         case::Case,
         concern::{Noted, Quota},
-        domain, log,
-        log::{HeadReceived, Received, receipt, receipt::Claim},
+        domain,
+        log::{
+            self, HeadReceived, Received,
+            receipt::{self, Claim},
+        },
         relationship::{Freeze, PeerRef, Relationship},
         watch_event,
     },
@@ -34,24 +37,25 @@ use crate::{
     },
 };
 
-/// News for waiting commands. They get it at the end of the step, so that a message that is refused halfway tells them nothing.
+/// Events for waiting commands. They are passed on at the end of the step, so a message that is refused halfway has no
+/// effect on them.
 pub(super) enum Heard {
-    /// The peer was heard.
+    /// We are in sync with the peer, so reads that wait for it can proceed.
     Word(RelationshipId),
-    /// The peer has our log up to here.
+    /// The peer has acknowledged our log up to this sequence.
     Arrived { relationship: RelationshipId, through: u64 },
     /// A live read was answered.
     Served { nonce: [u8; 16], answer: Box<Result<FieldView, Refusal>> },
-    /// An ask came that a rule may answer.
+    /// An ask arrived that a rule may answer.
     Asked(RelationshipId, AskId),
-    /// Both sides confirmed.
+    /// Both sides confirmed the pairing.
     Paired(RelationshipId),
     /// Our log to a peer ended, so the awaited entries in it will never be acknowledged.
     Ended(RelationshipId),
 }
 
 impl Live {
-    /// The other side showed that it holds the session's keys.
+    /// Marks a session as authenticated, once the peer has shown that it holds the keys.
     pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StepError> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         if known.proved || known.objection.is_some() {
@@ -59,7 +63,7 @@ impl Live {
         }
         let (id, link, resuming) = (known.relationship, known.link, known.resuming);
         let was_live = self.sessions.is_live(id);
-        // A pairing that nobody confirmed can have been erased since.
+        // An unconfirmed pairing may have been erased in the meantime.
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         let own = log::own(tx, &relationship)?;
         if resuming {
@@ -112,7 +116,6 @@ impl Live {
         Ok(())
     }
 
-    /// Cuts all cells that are due to a connected peer.
     pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         for mut grant in Grant::open_with(tx, relationship.id)? {
             let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
@@ -123,7 +126,7 @@ impl Live {
         Ok(())
     }
 
-    /// How often this session must renew its head: half of the shortest lease that is lent.
+    /// Schedules the renewal of our head at half of the shortest lease that we lend to this peer.
     pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         let Some(session) = self.sessions.of(relationship.id) else { return Ok(()) };
         let grants = Grant::open_with(tx, relationship.id)?;
@@ -136,7 +139,8 @@ impl Live {
         Ok(())
     }
 
-    /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for it.
+    /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for
+    /// it.
     fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), StepError> {
         let is_leased = |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
         let lacks_head = head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
@@ -158,7 +162,7 @@ impl Live {
         let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
             || domain::is_untold(tx, relationship.id)?
             || sets::is_untold(tx, relationship.id)?;
-        // Before the network is up, and while addresses come and go, there is nothing true to tell.
+        // Our addresses are not reliable before the network is up, or while they are changing.
         let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if stale && may && settled {
@@ -172,7 +176,8 @@ impl Live {
         Ok(())
     }
 
-    /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our entries.
+    /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our
+    /// entries.
     pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         let waits = Key::waiting(relationship.id);
         let by_itself = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
@@ -182,14 +187,15 @@ impl Live {
         Ok(())
     }
 
-    /// The answer that goes out after this step carries what was appended in it: no request of our own is needed for that.
+    /// Lets this step's answer carry the entries that were appended in it, so that no request of our own is needed.
     pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StoreFault> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         if known.objection.is_some() {
             return Ok(());
         }
         let id = known.relationship;
-        // Only the answer to a request shows that the other side has what this answer acknowledges: then the two part.
+        // Only an answer to a request of ours shows that the peer got our acknowledgement. After that, the two can
+        // disconnect.
         known.wanted = std::mem::take(&mut known.is_doubtful) || is_over(tx, id)?;
         for other in tx.take_touched() {
             if other != id {
@@ -199,7 +205,6 @@ impl Live {
         Ok(())
     }
 
-    /// Notes whether the disk is nearly full.
     pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> Result<(), StepError> {
         self.is_short_of_room = is_short;
         if is_short {
@@ -211,8 +216,8 @@ impl Live {
         Ok(())
     }
 
-    /// Whether this peer is held to its quota, so that it cannot fill the disk and block our revocations. A pending peer is exempt, since it
-    /// writes one entry at most.
+    /// Whether this peer is held to its quota, so that it cannot fill the disk and block our revocations. A pending
+    /// peer is exempt, since it writes one entry at most.
     pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StepError> {
         if !self.is_short_of_room {
             return Ok(false);
@@ -220,7 +225,8 @@ impl Live {
         Ok(Relationship::find(tx, id)?.is_some_and(|relationship| relationship.state != PeerState::Pending))
     }
 
-    /// One message of the other side: whether its `have` is true, then its entries, then that `have`, then its heads.
+    /// Processes one message: verifies its `have`, applies its entries, then records the `have`, and last takes its
+    /// heads.
     pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionRef, sync: Sync) -> Result<(), StepError> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let id = known.relationship;
@@ -261,7 +267,7 @@ impl Live {
                 }
             }
             if has_quota {
-                // What our answers to the entry take counts too.
+                // The bytes that we write in response count too.
                 noted.quota.used_bytes += tx.written().1.saturating_sub(written) as u64;
             }
         }
@@ -291,7 +297,8 @@ impl Live {
                         self.met_both_copies(tx, &mut relationship)?;
                     }
                 }
-                // It sends what is missing once it hears how far we are. A lower one came late, or from a home that was restored.
+                // A peer that is ahead sends the missing entries once it sees our `have`. A lower head is late, or from
+                // a restored home.
                 HeadReceived::Ahead | HeadReceived::Lower => {}
                 HeadReceived::Fork => self.freeze(tx, &mut relationship, Freeze::Forked)?,
             }
@@ -313,7 +320,8 @@ impl Live {
         Ok(())
     }
 
-    /// The sequences that a message acknowledges, without the false ones. A home that is shown to be an older copy freezes before it answers any entry.
+    /// The sequences that a message acknowledges, without the false ones. If it proves that we are an older copy, the
+    /// relationship is frozen before any entry is answered.
     fn judge_have(
         &mut self,
         tx: &mut Tx<'_>,
@@ -337,7 +345,7 @@ impl Live {
         Ok(claims)
     }
 
-    /// The peer has our log up to here.
+    /// Handles the peer's acknowledgement of our log up to `through`.
     fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<(), StepError> {
         let at = tx.wall();
         let grants = delivery::arrived(tx, relationship, through, at)?;
@@ -369,7 +377,7 @@ impl Live {
         }
         if relationship.frozen.is_none() {
             if why == Freeze::Forked && claim::is_open(relationship) {
-                // The copy whose history we kept can't see the fork, and would believe that we take its changes.
+                // The copy whose history we kept can't see the fork, and would believe that we accept its changes.
                 claim::say(tx, relationship, Doubt::Contested)?;
                 self.sessions.ask_all(relationship.id);
             }
@@ -401,7 +409,8 @@ impl Live {
         Ok(())
     }
 
-    /// The newer of two copies was heard after the older one. The older knows from our `have`, and the newer is told here.
+    /// Handles hearing from the newer of two copies after the older one. The older one learns of it from our `have`,
+    /// and the newer one is told here.
     fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
         relationship.met_older_copy = false;
         relationship.save(tx);
@@ -415,7 +424,7 @@ impl Live {
         Ok(())
     }
 
-    /// Brings what is kept in memory in line with what the step did so far.
+    /// Updates the in-memory state from the notes that the step has left so far.
     pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for note in tx.take_notes() {
             match note {
@@ -433,7 +442,7 @@ impl Live {
         Ok(())
     }
 
-    /// Our person said that the words are the same.
+    /// Records that our user confirmed that the words match.
     pub(super) fn confirm_here(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
         if relationship.confirmed_here {
             return Ok(());

@@ -1,4 +1,4 @@
-//! What a person and a peer see of what the engine does by itself.
+//! Tests of what the engine does automatically, as a user and a peer observe it.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -6,7 +6,7 @@ use allod_crypto::pairing::Invitation;
 
 use super::hostile::{CITY, begins_a_change, cell, cells, granted, lends, sets};
 use crate::{
-    dispatch::{kinds, kinds::Body},
+    dispatch::kinds::{self, Body},
     engine::fixtures::{Ours, Peer},
     model::{
         address::multiaddr,
@@ -40,7 +40,6 @@ fn with_one(side: Side) -> (Ours, Peer) {
     (ours, peers.remove(0))
 }
 
-/// The peer says where it can be dialled.
 fn can_be_dialled(ours: &mut Ours, peer: &mut Peer) {
     let profile = peer.step(|_, relationship| relationship.their_profile);
     let found = Profile { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()], ..profile };
@@ -79,7 +78,7 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     assert_eq!(named(&[&first, &second, &quic]), [quic, first], "one of each kind: either may be blocked");
 }
 
-/// The peer is connected, and was told of us when it paired.
+/// Makes the peer connected, with our profile from the pairing.
 fn was_told(ours: &mut Ours, peer: &mut Peer) {
     let id = peer.ours;
     ours.begins_again_with(|tx| {
@@ -95,7 +94,7 @@ fn told(ours: &mut Ours, id: RelationshipId) -> Profile {
     ours.sees(|tx| Relationship::load(tx, id).unwrap().told_profile.unwrap())
 }
 
-/// The network says where we listen, and has nothing to add. Returns what is done then.
+/// Reports our listening addresses and lets them settle. Returns the resulting effects.
 fn listens(ours: &mut Ours, addresses: Vec<String>) -> Vec<Effect> {
     ours.takes(Event::Listening { addresses });
     ours.late += Duration::from_secs(1);
@@ -180,7 +179,7 @@ fn a_vendor_that_moved_and_stopped_before_a_peer_heard_of_it_calls_the_peer_afte
     ours.calls();
 }
 
-/// Where it calls in the next minutes, if nobody answers.
+/// The addresses that our node dials in the next minutes, if nobody answers.
 fn calls_in_vain(ours: &mut Ours) -> BTreeSet<String> {
     let mut called = BTreeSet::new();
     for _ in 0..400 {
@@ -229,7 +228,7 @@ fn a_person_calls_whom_it_can_however_many_others_it_has_met() {
         relationship.their_profile.addresses = vec!["/ip4/192.0.2.1/tcp/4001".to_owned()];
         relationship.save(tx);
         for number in 0..1_100u128 {
-            // In the store they stand before the one that can be called.
+            // These sort before the dialable peer in the store.
             relationship.id = RelationshipId::from_bytes(number.to_be_bytes());
             relationship.their_profile.addresses.clear();
             relationship.save(tx);

@@ -1,4 +1,6 @@
-//! The one table of timers. Both how long the engine sleeps and what a tick does are read from it, so a timer cannot be missing in either.
+//! The table of the engine's timers.
+//!
+//! It determines both how long the engine sleeps and what a tick does, so a timer cannot be missing from either.
 
 use std::time::Duration;
 
@@ -15,14 +17,14 @@ use crate::{
     },
 };
 
-/// How long it is until a timer is due; none while it is not set.
+/// Returns the time until a timer is due, or `None` if it is not set.
 type Left = fn(&Live, Now) -> Option<Duration>;
 type Work = fn(&mut Live, &mut Tx<'_>) -> Result<(), StepError>;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Runs {
     WhenDue,
-    /// The work finds out for itself what is due. The timer only makes sure of a tick by then.
+    /// The work itself checks what is due. The timer only ensures a tick by then.
     EveryTick,
 }
 
@@ -60,7 +62,6 @@ fn at_once(has_work: bool) -> Option<Duration> {
 }
 
 impl Live {
-    /// How long it is until the first timer is due.
     pub(super) fn next_timer(&self, now: Now) -> Option<Duration> {
         TIMERS.iter().filter_map(|(_, left, _)| left(self, now)).min()
     }

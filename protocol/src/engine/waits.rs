@@ -1,6 +1,7 @@
-//! Answers that wait: for a peer to have an entry, or to answer a live read.
+//! Holds replies until a peer acknowledges an entry or answers a live read.
 //!
-//! The work is durable before any of this; waiting only decides whether the answer says `delivered` or `queued`.
+//! A command's writes are already durable. Waiting for an acknowledgement only decides whether the reply says
+//! `delivered` or `queued`.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -18,14 +19,14 @@ use crate::{
 
 /// How long an answer waits for peers that are connected.
 const TOLD_DEADLINE: Duration = Duration::from_secs(2);
-/// How long a live read waits.
 const READ_DEADLINE: Duration = Duration::from_secs(10);
 
-/// Whom a command concerns, and the entry that tells them; none if nothing could be sent yet.
+/// A peer that a command concerns, and the entry that informs it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Telling {
     pub relationship: RelationshipId,
     pub peer: String,
+    /// The entry's sequence. `None` if nothing could be sent yet.
     pub sequence: Option<u64>,
     /// The reason to report if the entry is not acknowledged in time.
     pub because: Hindrance,
@@ -38,7 +39,8 @@ struct Wait {
     deadline: Duration,
 }
 
-/// The values of our own copies that are handed out together with live ones: their grants and selectors, and why they are read.
+/// The stored copies that are handed out together with live values, as grants and selectors with the reason for the
+/// read.
 pub struct Copies {
     pub counted: Vec<(GrantId, u16)>,
     pub reason: String,
@@ -85,7 +87,7 @@ impl Waits {
         }
     }
 
-    /// A peer has our log up to here.
+    /// Records that a peer has acknowledged our log up to `through`.
     pub fn arrived(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, through: u64) {
         for wait in &mut self.waits {
             for (telling, delivery) in &mut wait.told {
@@ -125,7 +127,7 @@ impl Waits {
         self.waits.extract_if(.., |wait| which(wait)).for_each(|wait| wait.reply(tx));
     }
 
-    /// A command that reads several values, some of them live.
+    /// Registers a command that reads several values, some of them live. Returns its id.
     pub fn start_get(
         &mut self,
         tx: &Tx<'_>,
@@ -152,8 +154,8 @@ impl Waits {
         self.reads.get(nonce).filter(|read| read.relationship == peer).cloned()
     }
 
-    /// Fills in the value of a live read. If that completes its command, returns the peer and the stored copies that were handed out with it,
-    /// which count as used only now.
+    /// Fills in the value of a live read. If that completes its command, returns the peer and the stored copies that
+    /// were handed out with it, which count as used only now.
     pub fn served(&mut self, tx: &mut Tx<'_>, nonce: &[u8; 16], view: FieldView) -> Option<(RelationshipId, Copies)> {
         let read = self.reads.remove(nonce)?;
         let get = self.gets.get_mut(&read.get)?;
@@ -166,7 +168,7 @@ impl Waits {
         Some((read.relationship, get.copies))
     }
 
-    /// A live read was answered without a value.
+    /// Fails the command whose live read was answered without a value.
     pub fn refused(&mut self, tx: &mut Tx<'_>, nonce: &[u8; 16], refusal: Refusal) {
         if let Some(read) = self.reads.remove(nonce) {
             self.fail(tx, &read, refusal);

@@ -1,4 +1,4 @@
-//! A breach: a holder tells each lender which of its loans may have reached somebody else, and the lender keeps that notice.
+//! Breach notices: a holder tells each lender which of its loans may have leaked, and the lender stores the notice.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,16 +23,15 @@ use crate::{
     wire::notice::Notice,
 };
 
-/// Relationships that one step looks at.
 const AT_ONCE: usize = 100;
-/// Notices of one peer that are listed. Older ones stay in the log.
+/// The most notices that are listed for one peer. Older ones stay in the log.
 pub const KEPT_MAX: usize = 16;
 
-/// Tells one page of peers. The output is who was touched, and where the next page begins.
+/// Notifies one page of peers. The output is the petnames of the affected peers, and the cursor of the next page.
 #[derive(Clone, Debug, Default)]
 pub struct Tell {
     pub selectors: Vec<Selector>,
-    /// Loans that ended before this time are not touched.
+    /// Loans that ended before this time are not affected.
     pub since: Option<Timestamp>,
     pub text: String,
     pub dry_run: bool,
@@ -53,7 +52,7 @@ impl Task for Tell {
             names.extend((!touched.is_empty()).then(|| peer.petname.clone()));
             for some in touched.chunks(SELECTORS_MAX).filter(|_| !self.dry_run) {
                 let notice = Notice::Breach { touched: some.to_vec(), since: self.since, text: self.text.clone() };
-                // One peer that reads no notices must not keep the others from being told.
+                // A peer that cannot read notices must not keep the others from being notified.
                 unless_too_old(log::append(tx, peer, &notice, None))?;
             }
         }
@@ -88,7 +87,7 @@ pub struct Breach {
     pub since: Option<Timestamp>,
     pub text: String,
     pub touched: Vec<(GrantId, Selector)>,
-    /// The person has dealt with it.
+    /// Whether the person has dealt with it.
     pub is_done: bool,
 }
 
@@ -98,7 +97,7 @@ fn prefix(peer: RelationshipId) -> Key {
     Key::table(Table::Breaches).and(peer.as_bytes())
 }
 
-/// Keeps a peer's notice, as far as it names loans of ours to that peer. A repeated notice is kept once.
+/// Stores a peer's notice, limited to our loans to that peer. A repeated notice is stored once.
 pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> Result<(), StoreFault> {
     let Notice::Breach { touched: named, since, text } = notice else { return Ok(()) };
     let mut touched = Vec::new();
@@ -127,7 +126,6 @@ fn shown(id: [u8; 16]) -> String {
     hex(&id[..4])
 }
 
-/// When a peer last reported a breach.
 pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> Result<Option<Timestamp>, StoreFault> {
     Ok(tx.scan::<Breach>(&prefix(peer), None, KEPT_MAX)?.iter().map(|(_, breach)| breach.at).max())
 }
@@ -138,7 +136,7 @@ pub struct View {
     pub id: String,
     pub peer: String,
     pub breach: Breach,
-    /// What it touches and is still lent to that peer.
+    /// The affected selectors that are still lent to that peer.
     pub still_lent: Vec<Selector>,
 }
 

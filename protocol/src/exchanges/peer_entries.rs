@@ -1,4 +1,4 @@
-//! The entries that begin, describe and end a relationship.
+//! Handlers for the entries that begin, describe and end a relationship.
 
 use crate::{
     model::time::Timestamp,
@@ -88,7 +88,7 @@ impl EntryHandler for Closed {
     }
 }
 
-/// The other side ended the relationship: what we hold of it goes, and what we lent is taken back.
+/// Handles the peer's end of the relationship: drops what we hold from it, and revokes what we lent to it.
 fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> Result<(), StepError> {
     if relationship.state == PeerState::Pending {
         relationship.erase(tx)?;

@@ -1,4 +1,7 @@
-//! A change of keys: every thirty days both sides draw new secrets, so that a thief who copied a home and then only listens is shut out.
+//! Rotates a relationship's keys every thirty days (docs/PROTOCOL.md §7.1).
+//!
+//! Both sides generate new secrets. This shuts out a thief who copied a home and then only listens, but not one who
+//! uses the signing key.
 //!
 //! ```text
 //! inviter                        scanner
@@ -7,10 +10,11 @@
 //! Finish { secret for it } ->                                   the inviter's log continues in the new chain
 //!                          <-    Done                           the scanner's log continues in the new chain
 //! ```
-//! Only the inviter begins. The scanner replies to one change per thirty days and a few more, and delays the rest, which bounds the work that a
-//! peer can cause. Each step is an entry, so a crash or a long absence only delays it. The old keys stay in use between steps. A hello may name
-//! either generation until the peer has sent a message under the new one, and then the old keys are dropped. This shuts out a thief who listens,
-//! but not one who uses the signing key.
+//!
+//! Only the inviter starts a rotation. The scanner replies to one per thirty days plus a small allowance, and delays
+//! the rest, which bounds the work that a peer can cause. Each step is a log entry, so a crash or a long absence only
+//! delays the rotation. The old keys stay in use between steps. A hello may name either generation until the peer has
+//! sent a message under the new one, and then the old keys are dropped.
 
 use std::time::Duration;
 
@@ -35,10 +39,13 @@ use crate::{
         table::Key,
         tx::{Misbehaviour, Note, StepError, Tx},
     },
-    wire::{body, body::RekeyStep, kind::Draft},
+    wire::{
+        body::{self, RekeyStep},
+        kind::Draft,
+    },
 };
 
-/// How often a session looks whether it is time.
+/// How often a session checks whether a rotation is due.
 pub(crate) const LOOK_EVERY: Duration = Duration::from_secs(3_600);
 
 /// Whether the new keys are in use on our side.
@@ -48,7 +55,6 @@ pub(crate) enum Progress {
     TakenUp,
 }
 
-/// Starts a change of keys if it is ours to start and time for it.
 pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     let due = relationship.side == Side::Inviter
         && relationship.state == PeerState::Paired
@@ -78,7 +84,7 @@ fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: Reke
     Ok(Draft::from(&body).bytes)
 }
 
-/// A step of the other side.
+/// Handles the peer's step of a rotation.
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if it is not the step that comes next.
@@ -129,12 +135,11 @@ pub(crate) fn received(
     }
 }
 
-/// Whether this change comes before its time: more than one in thirty days since the pairing, and those that a leaping clock may begin.
+/// Whether this rotation exceeds the limit: one per thirty days since the pairing, plus an allowance for clock jumps.
 fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
     u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
 }
 
-/// Replies to a change of keys that came too early, if its time has come.
 pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
     let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
@@ -161,7 +166,6 @@ fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> Result<SecretKey, StepE
     Ok(opened.map_err(|_| Misbehaviour::Malformed)?)
 }
 
-/// The scanner answers `Start`.
 fn reply(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -240,13 +244,12 @@ fn done(
     Ok(())
 }
 
-/// The new chain values of both logs.
 struct NewChains {
     mine: StoredKey,
     theirs: StoredKey,
 }
 
-/// The keys of the new generation stand beside the old ones, until a session proved them.
+/// Derives the keys of the new generation. They are kept beside the old ones until a session has confirmed them.
 fn take_up(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -260,7 +263,8 @@ fn take_up(
     let next = RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter, for_scanner, said);
     let keys = next.schedule();
     let role = relationship.side.role();
-    // Both sides speak the generation before this one by now. A session can outlive many changes: what is older goes here too.
+    // Both sides use the previous generation by now. A session can outlive many rotations, so older keys are dropped
+    // here too.
     incarnation::forget_routes(tx, relationship, relationship.speaks)?;
     relationship.key_sets.retain(|set| set.generation >= relationship.speaks);
     relationship.key_sets.push(KeySet { generation, my_route, their_route, psk: StoredKey::keep(&keys.session_psk) });
@@ -274,8 +278,8 @@ fn take_up(
     })
 }
 
-/// Drops older keys once the peer has sealed a message under this generation. Answering a hello is not proof enough: a peer answers two
-/// generations, and may not have switched to the newer one.
+/// Drops older keys once the peer has sealed a message under this generation. Answering a hello is not proof enough: a
+/// peer answers two generations, and may not have switched to the newer one.
 pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> Result<(), StoreFault> {
     if relationship.key_sets.iter().all(|set| set.generation >= generation) {
         return Ok(());
@@ -288,7 +292,7 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
     Ok(())
 }
 
-/// Each follow grant of ours begins its next epoch: fresh random keys, sent in one entry a grant.
+/// Starts the next epoch of each of our following grants, with fresh random keys sent in one entry per grant.
 pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
     for mut grant in Grant::open_with(tx, relationship.id)? {
         let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());
@@ -307,7 +311,7 @@ impl EntryHandler for body::Rekey {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn after_end(&self) -> AfterEnd {
-        // A running change must finish, or later revocations could not be opened. No new one begins.
+        // A rotation in progress must finish, or later revocations could not be decrypted. No new one starts.
         if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { Self::AFTER_END }
     }
 
@@ -317,7 +321,7 @@ impl EntryHandler for body::Rekey {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let progress = received(tx, peer, said.body())?;
-        // The other side may hint under new keys as soon as it has our answer.
+        // The peer may send hints under the new keys as soon as it has our answer.
         tx.note(Note::Rekeyed(peer.id));
         if progress == Progress::TakenUp && peer.state == PeerState::Paired {
             next_epochs(tx, peer)?;
@@ -334,12 +338,12 @@ impl EntryHandler for body::Rekey {
 mod tests {
     use super::*;
     use crate::{
-        dispatch::{kinds, kinds::Body},
+        dispatch::kinds::{self, Body},
         engine::fixtures::Ours,
         model::time::Timestamp,
     };
 
-    /// As section 7.1 of the protocol's page has it, computed from what both sides drew and said.
+    /// Recomputes the keys from both sides' secrets and entries, following docs/PROTOCOL.md §7.1.
     #[test]
     fn the_next_keys_come_of_both_secrets_and_of_all_that_was_said() {
         let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);

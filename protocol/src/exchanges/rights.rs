@@ -1,8 +1,11 @@
-//! Rights requests: a person uses one of their rights towards a company, and the company answers within a calendar month.
+//! Data subject requests from a person to a company (docs/PROTOCOL.md §15.1).
 //!
-//! The company's node signs a receipt by itself, which starts the month. The company may extend it once by two months. An answer or a
-//! withdrawal is final. All of it also counts in a relationship that is closed or frozen, since people often ask after they have left.
-//! The company's node carries out access, portability, erasure and rectification itself: see [`crate::operations::fulfil`].
+//! The company's node signs a receipt automatically, and the company then has a calendar month to answer. It may extend
+//! that once by two months. An answer or a withdrawal is final. Requests also work in a closed or frozen relationship,
+//! since people often ask after they have left.
+//!
+//! The company's node carries out access, portability, erasure and rectification itself, in
+//! [`crate::operations::fulfil`].
 
 mod contents;
 mod entries;
@@ -49,19 +52,19 @@ use crate::{
     wire::{extras::Extras, kind::Draft, statement::Open},
 };
 
-/// Requests of one peer that may be open at once.
+/// The most requests of one peer that may be open at once.
 pub const OPEN_MAX: usize = 32;
-/// How long after a missed deadline the two sides of a closed relationship keep calling each other.
+/// How long after a missed deadline the two sides of a closed relationship keep dialling each other.
 const PATIENCE: Duration = Duration::from_secs(90 * 86_400);
 /// A seller has this many days to refund a purchase (Directive 2011/83, Article 13).
 const REFUND_DAYS: u64 = 14;
-/// In the statement after a restore: the deadline was extended.
+/// Marks a request whose deadline was extended, in the statement after a restore.
 const EXTENDED: (u16, u32) = (0, 1);
-/// The verb that lists requests, for refusals.
+/// The command that lists requests, which refusals mention.
 const VERB: &str = "rights";
 
 id!(
-    /// One rights request.
+    /// The id of a rights request.
     RequestId, "r-");
 
 /// One request's row, on either side.
@@ -69,7 +72,7 @@ id!(
 pub struct Request {
     pub(crate) relationship: RelationshipId,
     pub shown: RequestId,
-    /// Our side asked.
+    /// Whether our side made the request.
     pub is_ours: bool,
     /// What was asked, with the receipt and the extension as far as this side knows them.
     pub body: Requested,
@@ -78,11 +81,11 @@ pub struct Request {
     /// The step that ended it.
     pub end: Option<Answered>,
     alarm: Alarm,
-    /// Where a request of ours first stood in our log.
+    /// The position in our log at which we first sent the request.
     entry: Option<(LogId, u64)>,
     /// The key that the answer's values are sealed to, while the request is open.
     pub(crate) answer_key: Option<AnswerKey>,
-    /// What the company's node did; none if the answer is only words.
+    /// What the company's node did. `None` if the answer is only text.
     pub outcome: Option<Outcome>,
 }
 
@@ -124,7 +127,8 @@ impl Request {
         }
     }
 
-    /// The last second for the answer. Without a receipt the month runs from the asking, so that silence cannot stop the clock.
+    /// The last second for the answer. Without a receipt the month runs from the request, so that a silent company
+    /// gains no time.
     #[must_use]
     pub fn answer_due(&self) -> Timestamp {
         let start = self.body.received.unwrap_or(self.body.asked);
@@ -174,7 +178,7 @@ impl Request {
         Ok(())
     }
 
-    /// Until when a request that has ended stays as proof.
+    /// Until when an ended request is kept as proof. `None` while it is open.
     #[must_use]
     pub fn proof_until(&self) -> Option<Timestamp> {
         // The asker chooses the times of its request and of its withdrawal, but not that of the receipt.
@@ -205,7 +209,7 @@ impl Request {
     }
 }
 
-/// Appends an entry unless the peer does not read it, or we are an older copy of a home, which would fork its log.
+/// Appends an entry, unless the peer cannot read it or we are an older copy of a home, which would fork the log.
 fn offer(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -218,7 +222,8 @@ fn offer(
     unless_too_old(log::append(tx, peer, body, payload))
 }
 
-/// After a restore, repeats the requests for which a company erased or corrected records. One that still knows them ignores that.
+/// After a restore, resends the requests for which a company erased or corrected records. A company that still knows
+/// them ignores the repetition.
 pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
     all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
@@ -267,7 +272,7 @@ impl Case for Request {
             self.alarm = Alarm::StopCalling;
         } else {
             self.alarm = Alarm::None;
-            // One more exchange lets the two part.
+            // One more exchange lets the two sides stop dialling each other.
             tx.touch(peer.id);
         }
         self.save(tx);
@@ -325,8 +330,9 @@ impl Case for Request {
     }
 }
 
-/// The last second of a period of months, counted as Regulation 1182/71 does, in UTC: it ends with the same date or the month's last
-/// day, and a Saturday or Sunday moves it to Monday. Public holidays differ by country, and are not counted.
+/// The last second of a period of months in UTC, counted as in Regulation 1182/71. The period ends on the same date or
+/// the month's last day, and a Saturday or Sunday moves it to Monday. Public holidays differ by country, and are not
+/// counted.
 fn period_end(start: Timestamp, months: u8) -> Timestamp {
     end_of_working_day(start.day_after_months(months))
 }

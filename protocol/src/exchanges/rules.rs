@@ -1,7 +1,9 @@
-//! Rules answer asks without the person: they refuse anybody, or lend a named company again what it was lent by hand.
+//! Standing rules, which answer asks automatically.
 //!
-//! A rule is an own record of the kind `rule`, and names a company by its relationship's id. The record only says whom a rule is for.
-//! What it may lend is worked out anew for each ask, in `again`. An ask that no rule answers waits for the person.
+//! A rule either refuses asks from anybody, or lends a named company what the person already lent it by hand. It is one
+//! of our records, of the kind `rule`, and names a company by its relationship's id. The record only says whom the rule
+//! is for. The module `again` works out what it may lend for each ask. An ask that no rule answers waits for the
+//! person.
 
 mod again;
 mod flags;
@@ -21,8 +23,7 @@ use crate::{
         value::{Scalar, Value},
     },
     peer::relationship::Relationship,
-    record,
-    record::RecordRow,
+    record::{self, RecordRow},
     sharing::{ask::Ask, grant::Terms},
     step::{
         command::{NodeKind, PeerState},
@@ -32,7 +33,7 @@ use crate::{
     },
 };
 
-/// One rule. It applies to an ask that meets each condition that it has.
+/// One rule. It applies to an ask that meets all of its conditions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rule {
     /// Whether it lends or refuses.
@@ -45,7 +46,7 @@ pub struct Rule {
 }
 
 impl Rule {
-    /// All rules with their ids. A record that is no whole rule is left out.
+    /// All rules with their ids. Incomplete records are skipped.
     fn all(tx: &Tx<'_>) -> Result<Vec<(String, Self)>, StepError> {
         let mut rules = Vec::new();
         for row in record::chunk(tx, &Kind::parse("rule").expect("it is a kind"), None, usize::MAX)? {
@@ -90,14 +91,16 @@ fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> Result<Vec<String>, Store
     })
 }
 
-/// A selector's kind, its record or `*`, and its field without a number: a second phone is a phone.
+/// Splits a selector into its kind, its record or `*`, and its field. The field's number is dropped, so a second phone
+/// counts as a phone.
 fn parts(selector: &Selector) -> (&str, &str, &str) {
     let id = if let Selector::Field(path) = selector { path.record.id.as_str() } else { "*" };
     let field = selector.field().as_str();
     (selector.kind().as_str(), id, unnumbered(field).unwrap_or(field))
 }
 
-/// Whether a selector reaches into a kind, a record or another selector. A word such as `phone` or `address` also means the own details.
+/// Whether a selector overlaps `thing`, which is a kind, a record or a selector. A word such as `phone` or `address`
+/// also matches the person's own details.
 fn is_about(thing: &str, selector: &Selector) -> bool {
     let ((kind, id, field), mut wanted) = (parts(selector), thing.split('/'));
     if id == "me" && (thing == field || thing == sort_of(selector)) {
@@ -109,7 +112,8 @@ fn is_about(thing: &str, selector: &Selector) -> bool {
         && (thing, id) != ("contact/*", "me")
 }
 
-/// The rule that answers an ask, with what it lends unless it refuses. A refusal wins.
+/// Finds the rule that answers an ask. Returns its id, and the terms to lend unless it refuses. Refusing rules take
+/// precedence.
 pub(crate) fn decide(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -131,12 +135,13 @@ pub(crate) fn decide(
     Ok(None)
 }
 
-/// That a rule answered an ask. The row outlives the rule, since it tells such a loan from one by hand.
+/// Records that a rule answered an ask. The row outlives the rule, since it distinguishes such a loan from one made by
+/// hand.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Ruled {
     rule: String,
     at: Timestamp,
-    /// The person has looked at the loan and kept it.
+    /// Whether the person has reviewed the loan and kept it.
     is_seen: bool,
 }
 

@@ -1,11 +1,11 @@
-//! Whom to dial, and when to try again.
+//! Decides which peers to dial, and when to retry.
 //!
-//! A peer is dialled at the addresses that it announced, with a backoff that doubles from one second to five minutes and has jitter. Only a
-//! successful sync resets the backoff. A connection does not, since a full node accepts and then closes, and a node with a wrong clock is
-//! refused each time. Repeated brief connections do not reset it either.
+//! A peer is dialled at the addresses that it announced, with a backoff that doubles from one second to five minutes
+//! and has jitter. Only a successful sync resets the backoff. A connection does not, since a full node accepts and then
+//! closes, and a node with a wrong clock is refused each time. Repeated brief connections do not reset it either.
 //!
-//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they take turns in its order: a peer makes room
-//! for the next once it was reached, or two dials have failed.
+//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they take turns in its
+//! order. A peer's turn ends once it was reached, or two dials have failed.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -21,7 +21,7 @@ use crate::{
 
 const FIRST: Duration = Duration::from_secs(1);
 const LONGEST: Duration = Duration::from_secs(300);
-/// The wait between two dials while a peer has to hear of an end, without its jitter.
+/// The wait between dials, without jitter, while the end of a grant or relationship is undelivered.
 const PRESSED: Duration = Duration::from_secs(20);
 /// How many failed dials are followed by that shorter wait.
 const PRESSED_CALLS: u32 = 64;
@@ -35,20 +35,20 @@ const CALLS_A_TURN: u32 = 2;
 const TURN: Duration = Duration::from_secs(10);
 /// A connection that ends sooner is a brief one.
 const BRIEF: Duration = Duration::from_secs(10);
-/// Concurrent dials. The network has room for 16 with two addresses each, and one is kept for pairing.
+/// Concurrent dials. The network allows 16 with two addresses each, and one is kept for pairing.
 const DIALS_MAX: usize = 15;
 
 #[derive(Debug, Default)]
 struct Wanted {
     failures: u32,
-    /// Hellos that it refused, one after the other.
+    /// Consecutive hellos that it refused.
     refusals: u32,
     /// When it refused the first of them.
     refused_since: Option<Duration>,
     problem: Option<(&'static str, Timestamp)>,
     /// When the first sync of this connection succeeded.
     reached: Option<Duration>,
-    /// Brief connections, one after the other.
+    /// Consecutive brief connections.
     brief: u32,
     /// Dials since the last successful sync.
     calls: u32,
@@ -61,7 +61,7 @@ struct Wanted {
 pub struct Dialler {
     wanted: BTreeMap<RelationshipId, Wanted>,
     dials: BTreeMap<OutboundId, RelationshipId>,
-    /// Whether peers make room for others: a vendor's do. A person has few, and keeps them.
+    /// Whether peers are evicted for others, as a vendor's are. A person has few, and keeps them.
     takes_turns: bool,
     /// When to read the next waiting peers from the store; none if all are in memory.
     next_turn: Option<Duration>,
@@ -79,7 +79,7 @@ impl Dialler {
         Self { takes_turns, next_turn: takes_turns.then_some(running), ..Self::default() }
     }
 
-    /// Wants a peer, and tries it now unless that is under way.
+    /// Adds a peer to those to dial. One that was not listed yet is due at once.
     pub fn want(&mut self, peer: RelationshipId, running: Duration) {
         if self.wanted.len() >= CONTACTS_MAX && !self.wanted.contains_key(&peer) {
             self.look_for_more(running);
@@ -92,7 +92,7 @@ impl Dialler {
         self.wanted.entry(peer).or_insert(Wanted { calls, next: Some(running), ..Wanted::default() });
     }
 
-    /// More peers may wait in the store than are kept in memory.
+    /// Schedules a read of the store, where more peers may wait than are in memory.
     pub fn look_for_more(&mut self, running: Duration) {
         if self.takes_turns {
             self.next_turn.get_or_insert(running);
@@ -147,7 +147,7 @@ impl Dialler {
         }
     }
 
-    /// Resets every backoff, because our own network has changed. The best address leads again.
+    /// Resets every backoff and tries the best address first again, because our own network has changed.
     pub fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.wanted.values_mut() {
             contact.calls = 0;
@@ -155,7 +155,7 @@ impl Dialler {
         }
     }
 
-    /// No longer wants a peer.
+    /// Stops dialling a peer.
     pub fn forget(&mut self, peer: RelationshipId) {
         self.wanted.remove(&peer);
     }
@@ -171,7 +171,7 @@ impl Dialler {
         Some(*peer)
     }
 
-    /// A dial is under way.
+    /// Records that a dial has started.
     pub fn dialling(&mut self, outbound_id: OutboundId, peer: RelationshipId) {
         self.dials.insert(outbound_id, peer);
         if let Some(contact) = self.wanted.get_mut(&peer) {
@@ -179,7 +179,8 @@ impl Dialler {
         }
     }
 
-    /// A number that says which address leads. Each does twice in a row, because the second hello uses other keys.
+    /// A counter that selects the first address to try. Each is first twice in a row, because the second hello uses
+    /// other keys.
     #[must_use]
     pub fn turn_of(&self, peer: RelationshipId) -> usize {
         self.wanted.get(&peer).and_then(|contact| usize::try_from(contact.calls / 2).ok()).unwrap_or_default()
@@ -191,7 +192,7 @@ impl Dialler {
         self.wanted.get(&peer).is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
     }
 
-    /// Shortens the wait after a failure, because the peer has to hear of an end. That lasts some forty minutes.
+    /// Shortens the wait after a failure, because an end has to reach the peer. This lasts about forty minutes.
     pub fn press(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.wanted.get_mut(&peer).filter(|contact| contact.failures <= PRESSED_CALLS) {
             // A share of the wait is kept, and with it the jitter.
@@ -245,13 +246,13 @@ impl Dialler {
         since.map_or(Duration::ZERO, |since| running.saturating_sub(since))
     }
 
-    /// Why a peer was not reached last, and when.
+    /// The message id and time of the last failure to reach a peer.
     #[must_use]
     pub fn problem(&self, peer: RelationshipId) -> Option<(&'static str, Timestamp)> {
         self.wanted.get(&peer)?.problem
     }
 
-    /// The peer answered a hello: it is not dialled meanwhile.
+    /// Records that the peer answered a hello, which suspends dialling it.
     pub fn connected(&mut self, peer: RelationshipId) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.next = None;
@@ -271,7 +272,8 @@ impl Dialler {
         }
     }
 
-    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer may be refusing our entries.
+    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer may be refusing our
+    /// entries.
     pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
         if let Some(contact) = self.wanted.get_mut(&peer)
             && contact.next.is_none()
@@ -310,7 +312,7 @@ impl Wanted {
     }
 }
 
-/// Half to all of the interval.
+/// The wait after so many failures, with jitter between half and all of the interval.
 fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
     let whole = FIRST.saturating_mul(1 << failures.min(9)).min(LONGEST);
     let mut random = [0; 2];

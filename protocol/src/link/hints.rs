@@ -1,7 +1,8 @@
 //! Recognises the hints that are meant for us, and limits how often we send one.
 //!
-//! The tags of the last, this and the next hour are kept for every relationship, and nothing else is kept for one that is not connected. They
-//! are computed a page at a time, so that a node with a hundred thousand relationships starts at once.
+//! The tags of the last, this and the next hour are kept for every relationship, and nothing else is kept for one that
+//! is not connected. They are computed a page at a time, so that a node with a hundred thousand relationships starts at
+//! once.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -22,7 +23,7 @@ const PAGE: usize = 250;
 /// Relationships whose latest hint is remembered at once.
 const KEPT: usize = 4_096;
 
-/// The tags under which our peers hint at us.
+/// The tags of the hints that our peers send to us.
 #[derive(Debug, Default)]
 pub struct Hints {
     /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an idle node's memory.
@@ -33,12 +34,12 @@ pub struct Hints {
     cursor: Option<Option<RelationshipId>>,
     sent: BTreeMap<RelationshipId, Duration>,
     followed: BTreeMap<RelationshipId, Duration>,
-    /// The expiry of the newest hint that was taken from each peer: a replay is not newer.
+    /// The expiry of the newest hint accepted from each peer, for detecting replays.
     taken: BTreeMap<RelationshipId, Timestamp>,
 }
 
 impl Hints {
-    /// Computes some more tags, and starts over in a new hour. `true` if there is more to do.
+    /// Computes the next page of tags, and starts over in a new hour. Returns whether there is more to do.
     pub fn refresh(&mut self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let hour = hint::hour(tx.wall());
         if self.hour != Some(hour) {
@@ -66,7 +67,7 @@ impl Hints {
     fn add(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
         let from_inviter = side == Side::Scanner;
         let present = hint::tag(key, hour, from_inviter);
-        // A peer can have us learn the same tags as often as it likes.
+        // A peer can trigger this for the same tags any number of times.
         if self.tags.contains_key(&present) {
             return;
         }
@@ -95,7 +96,7 @@ impl Hints {
         Some(self.peers[usize::try_from(*self.tags.get(&tag)?).ok()?])
     }
 
-    /// Remembers a hint until it expires. Returns whether it is newer than all that were taken from this peer.
+    /// Remembers a hint until it expires. Returns whether it is newer than all earlier ones from this peer.
     fn take_once(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
         if self.taken.len() >= KEPT {
             self.taken.retain(|_, last| hint::is_fresh(*last, now));
@@ -112,7 +113,8 @@ impl Hints {
 
     /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
     pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<(u8, Vec<u8>)>, StoreFault> {
-        // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the same customer.
+        // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the
+        // same customer.
         let is_useless = relationship.told_profile.as_ref().is_some_and(|told| told.addresses.is_empty());
         if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
             return Ok(None);
@@ -232,7 +234,7 @@ mod tests {
         let (mut ours, peers, mut hints) = two();
         let (topic, mailbox) = ours.sees(|tx| {
             let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
-            // Another than we would listen to ourselves.
+            // The peer's mailbox differs from our own.
             let mailbox = (relationship.mailbox + 1) % hint::MAILBOXES;
             relationship.their_profile.mailbox = mailbox;
             let (topic, _) = hints.send(tx, &relationship).unwrap().expect("it is time for one");

@@ -1,10 +1,14 @@
 //! The invariants that every build checks before a step is committed.
 //!
-//! I1 nothing that is lent leaves without a grant valid at that moment · I2 a revocation is never forgotten · I3 a grant serves its audience
-//! only · I4 heads never go back. (I5, that a row reads back as it was written, is what its seal says at every reading.)
+//! - I1: nothing that is lent leaves without a grant valid at that moment.
+//! - I2: a revocation is never forgotten.
+//! - I3: a grant serves only its audience.
+//! - I4: heads never go back.
 //!
-//! The modules that own these rows keep the promises; this one does not trust them. It compares what a step would write with what stands,
-//! costs an opened row or two a step, and panics: the process ends before anything was written, sent or answered.
+//! I5, that a row reads back as it was written, is checked by its seal at every read.
+//!
+//! This module does not trust the modules that own these rows. It compares a step's writes with the stored rows, at the
+//! cost of opening one or two. A violation panics, so the process ends before anything is written, sent or answered.
 
 use crate::{
     model::id::{GrantId, LogId, RelationshipId},
@@ -30,7 +34,7 @@ use crate::{
 /// Checks all writes of a step.
 ///
 /// # Panics
-/// If the step would break a promise.
+/// If the step would break an invariant.
 pub fn hold(tx: &Tx<'_>) -> Result<(), StoreFault> {
     for (key, is_put) in tx.written_keys() {
         match Table::of(key.as_bytes()) {
@@ -69,14 +73,14 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     Ok(())
 }
 
-/// Whether a log ended in this very step, so that another may begin: it is not one that ended before.
+/// Whether a log ended in this very step, which allows another to begin.
 fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> Result<bool, StoreFault> {
     let row = Key::incarnation(RelationshipId::from_bytes(key.sixteen(0)));
     let holds = |row: Option<Incarnation>| row.is_some_and(|row| row.former.iter().any(|former| former.log == log));
     Ok(holds(tx.get(&row)?) && !holds(tx.before(&row)?))
 }
 
-/// A grant's row moves from the open ones to those that ended, and never back.
+/// Checks that a grant's terms never change, and that its end and revocations are never undone.
 fn grant(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     let Some(was) = tx.before::<Grant>(key)? else { return Ok(()) };
     let Some(now) = Grant::find(tx, was.relationship, was.id)? else {
@@ -116,7 +120,7 @@ fn flight(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     Ok(())
 }
 
-/// The grant of ours under which something leaves.
+/// Loads the grant under which a payload is sent, and checks that it is ours and not revoked.
 fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant, StoreFault> {
     let grant = Grant::find(tx, relationship, id)?.expect("I1: something is lent under no grant");
     assert!(grant.direction == Direction::Given, "I1: something is lent under a grant of another");
@@ -127,8 +131,8 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
     Ok(grant)
 }
 
-/// Whether the payload of one of our entries may be sent now. Its grant may have expired since the last step. It cannot have been revoked, since
-/// revoking withdraws payloads in the same step.
+/// Whether the payload of one of our entries may be sent now. Its grant may have expired since the last step. It cannot
+/// have been revoked, since revoking withdraws payloads in the same step.
 ///
 /// # Panics
 /// If something would leave that was taken back, or to another peer.

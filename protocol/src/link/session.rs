@@ -1,7 +1,8 @@
-//! Sessions: one handshake between two relationship's static keys, then sealed messages both ways.
+//! Encrypted sessions with peers: a handshake between static keys, then sealed messages (`docs/PROTOCOL.md` §8).
 //!
-//! Nothing here is stored. A session lives as long as its link; each side has one sync request under way at a time, and answers the other's
-//! whenever they come. What is sent is put together after the commit that it depends on ([`Sessions::message`]).
+//! Nothing here is stored, and a session lives as long as its link. Each side has one sync request in flight at a time,
+//! and answers the other's whenever they come. [`Sessions::message`] builds a message after the commit that it depends
+//! on.
 
 mod handshake;
 
@@ -32,14 +33,15 @@ use crate::{
     },
 };
 
-/// About how many bytes of entries go into one message: the other side's commit stays short.
+/// About how many bytes of entries go into one message, so that the other side's commit stays short.
 const SYNC_BUDGET_BYTES: usize = 384 * 1024;
 
-/// The same for requests before the peer's first message. Its network may still treat us as a stranger and delay large frames, so such a request
-/// stays below 64 KiB in all.
+/// The same for requests before the peer's first message. Its network may still treat us as a stranger and delay large
+/// frames, so such a request stays below 64 KiB in all.
 const FIRST_BUDGET_BYTES: usize = 48 * 1024;
 
-/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn for ever.
+/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn
+/// for ever.
 const PLACE_KEPT: Duration = Duration::from_secs(300);
 
 /// Peers whose newest signed time is kept in memory.
@@ -49,7 +51,7 @@ const HEARD_MAX: usize = 4_096;
 #[derive(Debug)]
 pub struct Session {
     pub relationship: RelationshipId,
-    /// Of the keys that it was made with.
+    /// The generation of the keys that it was made with.
     pub generation: u32,
     pub link: Link,
     keys: SessionKeys,
@@ -59,7 +61,7 @@ pub struct Session {
     pub proved: bool,
     /// A sync request of ours is under way.
     pub under_way: bool,
-    /// There is a reason for a sync request.
+    /// A sync request should be sent.
     pub wanted: bool,
     /// How far the other side has our log.
     pub have: u64,
@@ -67,11 +69,12 @@ pub struct Session {
     sent: u64,
     /// The value of `have` when our newest request was built.
     had: u64,
-    /// The other side said in this session how far it has our log.
+    /// The other side has sent its `have` in this session.
     told: bool,
     /// How often a head must be renewed for the shortest lease that we give here; none if no lease is given.
     pub renew_every: Option<Duration>,
-    /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for one that we can rely on.
+    /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for one that we can rely
+    /// on.
     pub lacks_head: bool,
     /// When we last signed a head here.
     pub renewed: Duration,
@@ -87,13 +90,14 @@ pub struct Session {
     reports: u32,
     /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's session.
     pub objection: Option<Objection>,
-    /// Another node offered to take this one's place. An answer to our request of this counter, or to a later one, shows that there are two.
+    /// Another node offered to replace this one. An answer to our request with this counter or a later one shows that
+    /// both exist.
     challenged: Option<u64>,
-    /// How far we had the peer's log when our newest request was built. The peer itself never answers with less.
+    /// How far we had the peer's log when our newest request was built. The real peer never answers with less.
     pub floor: u64,
     /// A request is to go out here, even if this is not the peer's newest session.
     is_asked: bool,
-    /// It was asked once because entries came over another session.
+    /// It has been probed once, because entries came over another session.
     is_probed: bool,
 }
 
@@ -104,8 +108,8 @@ pub struct Sessions {
     newest: BTreeMap<RelationshipId, SessionRef>,
     hellos: BTreeMap<OutboundId, Hello>,
     requests: BTreeMap<OutboundId, (SessionRef, u64)>,
-    /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that a clock that is
-    /// turned back lengthens no lease by dropping a connection.
+    /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that
+    /// a clock that is turned back lengthens no lease by dropping a connection.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
     /// The sessions that changed since the last [`Self::take_wanted`], which looks only at these.
     stirred: Vec<SessionRef>,
@@ -114,7 +118,8 @@ pub struct Sessions {
 }
 
 impl Sessions {
-    /// The other side holds the session's keys: this is the session to use.
+    /// Marks a session whose other side has proved its keys as the one to use. Returns whether this was the first
+    /// proof.
     pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else { return false };
         self.stirred.push(id);
@@ -133,7 +138,7 @@ impl Sessions {
         first
     }
 
-    /// A session.
+    /// Returns a session, and marks it as changed.
     pub fn get_mut(&mut self, id: SessionRef) -> Option<&mut Session> {
         let session = self.live.get_mut(&id)?;
         self.stirred.push(id);
@@ -159,7 +164,7 @@ impl Sessions {
         self.established(peer).next().is_some()
     }
 
-    /// Asks a connected peer for a sign of life. A session whose node is gone ends when that request fails.
+    /// Checks that a connected peer is alive. If its node is gone, the request fails and the session ends.
     pub fn challenge(&mut self, peer: RelationshipId) {
         let newest = self.of(peer);
         let Some((&id, session)) = self.established(peer).max_by_key(|(id, _)| Some(**id) == newest) else { return };
@@ -169,7 +174,8 @@ impl Sessions {
         self.stirred.push(id);
     }
 
-    /// Asks for a request in each established session of a peer that a filter picks. Two of them may lead to two copies of its home.
+    /// Asks for a request in each established session of a peer that a filter picks. Two of them may lead to two copies
+    /// of its home.
     fn ask(&mut self, peer: RelationshipId, picks: impl Fn(SessionRef, &mut Session) -> bool) {
         let mut asked = Vec::new();
         for (id, session) in self.established(peer) {
@@ -193,14 +199,14 @@ impl Sessions {
         }
     }
 
-    /// The same, once in each session's life.
+    /// Like [`Self::ask_others`], but at most once for each session.
     pub fn probe_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
             self.ask(peer, |other, session| other != id && !std::mem::replace(&mut session.is_probed, true));
         }
     }
 
-    /// Whether the answer to this request is such a sign of life.
+    /// Whether the answer to this request meets a pending [`Self::challenge`].
     pub fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
         self.live.get_mut(&id).is_some_and(|session| session.challenged.take_if(|from| *from <= counter).is_some())
     }
@@ -263,7 +269,7 @@ impl Sessions {
         self.live.values().filter(|session| session.left_entries).map(|session| session.link).collect()
     }
 
-    /// Drops a session. What follows from that is the same whoever drops it: see [`Self::take_ended`].
+    /// Drops a session. [`Self::take_ended`] reports it, so that it is cleaned up in one place.
     pub fn remove(&mut self, id: SessionRef) {
         let Some(Session { relationship, link, renew_every, proved, .. }) = self.live.remove(&id) else { return };
         self.requests.retain(|_, (request, _)| *request != id);
@@ -278,7 +284,7 @@ impl Sessions {
                 self.newest.insert(relationship, other);
             }
         }
-        // What was on its way in this session may be lost. A request in the one that remains shows what has to be resent.
+        // Messages in flight in this session may be lost. A request in the remaining one shows what has to be resent.
         if proved && let Some(remaining) = self.of(relationship).and_then(|id| self.get_mut(id)) {
             remaining.wanted = true;
         }
@@ -293,12 +299,12 @@ impl Sessions {
         !ids.is_empty()
     }
 
-    /// The sessions that ended since this was last asked. Each of their links may carry nothing more.
+    /// Takes the sessions that ended since the last call. Their links may now be unused.
     pub fn take_ended(&mut self) -> Vec<EndedSession> {
         std::mem::take(&mut self.ended)
     }
 
-    /// A link is gone, and all sessions over it. Returns the peers that had not answered our hello.
+    /// Drops all sessions and hellos of a closed link. Returns the peers that had not answered our hello.
     pub fn link_down(&mut self, link: Link) -> Vec<RelationshipId> {
         let hellos = self.hellos.values().filter(|hello| hello.link == link).map(|hello| hello.relationship);
         let mut unreached: Vec<RelationshipId> = hellos.collect();
@@ -308,8 +314,9 @@ impl Sessions {
         unreached
     }
 
-    /// Whether a link carries a session or a hello of any relationship, but for this one. When that one gives up, a session that nobody
-    /// proved does not count: a replayed hello would keep the link open, and the peer would never learn that its session is gone.
+    /// Whether a link carries a session or a hello of any relationship except `but`. If `but` is given, unproved
+    /// sessions do not count. Otherwise a replayed hello would keep the link open, and the peer would never learn that
+    /// its session is gone.
     #[must_use]
     pub fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
         let counts = |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
@@ -318,8 +325,8 @@ impl Sessions {
         all.any(|(its, relationship)| its == link && Some(relationship) != but)
     }
 
-    /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count before its first message, since a replay must
-    /// not stop us from dialling.
+    /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count before its first
+    /// message, since a replay must not stop us from dialling.
     #[must_use]
     pub fn is_coming(&self, relationship: RelationshipId) -> bool {
         self.is_live(relationship) || self.is_greeting(relationship)
@@ -350,7 +357,7 @@ impl Sessions {
         wanted
     }
 
-    /// Takes out the session and counter of an errand, if it was a sync request.
+    /// Removes a pending sync request, and returns its session and counter.
     pub fn take_request(&mut self, outbound_id: OutboundId) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&outbound_id)?;
         if let Some(session) = self.live.get_mut(&id) {
@@ -360,14 +367,14 @@ impl Sessions {
         Some((id, counter))
     }
 
-    /// Whose session this link carries. Nobody's, as long as none on it was proved.
+    /// The relationship of a proved session on this link, if there is one.
     #[must_use]
     pub fn at_link(&self, link: Link) -> Option<RelationshipId> {
         let proved = |session: &&Session| session.link == link && session.proved;
         self.live.values().find(proved).map(|session| session.relationship)
     }
 
-    /// The link over which this errand's request went.
+    /// The link over which this request was sent.
     #[must_use]
     pub fn link_of(&self, outbound_id: OutboundId) -> Option<Link> {
         let (id, _) = self.requests.get(&outbound_id)?;
@@ -415,7 +422,7 @@ impl Sessions {
         self.newest.insert(relationship, id);
     }
 
-    /// Puts a message together from what is durable: heads, how far we have theirs, and what they lack.
+    /// Builds a message from committed state: our head, how far we have the peer's log, and the entries that it lacks.
     pub fn message(
         &mut self,
         tx: &mut Tx<'_>,
@@ -500,11 +507,11 @@ impl Sessions {
         Ok(Some(message))
     }
 
-    /// Records how far the peer has our log. Returns whether to send more. Entries that it received but did not take are resent only after it
-    /// has made progress.
+    /// Records how far the peer has our log. Returns whether to send more. Entries that it received but did not accept
+    /// are resent only after it has made progress.
     pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else { return false };
-        // More than we wrote is a lie, or our home is old; it may be any number.
+        // The peer may name any number, if it lies or our home is an older copy.
         let have = have.min(next.saturating_sub(1));
         let progress = have > session.have || !session.told;
         if !session.told {
@@ -517,20 +524,20 @@ impl Sessions {
         session.have = session.have.max(have);
         more |= progress && session.have + 1 < next;
         if !session.under_way && session.sent > session.have {
-            // The peer did not take what we sent. If it advanced meanwhile, the entries arrived out of order.
+            // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived out of order.
             more |= session.have > session.had;
             session.sent = session.have;
         }
         more
     }
 
-    /// The time of the head that we rely on. It goes back when a longer log comes from a clock that was corrected.
+    /// Records the time of the head that we rely on. It goes back when a longer log comes from a corrected clock.
     pub fn heard(&mut self, relationship: RelationshipId, at: Timestamp, running: Duration) {
         if self.heard.get(&relationship).is_some_and(|(known, _)| at == *known) {
             return;
         }
         if self.heard.len() >= HEARD_MAX && !self.heard.contains_key(&relationship) {
-            // The one that was heard longest ago goes: its stored head still stands.
+            // The least recently heard peer is evicted. Its stored head still applies.
             if let Some(oldest) = self.heard.iter().min_by_key(|(_, (_, came))| *came).map(|(id, _)| *id) {
                 self.heard.remove(&oldest);
             }
@@ -544,7 +551,7 @@ impl Sessions {
         self.heard.get(&relationship).map(|(at, came)| at.after(running.saturating_sub(*came)))
     }
 
-    /// Sessions whose heads are to be renewed by now become wanted. Returns when the next is due.
+    /// Requests a sync in each session whose head is due for renewal. Returns when the next is due.
     pub fn renew(&mut self, running: Duration) -> Option<Duration> {
         let mut next: Option<Duration> = None;
         for id in self.newest.values() {
@@ -563,10 +570,10 @@ impl Sessions {
     }
 }
 
-/// What a session leaves when it ends.
+/// A session that has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EndedSession {
-    /// It went over this link.
+    /// The link that carried it.
     pub link: Link,
     /// The peer, if this was its last session.
     pub gone: Option<RelationshipId>,

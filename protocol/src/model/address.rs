@@ -1,4 +1,4 @@
-//! Addresses as an invitation holds them, and as the network dials them.
+//! Conversion between the addresses in an invitation and the multiaddrs that the network dials.
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 

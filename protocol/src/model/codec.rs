@@ -1,9 +1,13 @@
-//! The one place where bytes become values and values bytes.
+//! Canonical binary encoding of messages, entries and rows (`docs/PROTOCOL.md` §2).
 //!
-//! bincode 2.0.1 with its standard configuration, and four rules on top, each for a hazard that was measured: the input is capped before
-//! decoding (length bombs), trailing bytes are refused, what was decoded is encoded again and must come out the same (over-long integers
-//! otherwise pass), and each message begins with a `u16` version. Wire types hold no maps, floats, `usize` or recursion.
-//! Stored rows skip the comparison: see `decode_row`.
+//! It is bincode 2.0.1 in its standard configuration, with four more rules, each against a measured hazard:
+//!
+//! - The input is capped before decoding, against length bombs.
+//! - Trailing bytes are refused.
+//! - A decoded value must encode to the same bytes, or over-long integers would pass. `decode_row` skips this.
+//! - Each message begins with a `u16` version.
+//!
+//! Wire types hold no maps, floats, `usize` or recursion.
 
 use std::{borrow::BorrowMut, fmt};
 
@@ -19,10 +23,10 @@ use serde::{
 
 use crate::model::limits::MESSAGE_MAX_BYTES;
 
-/// Why bytes are not what they should be.
+/// Why decoding failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
-    /// Longer than anything of this type may be.
+    /// The input is longer than this type's limit.
     #[error("too large")]
     TooLarge,
     /// Written by a newer version.
@@ -39,7 +43,7 @@ pub enum DecodeError {
 const CONFIG: Configuration<LittleEndian, Varint, Limit<{ MESSAGE_MAX_BYTES }>> =
     bincode::config::standard().with_limit::<{ MESSAGE_MAX_BYTES }>();
 
-/// A type that stands in a message, an entry or a row: its version is the first two bytes.
+/// A type that is encoded in a message, an entry or a row. The first two bytes are its version, little-endian.
 pub trait Coded: Serialize + DeserializeOwned {
     /// The version that this program writes, and the newest that it reads.
     const VERSION: u16 = 1;
@@ -48,21 +52,21 @@ pub trait Coded: Serialize + DeserializeOwned {
 
     /// The canonical bytes.
     fn encode(&self) -> Vec<u8> {
-        // Filled to exactly this size: a buffer that grew would leave plaintext behind in the one it outgrew.
+        // The capacity is exact, because a reallocation would leave plaintext behind in the old buffer.
         let mut bytes = Vec::with_capacity(self.encoded_bytes());
         bytes.extend_from_slice(&Self::VERSION.to_le_bytes());
         write(self, &mut Appending(&mut bytes));
         bytes
     }
 
-    /// How many bytes [`Coded::encode`] yields, without yielding them.
+    /// The length of [`Coded::encode`]'s output, computed without allocating.
     fn encoded_bytes(&self) -> usize {
         let mut counted = SizeWriter::default();
         write(self, &mut counted);
         size_of::<u16>() + counted.bytes_written
     }
 
-    /// Reads canonical bytes.
+    /// Decodes canonical bytes, and refuses any other encoding of the same value.
     fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         if bytes.len() > Self::MAX_BYTES {
             return Err(DecodeError::TooLarge);
@@ -87,7 +91,7 @@ pub trait Coded: Serialize + DeserializeOwned {
 /// Reads one canonical value without a version from the front of `bytes`, and leaves the rest there.
 pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, DecodeError> {
     let (value, read) = bincode::serde::decode_from_slice(bytes, CONFIG).map_err(|error| match error {
-        // serde reports an unknown case only as this text. The vectors of unreadable bodies hold it to that.
+        // serde reports an unknown variant only through this text. The vectors of unreadable bodies test that.
         bincode::error::DecodeError::OtherString(text)
             if text.starts_with("invalid value: integer") && text.contains("expected variant index") =>
         {
@@ -105,11 +109,12 @@ pub(crate) fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
     write(value, &mut Appending(bytes));
 }
 
-/// Reads a stored row. A row grows at its end, and fields that an older program did not write read as zero: none, false or empty.
+/// Reads a stored row. A row grows at its end, and fields that an older program did not write read as zero: none, false
+/// or empty.
 ///
 /// Its seal shows that we encoded it ourselves, so it is not encoded again for comparison.
 pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
-    /// More fields than any row has gained.
+    /// Enough zeros for more fields than any row has gained.
     const ZEROS: [u8; 64] = [0; 64];
     let fields = plain.strip_prefix(&T::VERSION.to_le_bytes()).ok_or(DecodeError::Malformed)?;
     let (row, read) = bincode::serde::decode_from_slice(fields, CONFIG)
@@ -120,7 +125,8 @@ pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
     if read < fields.len() { Err(DecodeError::Malformed) } else { Ok(row) }
 }
 
-/// Reads a byte array in a loop. serde's own visitor makes a call for each byte, and the busiest rows are mostly keys, ids and hashes.
+/// Reads a byte array in a loop. serde's own visitor makes a call for each byte, and the busiest rows are mostly keys,
+/// ids and hashes.
 pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, const N: usize>(
     from: D,
 ) -> Result<A, D::Error> {

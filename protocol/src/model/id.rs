@@ -1,4 +1,4 @@
-//! Ids: sixteen random bytes each, and a type each, so that a grant id cannot stand where a log id belongs.
+//! Typed 16-byte ids, so that a grant id cannot be passed where a log id belongs.
 //!
 //! An id is written as a prefix such as `g-` and 26 letters of lower-case Crockford Base32. Programs always get all of
 //! them. People see the first eight ([`abridged`]), and any unambiguous beginning is accepted.
@@ -15,7 +15,7 @@ pub const SHOWN_LETTERS: usize = 8;
 
 /// An id that people can type by its beginning.
 pub trait ShortId: Copy + From<[u8; 16]> + Into<[u8; 16]> + std::fmt::Display {
-    /// What its written form begins with.
+    /// The prefix of its written form.
     const LETTER: &'static str;
 }
 
@@ -27,7 +27,7 @@ macro_rules! id {
         pub struct $name(#[serde(deserialize_with = "crate::model::codec::array")] [u8; 16]);
 
         impl $name {
-            /// What its short form begins with.
+            /// The prefix of its written form.
             pub const PREFIX: &'static str = $letter;
 
             /// A fresh random id.
@@ -49,19 +49,19 @@ macro_rules! id {
                 &self.0
             }
 
-            /// The bytes that every id begins with whose letters begin with `text`; none if no id's do.
+            /// The leading bytes shared by all ids whose written form starts with `text`, or `None` if no id can.
             #[must_use]
             pub fn beginning(text: &str) -> Option<Vec<u8>> {
                 text.strip_prefix($letter).and_then($crate::model::id::whole_bytes)
             }
 
-            /// All its letters, with the prefix: short forms are beginnings of this.
+            /// The full written form: the prefix and 26 letters.
             #[must_use]
             pub fn long(&self) -> String {
                 $crate::model::id::long($letter, &self.0)
             }
 
-            /// Its beginning, as people see it.
+            /// The form that people see: the prefix and the first eight letters.
             #[must_use]
             pub fn short(&self) -> String {
                 self.long()[..$letter.len() + $crate::model::id::SHOWN_LETTERS].to_owned()
@@ -94,13 +94,13 @@ macro_rules! id {
 pub(crate) use id;
 
 id!(
-    /// Two paired nodes. Local: each side draws its own, and it never travels.
+    /// A relationship between two paired nodes. Each side draws its own id and never sends it.
     RelationshipId, "c-");
 id!(
     /// One writer's log.
     LogId, "l-");
 id!(
-    /// What a relationship's peer is called in the first bytes of a session.
+    /// Identifies a relationship to the receiver in the first message of a session.
     RouteId, "w-");
 id!(
     /// One grant.
@@ -109,16 +109,16 @@ id!(
     /// One ask.
     AskId, "a-");
 id!(
-    /// One open invitation. Local.
+    /// One open invitation. The id is never sent.
     InvitationId, "v-");
 id!(
-    /// One import. Local.
+    /// One import. The id is never sent.
     ImportId, "n-");
 id!(
     /// A record of a lent column, as the other side sees it.
     Pseudonym, "p-");
 id!(
-    /// One assistant. It follows from the name, so that a client finds its socket without reading the home.
+    /// One assistant. The id is derived from the name, so that a client finds its socket without reading the home.
     AgentId, "agent-");
 
 macro_rules! number {
@@ -145,10 +145,10 @@ number!(
     /// A request or a dial of ours. The engine numbers them.
     OutboundId);
 
-/// An id within one relationship, as keys of the store hold it.
+/// An id bound to one relationship, for use in store keys.
 ///
-/// A peer chooses the ids of its logs and grants, and two peers can agree on the same ones. If their rows met, the two would learn that they
-/// talk to the same node.
+/// A peer chooses the ids of its logs and grants, so two peers can agree on the same ones. If their rows collided, they
+/// would learn that they talk to the same node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Scoped<Id>([u8; 16], PhantomData<Id>);
 
@@ -189,7 +189,7 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
     text
 }
 
-/// A few of these ids, in order.
+/// Joins the first five of these ids in sorted order, with commas.
 pub(crate) fn some_of(long: impl Iterator<Item = String>) -> String {
     const NAMED_MAX: usize = 5;
     let mut long: Vec<String> = long.collect();
@@ -198,8 +198,8 @@ pub(crate) fn some_of(long: impl Iterator<Item = String>) -> String {
     long.join(", ")
 }
 
-/// A text for people: each whole id in it is cut to its beginning. An id stays whole if it is part of a path, or if
-/// another one in the text begins alike.
+/// Shortens each full id in `text` for display. An id stays whole if it is part of a path, or if another id in the text
+/// has the same short form.
 #[must_use]
 pub fn abridged(text: &str) -> String {
     const SHOWN: usize = "g-".len() + SHOWN_LETTERS;
@@ -216,7 +216,7 @@ pub fn abridged(text: &str) -> String {
     shown
 }
 
-/// The word without a full stop behind it, if it is a whole id. A pseudonym is the name of a record, and does not count.
+/// The word without trailing full stops, if it is a full id. Pseudonyms don't count, since they name records.
 fn whole_id(word: &str) -> Option<&str> {
     let id = word.trim_end_matches('.');
     let (prefix, letters) = id.split_once('-')?;
@@ -225,7 +225,7 @@ fn whole_id(word: &str) -> Option<&str> {
 
 const NO_DIGIT: u8 = u8::MAX;
 
-/// What each byte stands for as a letter.
+/// The Base32 digit value of each byte.
 const DIGITS: [u8; 256] = {
     let mut digits = [NO_DIGIT; 256];
     let mut place = 0;
@@ -236,7 +236,7 @@ const DIGITS: [u8; 256] = {
     digits
 };
 
-/// The whole bytes at the beginning of an id whose letters begin so.
+/// Decodes the leading bytes of an id that these first letters fully determine.
 pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
     const LETTERS: usize = 26;
     if letters.is_empty() {
@@ -251,7 +251,7 @@ pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
         if digit == NO_DIGIT {
             return None;
         }
-        // The first letter carries three bits: a larger one begins no id.
+        // The first letter carries only three bits, so a larger digit overflows.
         number = number.checked_mul(32)? | u128::from(digit);
     }
     let missing_bits = 5 * u32::try_from(LETTERS - letters.len()).ok()?;

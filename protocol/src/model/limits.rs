@@ -1,121 +1,122 @@
-//! Every cap of this crate: name, value, unit, and why.
+//! All limits of this crate, each with its reason. `docs/PROTOCOL.md` §18 lists those of the protocol.
 
 use std::time::Duration;
 
-/// Kind and field names: what fits a column header. Bytes.
+/// Longest name of a kind or field: enough for a column header.
 pub const NAME_MAX_BYTES: usize = 64;
-/// Record ids: a UUID, a date and a counter, or a short title fit. Bytes.
+/// Longest record id: enough for a UUID, a date with a counter, or a short title.
 pub const RECORD_ID_MAX_BYTES: usize = 128;
-/// A text by which sums are grouped, such as a meter or a payee. Banks' own labels end at 140 letters. Bytes.
+/// Longest label by which sums are grouped, such as a meter or a payee. Banks' own labels end at 140 letters.
 pub const LABEL_MAX_BYTES: usize = 256;
-/// Values that one page of whole records holds, beyond its last record. A giver chooses how large records are. Bytes.
+/// Size of the values in one export page, not counting its last record. A giver chooses how large records are.
 pub const EXPORT_PAGE_MAX_BYTES: usize = 8 << 20;
-/// One value: a scanned page as a JPEG, not a film. Bytes of its encoding.
+/// Largest encoded value: enough for a scanned page as a JPEG.
 pub const VALUE_MAX_BYTES: usize = 256 * 1024;
-/// One entry, header to payload: one value of the largest size, padded, and its neighbours. Bytes.
+/// Largest entry, from header to payload: enough for the largest value, padded, and some smaller ones.
 pub const ENTRY_MAX_BYTES: usize = 512 * 1024;
-/// One message between nodes: one entry of the largest size and room for others. Bytes.
+/// Largest message between nodes: enough for the largest entry and some others.
 pub const MESSAGE_MAX_BYTES: usize = 1024 * 1024;
-/// Fields in one record: a row of a wide table. Count.
+/// Most fields in one record: enough for a row of a wide table.
 pub const FIELDS_PER_RECORD_MAX: usize = 512;
-/// Where a field came from: a file's name. A record's row holds it once a field, and is below a message's cap. Bytes.
+/// Longest source of a field, such as a file name. A record's row holds one per field, and must fit in a message.
 pub const SOURCE_MAX_BYTES: usize = 256;
-/// Scalars in a list or pairs in a map. Count.
+/// Most scalars in a list, or pairs in a map.
 pub const ITEMS_PER_VALUE_MAX: usize = 1024;
-/// Held-back changes that an import lists: more than anybody reads. Count.
+/// Most held-back changes that an import lists: more than anybody reads.
 pub const HELD_BACK_MAX: usize = 1_000;
-/// Files of one import that are named. Count.
+/// Most file names that are kept for one import.
 pub const IMPORT_SOURCES_MAX: usize = 64;
-/// Writes in one step: a commit stays short, so that others wait little. Count.
+/// Most writes in one step, so that commits stay short and others wait little.
 pub const STEP_WRITES_MAX: usize = 1_000;
-/// Bytes in one step; one value of the largest size may exceed it, alone. Bytes.
+/// Most bytes written in one step. A single value of the largest size may exceed it.
 pub const STEP_MAX_BYTES: usize = 256 * 1024;
-/// Selectors in one ask or grant. Count.
+/// Most selectors in one ask or grant.
 pub const SELECTORS_MAX: usize = 256;
-/// Values of one column that are shown before it is lent: more than anybody reads. Count.
+/// Most values of one column in the preview before lending: more than anybody reads.
 pub const PREVIEW_MAX_VALUES: usize = 1_000;
-/// Texts that people write: reason, benefit, decline. Bytes.
+/// Longest text that people write: a reason, a benefit, or why they decline.
 pub const TEXT_MAX_BYTES: usize = 2_048;
-/// Names of nodes and petnames. Bytes.
+/// Longest node name or petname.
 pub const PETNAME_MAX_BYTES: usize = 64;
-/// Addresses that one peer may tell. Count.
+/// Most addresses that one peer may announce.
 pub const ADDRESSES_MAX: usize = 8;
-/// One address as text. Bytes.
+/// Longest address, as text.
 pub const ADDRESS_MAX_BYTES: usize = 256;
-/// Use reports that go to one peer at once. Later ones are batched hourly until an hour has none, so that frequent reads do not fill both logs.
-/// Count.
+/// Use reports sent to one peer before batching starts. Later ones are batched hourly until an hour has none, so that
+/// frequent reads do not fill both logs.
 pub const USED_REPORTS_AT_ONCE: u32 = 6;
-/// Relationships that are pending at once: each costs a row and two keys. Count.
+/// Most pending relationships at once. Each costs a row and two keys.
 pub const PENDING_MAX: usize = 64;
-/// Invitations that are open at once. Count.
+/// Most open invitations at once.
 pub const INVITATIONS_MAX: usize = 32;
-/// Asks of one peer that are open at once: more are refused, so that nobody floods a person. Count.
+/// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
-/// Entries in one sync message, whatever their size. Count.
+/// Most entries in one sync message, whatever their size.
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
-/// Cells in one `Cells` entry. Count.
+/// Most cells in one `Cells` entry.
 pub const CELLS_PER_ENTRY_MAX: usize = 1_000;
-/// Cases of one type and direction that survive a restore, since one entry must state them all. The rest end. Count.
+/// Most cases of one type and direction that survive a restore, since one entry must list them all. The rest end.
 pub const STATED_MAX: usize = 1_024;
-/// Selectors of these in all. Count.
+/// Most selectors in those cases together.
 pub const STATED_SELECTORS_MAX: usize = 16_384;
-/// Cases of all types in one statement: with the selectors of both sides they still fit one entry. Count.
+/// Most cases of all types in one statement. With the selectors of both sides they still fit in one entry.
 pub const STATED_IN_ALL_MAX: usize = 8_192;
-/// Extras on one body. Count.
+/// Most extras on one body.
 pub const EXTRAS_MAX: usize = 32;
-/// Parts of one parcel: some three million values. Count.
+/// Most parts of one parcel: about three million values.
 pub const PARTS_MAX: u32 = 16_384;
-/// Kinds in the list of what a node reads: ten times as many as exist. Count.
+/// Most kinds in a node's list of capabilities: ten times as many as exist.
 pub const SPOKEN_KINDS_MAX: usize = 256;
-/// Entries of one peer that wait for an update. They are acted upon in one step, so they are as many as one message holds. Count.
+/// Most entries of one peer that wait for an update. They are applied in one step, like those of one message.
 pub const BACKLOG_MAX: usize = ENTRIES_PER_SYNC_MAX;
-/// The payloads of these together. Bytes.
+/// Total size of the payloads in one peer's backlog.
 pub const BACKLOG_MAX_BYTES: u64 = MESSAGE_MAX_BYTES as u64;
-/// The reason for a read, or the label of an account: one line. Bytes.
+/// Longest reason for a read, or label of an account: one line.
 pub const SHORT_TEXT_MAX_BYTES: usize = 128;
-/// A domain name, as in DNS. Bytes.
+/// Longest domain name, as in DNS.
 pub const DOMAIN_MAX_BYTES: usize = 253;
-/// Clauses in one set of terms, and codes of accepted terms: more than anybody reads. Count.
+/// Most clauses in one set of terms, and most codes of accepted terms: more than anybody reads.
 pub const CLAUSES_MAX: usize = 64;
-/// Languages of one clause: those of the European Union fit. Count.
+/// Most languages of one clause: enough for those of the European Union.
 pub const LANGUAGES_MAX: usize = 32;
-/// The highest epoch, so that a peer cannot overflow the counter by stating a large one. Count.
+/// The highest epoch, so that a peer cannot overflow the counter by stating a large one.
 pub const EPOCH_MAX: u32 = 1 << 31;
-/// Times that a peer may begin anew beyond one in [`REKEY_EVERY`] since the pairing. Count.
+/// How many restores a peer may make beyond one per [`REKEY_EVERY`] since the pairing.
 pub const RESTORES_AHEAD_MAX: u64 = 8;
-/// The read cache of grants and keys: some 30,000 peers, or 75,000 single fields. Bytes.
+/// Size of the read cache of grants and keys: about 30,000 peers, or 75,000 single fields.
 pub const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
-/// Live sessions kept in memory; the longest unused is dropped, with its connection: a vendor has more customers than there are connections, and each
-/// has to be heard some time. Count.
+/// Most live sessions in memory. The least recently used one is dropped with its connection, because a vendor has more
+/// customers than connections and each needs a turn.
 pub const SESSIONS_MAX: usize = 448;
 
 /// The time a pairing may stay unconfirmed.
 pub const PENDING_LIFETIME: Duration = Duration::from_secs(600);
 /// The same once our person has confirmed, so that the pairing survives a laptop that stays closed for weeks.
 pub const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
-/// How long an invitation is good unless told otherwise.
+/// Default lifetime of an invitation.
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
-/// The longest that an invitation may be good.
+/// Longest lifetime of an invitation.
 pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
-/// The lease of a follow grant unless told otherwise.
+/// Default lease of a grant in mode follow.
 pub const LEASE_DEFAULT: Duration = Duration::from_secs(7 * 86_400);
 /// The shortest lease: shorter ones would end between two syncs.
 pub const LEASE_MIN: Duration = Duration::from_secs(10);
-/// The longest lease: what a revocation may at most have to wait for at an honest node that is cut off.
+/// The longest lease. It bounds how long an honest node that is cut off can read after a revocation.
 pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
 /// How far ahead of our clock a signed time may lie.
 pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
-/// How often a lender is asked for a new head while its heads lie ahead of our clock: reads work this soon after a clock is set right.
+/// How often a lender is asked for a new head while its heads are ahead of our clock. Reads work again this soon after
+/// a clock is corrected.
 pub const HEAD_ASKED_EVERY: Duration = Duration::from_secs(600);
-/// The age from which keys are reported: one change was missed altogether.
+/// The age at which keys are reported as old: a whole rotation was missed.
 pub const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
 /// How long a peer's false acknowledgement is reported.
 pub const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_400);
-/// What one peer's entries may write while the disk is nearly full: some twenty revocations. Bytes.
+/// What one peer's entries may write while the disk is nearly full: about twenty revocations.
 pub const QUOTA_BYTES: u64 = 32 * 1024;
-/// The same for all peers together, in one run: an eighth of the least that is kept for the owner. Bytes.
+/// The quota of all peers together in one run: an eighth of the smallest reserve that is kept for the owner.
 pub const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
-/// Assistants of one home: each has an engine in memory and a socket. Count.
+/// Most assistants in one home. Each has an engine in memory and a socket.
 pub const AGENTS_MAX: usize = 16;
 /// The longest loan to an assistant unless the person names an end: enough for one task.
 pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
@@ -123,28 +124,30 @@ pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
 pub const AGENT_LOAN_MAX: Duration = Duration::from_secs(86_400);
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
-/// Answers to live reads under one grant that are queued for their reader: twice what it may ask for in an hour. Count.
+/// Most queued answers to live reads under one grant: twice the reader's hourly limit.
 pub const UNFETCHED_ANSWERS_MAX: usize = 2 * READS_PER_HOUR as usize;
 /// The longest delay of a use report, unless reports are being batched.
 pub const USED_REPORT_EVERY: Duration = Duration::from_secs(2);
 /// How often keys between two nodes are renewed.
 pub const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);
-/// Changes of keys that a peer may begin beyond one in [`REKEY_EVERY`] since the pairing: its clock may leap now and then. Those over it wait.
-/// Count.
+/// How many key rotations a peer may start beyond one per [`REKEY_EVERY`] since the pairing, since its clock may jump.
+/// Further ones wait.
 pub const REKEYS_AHEAD_MAX: u64 = 8;
-/// One sync per relationship follows from hints in this time.
+/// Hints trigger at most one sync per relationship in this time.
 pub const HINT_EVERY: Duration = Duration::from_secs(60);
-/// How long a peer that began anew gets no values: the true owner's node has a long weekend to show up.
+/// How long a restored peer gets no values. The true owner's node has a long weekend to show up.
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
 /// How long the keys that a peer's restore replaced are kept.
 pub const FORMER_KEYS_KEPT: Duration = Duration::from_secs(30 * 86_400);
-/// Replaced homes of one peer whose keys are kept: a hello may cost a handshake for each. Count.
+/// Most replaced homes of one peer whose keys are kept. A hello may cost a handshake for each.
 pub const FORMER_HOMES_MAX: usize = 8;
-/// An older backup needs a person's yes. Thirteen months let a yearly backup pass.
+/// A backup older than this needs a person's approval. Thirteen months let a yearly backup pass.
 pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
-/// How long an offer that waits for a yes keeps others out after it was last repeated. A running node repeats it every five minutes.
+/// How long an offer that awaits approval blocks others after it was last repeated. A running node repeats it every
+/// five minutes.
 pub const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
 /// A peer is told of a second node in its name at most this often.
 pub const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
-/// How long a request, its answer or an agreement stays as proof after the last word on it: five years, the usual limitation period.
+/// How long a request, its answer or an agreement is kept as proof after the last entry about it: five years, the usual
+/// limitation period.
 pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);

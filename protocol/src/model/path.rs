@@ -1,8 +1,8 @@
-//! Paths: `kind/id` names a record, `kind/id/field` a field, and a selector may put `*` where the id stands.
+//! Paths of records (`kind/id`) and fields (`kind/id/field`), and selectors, which may have `*` as the id.
 //!
-//! Kind and field are `[a-z][a-z0-9_.-]{0,63}`. An id is 1 to 128 bytes of NFC text without `/ * =`, spaces and control characters;
-//! whatever holds those is %-escaped ([`RecordId::escape`]). The field name `id` is built in: it is the record's own id, and it is lent
-//! only by name.
+//! Kind and field are `[a-z][a-z0-9_.-]{0,63}`. An id is 1 to 128 bytes of NFC text without `/ * =`, spaces or control
+//! characters, which [`RecordId::escape`] percent-encodes. The built-in field `id` holds the record's own id, and is
+//! lent only by name. See `docs/PROTOCOL.md` §4.1.
 
 use std::{fmt, str::FromStr};
 
@@ -14,7 +14,7 @@ use crate::model::limits::{NAME_MAX_BYTES, RECORD_ID_MAX_BYTES};
 /// The built-in field that holds a record's own id.
 pub const ID_FIELD: &str = "id";
 
-/// The criteria of a concluded field stand beside it, in a field whose name ends like this.
+/// The suffix of the field that holds the criteria of a concluded field.
 pub const CONCLUDED: &str = ".concluded";
 
 /// Why a text is not a path.
@@ -39,7 +39,7 @@ macro_rules! name {
         pub struct $name(String);
 
         impl $name {
-            /// Reads a name.
+            /// Parses a name of the form `[a-z][a-z0-9_.-]{0,63}`.
             pub fn parse(text: &str) -> Result<Self, PathError> {
                 Self::try_from(text.to_owned())
             }
@@ -81,7 +81,7 @@ fn is_name(text: &str) -> bool {
 }
 
 name!(
-    /// What sort of record: `contact`, `transaction`.
+    /// The type of a record, such as `contact` or `transaction`.
     Kind
 );
 name!(
@@ -108,20 +108,21 @@ impl FieldName {
     }
 }
 
-/// Which record of its kind.
+/// Identifies a record within its kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String")]
 pub struct RecordId(String);
 
 impl RecordId {
-    /// Reads an id; text that is not NFC is brought to it.
+    /// Parses an id, and normalises it to NFC.
     pub fn parse(text: &str) -> Result<Self, PathError> {
-        // What is ASCII is NFC.
+        // ASCII is always NFC.
         let text = if text.is_ascii() { text.to_owned() } else { text.nfc().collect() };
         if is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text)) }
     }
 
-    /// An id from any text: what may not stand in one is %-escaped, what is too long is cut at a character.
+    /// Makes an id from any text. It percent-encodes `%` and forbidden characters, and cuts a long text at a character
+    /// boundary.
     ///
     /// # Errors
     /// [`PathError::Id`] if the text is empty.
@@ -163,7 +164,7 @@ fn is_plain(character: char) -> bool {
 impl TryFrom<String> for RecordId {
     type Error = PathError;
 
-    /// Strict: an id that comes from elsewhere is NFC already.
+    /// Refuses text that is not NFC, since the sender of an id has to normalise it.
     fn try_from(text: String) -> Result<Self, PathError> {
         let is_nfc = text.is_ascii() || text.nfc().eq(text.chars());
         if is_nfc && is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text)) }
@@ -235,13 +236,13 @@ impl FromStr for FieldPath {
 }
 
 impl FieldPath {
-    /// The text of the column that it lies in.
+    /// The selector text of its column: `kind/*/field`.
     #[must_use]
     pub fn column_text(&self) -> String {
         [self.record.kind.as_str(), "/*/", self.field.as_str()].concat()
     }
 
-    /// Its text, without a formatter's detours: it is asked for with every read.
+    /// Its text. This avoids `fmt`, because every read needs it.
     #[must_use]
     pub fn text(&self) -> String {
         [self.record.kind.as_str(), "/", self.record.id.as_str(), "/", self.field.as_str()].concat()
@@ -282,7 +283,7 @@ impl fmt::Display for Path {
     }
 }
 
-/// What is lent or asked: one field, or a column in every record of a kind, later ones too.
+/// What is lent or asked for: one field, or one field in all present and future records of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Selector {
     Field(FieldPath),
@@ -332,13 +333,13 @@ impl FromStr for Selector {
 }
 
 impl Selector {
-    /// Its text, without a formatter's detours.
+    /// Its text, built without the overhead of `fmt`.
     #[must_use]
     pub fn text(&self) -> String {
         self.pieces().concat()
     }
 
-    /// What its text is made of: it stands in the AAD of every cell.
+    /// The pieces of its text, which is part of every cell's AAD.
     #[must_use]
     pub fn pieces(&self) -> [&str; 5] {
         match self {

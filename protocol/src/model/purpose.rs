@@ -1,7 +1,7 @@
-//! Purposes: a fixed vocabulary of W3C DPV 2.3 terms. What is lent for one purpose is not lent for another.
+//! Purposes of lending, a fixed set of W3C DPV 2.3 terms (`docs/PROTOCOL.md` §4.2).
 //!
-//! A purpose travels as its term. A term that this program does not know can come from a newer peer: it is kept and shown as it is, and
-//! our own side can neither ask nor lend for it.
+//! What is lent for one purpose is not lent for another. A purpose is sent as its term. An unknown term from a newer
+//! peer is kept and shown as it is, but our side can neither ask nor lend for it.
 
 use std::fmt;
 
@@ -46,10 +46,10 @@ impl Purpose {
         TERMS.iter().map(|(term, _)| *term)
     }
 
-    /// Reads a term or one of its short words, in any case, with or without `dpv:` and hyphens.
+    /// Parses a term or one of its short words. Case, accents, hyphens and the prefix `dpv:` are ignored.
     ///
     /// # Errors
-    /// The nearest terms, best first.
+    /// The three nearest terms, best first.
     pub fn parse(word: &str) -> Result<Self, Vec<&'static str>> {
         let plain = plain(word.strip_prefix("dpv:").unwrap_or(word));
         let found =
@@ -66,13 +66,13 @@ impl Purpose {
         &self.0
     }
 
-    /// Whether this is a term of the vocabulary, which what comes from a peer need not be.
+    /// Whether this program knows the term. A peer may send one that it does not.
     #[must_use]
     pub fn is_known(&self) -> bool {
         Self::all().any(|term| term == self.0)
     }
 
-    /// Whether what a peer sent can be a term at all.
+    /// Whether it has the form of a term: 1 to 64 ASCII letters and digits.
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
         (1..=Self::MAX_BYTES).contains(&self.0.len()) && self.0.bytes().all(|b| b.is_ascii_alphanumeric())
@@ -85,7 +85,7 @@ impl fmt::Display for Purpose {
     }
 }
 
-/// Letters and digits in lower case, without accents: in NFD they stand beside their letter.
+/// Keeps only letters and digits, in lower case. NFD separates accents from their letters, so they are dropped.
 fn plain(word: &str) -> String {
     word.nfd().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
@@ -114,7 +114,7 @@ fn nearest(word: &str) -> Vec<&'static str> {
     scored.into_iter().take(3).map(|(_, term)| term).collect()
 }
 
-/// Three-letter pieces that both words hold, in percent of the shorter word's.
+/// The trigrams that both words share, as a percentage of the shorter word's.
 fn shared_pieces(one: &str, other: &str) -> usize {
     let pieces = |word: &str| -> Vec<String> {
         word.as_bytes().windows(3).map(|w| String::from_utf8_lossy(w).into_owned()).collect()

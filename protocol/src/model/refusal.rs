@@ -1,12 +1,12 @@
-//! Why a command was refused: one enum, whose cases carry the facts.
+//! The reasons for which a command is refused.
 //!
-//! A case has a code (stable, for programs), an id (the key of its two lines in the message catalogues of the node, in each language) and
-//! its facts by name. No case holds a field's value.
+//! Each case has a stable code for programs, named facts, and the id of its two lines in the node's message catalogues.
+//! No case holds a field's value.
 
 use crate::model::{path::PathError, time::Timestamp, value::ValueError, words::words};
 
 words! {
-    /// The word that programs match on; `CLI.md` fixes them.
+    /// The stable error code that programs match on.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
     pub enum Code {
         Usage = "usage",
@@ -46,7 +46,7 @@ impl Code {
     }
 }
 
-/// One fact of a refusal.
+/// One argument of a refusal's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     Text(String),
@@ -54,7 +54,8 @@ pub enum Fact {
     Time(Timestamp),
 }
 
-/// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if it ends a command, a [`Code`].
+/// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if it ends a command,
+/// a [`Code`].
 #[macro_export]
 macro_rules! refusals {
     ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* } = $id:literal; )*) => {
@@ -127,7 +128,7 @@ refusals! {
     NoRecord { record: Text } = "no-record", NotFound;
     /// The record has no such field; `nearest` is one that it has, or empty.
     NoField { record: Text, field: Text, nearest: Text } = "no-field", NotFound;
-    /// A company's record is about another peer than the one who would get it.
+    /// The company's record is about a different peer than the recipient.
     AboutAnother { path: Text, about: Text } = "about-another", Declined;
     /// Values for one customer were to be written into a record about another.
     AboutTaken { record: Text, about: Text, name: Text } = "about-taken", Conflict;
@@ -137,13 +138,13 @@ refusals! {
     AboutNotChosen { name: Text, id: Text, account: Text } = "about-not-chosen", NotFound;
     /// The company chose the word for several relationships, and `id` is the oldest of them.
     AboutSeveral { name: Text, fits: Text, id: Text } = "about-several", Usage;
-    /// The account reads as all customers or none.
+    /// The account's label would be read as "everybody" or "nobody".
     BadAccount { account: Text } = "bad-account", Usage;
     /// A person's peers have no accounts.
     OnlyCompaniesHaveAccounts { } = "only-companies-accounts", Usage;
     /// In a person's home all records are about that person.
     AboutUs { } = "about-us", Usage;
-    /// No relationship has that name; `nearest` is one that there is, or empty.
+    /// No relationship has that name. `nearest` is a similar name, or empty.
     NoPeer { name: Text, nearest: Text } = "no-peer", NotFound;
     /// The name is taken, or not one that a peer may have.
     BadPetname { name: Text } = "bad-petname", Usage;
@@ -157,13 +158,13 @@ refusals! {
     NoSuchImport { id: Text } = "no-such-import", NotFound;
     /// The import was undone before.
     ImportIsUndone { id: Text, at: Time } = "import-is-undone", Conflict;
-    /// No case has that id. Here and below, `allod VERB` lists the cases of its type.
+    /// No case has that id. Here and below, `verb` is the `allod` command that lists the cases of its type.
     NoSuchCase { id: Text, verb: Text } = "no-such-case", NotFound;
     /// The case has ended.
     CaseIsOver { id: Text, verb: Text } = "case-is-over", Conflict;
     /// Only the other side of the case may take this step.
     OtherSidesStep { id: Text, verb: Text } = "other-sides-step", Usage;
-    /// As many cases of one type are open with the peer as may be.
+    /// The limit of open cases of one type with this peer is reached.
     TooManyCases { peer: Text, most: Number, verb: Text } = "too-many-cases", Conflict;
     /// Rights requests go to companies.
     NotACompany { peer: Text } = "not-a-company", Usage;
@@ -171,7 +172,7 @@ refusals! {
     CannotExtend { id: Text } = "cannot-extend", Conflict;
     /// A refusal, a partial answer or an extension comes without a reason.
     NeedsGround { } = "needs-ground", Usage;
-    /// A conclusion is about no single peer, so no answer would hold it, or it has no criteria.
+    /// A conclusion has no criteria, or is not about a single peer, so that no answer would include it.
     ConcludedAboutWhom { record: Text } = "concluded-about-whom", Usage;
     /// An answer is to keep something that the company does not hold about the person.
     NothingToKeep { path: Text, id: Text } = "rights-nothing-to-keep", NotFound;
@@ -179,7 +180,7 @@ refusals! {
     KeepsOnlyPartly { id: Text } = "rights-keeps-only-partly", Usage;
     /// The request came without a usable key for its answer.
     TakesNoAnswer { peer: Text, id: Text } = "rights-takes-no-answer", Conflict;
-    /// Nothing is erased or corrected for somebody who may not be who they were.
+    /// The asker's identity is in doubt, so nothing is erased or corrected for it.
     AskerInDoubt { peer: Text } = "rights-asker-in-doubt", Conflict;
     /// The values of a rectification are not here.
     CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
@@ -243,7 +244,7 @@ refusals! {
     AgreementGone { id: Text } = "terms-agreement-gone", NotFound;
     /// The selection names something that was not asked.
     NotAsked { selector: Text } = "not-asked", Usage;
-    /// The peer has as many open asks of us as one may have.
+    /// The limit of open asks to this peer is reached.
     TooManyAsks { peer: Text, most: Number } = "too-many-asks", Conflict;
     /// The peer lends nothing there.
     NoGrantFrom { peer: Text, path: Text } = "no-grant", NoGrant;
@@ -253,17 +254,17 @@ refusals! {
     OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text } = "other-purpose", NoGrant;
     /// The peer lends nothing of that record.
     NothingOfRecord { peer: Text, record: Text } = "no-grant-of-record", NoGrant;
-    /// We lend that peer nothing there; nothing at all where no selector is named.
+    /// We lend that peer nothing under the selector, or nothing at all if none is named.
     NothingLent { peer: Text, selector: Text } = "nothing-lent", NotFound;
     /// The peer took it back.
     TakenBack { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
     /// We gave it back.
     GivenBack { peer: Text, path: Text, at: Time } = "given-back", Revoked;
-    /// The peer gives this field: its values stand among our own records of that kind.
+    /// The peer gives this field, so its values are among our own records of that kind.
     IsGift { peer: Text, path: Text, kind: Text } = "is-gift", NoGrant;
-    /// Mode give on a node that is not a company's.
+    /// Only a company's node can use mode give.
     OnlyCompaniesGive { } = "only-companies-give", Usage;
-    /// Mode give in an ask.
+    /// An ask cannot use mode give.
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.
     ReservedKind { kind: Text } = "reserved-kind", Usage;
@@ -273,11 +274,11 @@ refusals! {
     GrantIsOver { id: Text, state: Text } = "grant-is-over", Conflict;
     /// The grant ended as agreed.
     GrantExpired { peer: Text, path: Text, at: Time } = "grant-expired", Expired;
-    /// Nothing was heard for so long that the grant may not be read.
+    /// The lease has run out, because the lender has not been heard for too long.
     LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
     /// The lender is connected, but its clock is too far from ours to renew the lease.
     ClocksDiffer { peer: Text, minutes: Number } = "clocks-differ", LeaseOver;
-    /// Lent, and its value has not come yet.
+    /// The field is lent, but its value has not arrived yet.
     NotArrived { peer: Text, path: Text } = "not-arrived", NotFound;
     /// A live answer was needed and did not come.
     NoLiveAnswer { peer: Text } = "no-live-answer", Unreachable;
@@ -285,9 +286,9 @@ refusals! {
     TooManyReads { peer: Text, path: Text, most: Number } = "too-many-reads", Declined;
     /// The word is no purpose; `nearest` are some that are.
     UnknownPurpose { word: Text, nearest: Text } = "unknown-purpose", Usage;
-    /// The end lies in the past, or beyond what may be.
+    /// The end time is in the past, or too far ahead.
     BadEnd { } = "bad-end", Usage;
-    /// An invitation that is good for no time, or for too long.
+    /// The invitation's lifetime is zero or too long.
     BadExpiry { most_s: Number } = "bad-expiry", Usage;
     /// The lease is shorter or longer than one may be.
     BadLease { least_s: Number, most_s: Number } = "bad-lease", Usage;
@@ -297,15 +298,15 @@ refusals! {
     BadSelection { most: Number } = "bad-selection", Usage;
     /// The text is longer than such a text may be.
     TextTooLong { what: Text, most: Number } = "text-too-long", TooLarge;
-    /// An entry would be longer, or name more, than anybody reads.
+    /// An entry would exceed the limits that its reader accepts.
     TooMuchToSay { } = "too-much-to-say", TooLarge;
     /// The peer's two histories differ.
     Forked { peer: Text } = "forked", Forked;
     /// The peer showed an entry of ours that this home does not have.
     OlderCopy { peer: Text } = "older-copy", Forked;
-    /// Whoever made the invitation is connected with us now, under this name.
+    /// We are already connected with the inviter, under this name.
     ConnectedAlready { peer: Text } = "connected-already", AlreadyExists;
-    /// The other side broke off before there were words to compare, as a node does that is connected with us already.
+    /// The other side broke off before the words were shown. A node that is already connected with us does that.
     BrokenOff { } = "broken-off", Declined;
     /// The peer has not said that it reads what would be sent.
     PeerTooOld { peer: Text } = "peer-too-old", Conflict;
@@ -318,7 +319,7 @@ refusals! {
     PeerClosed { peer: Text } = "peer-closed", Conflict;
     /// Pairing with that peer is not finished.
     PeerPending { peer: Text } = "peer-pending", Conflict;
-    /// As many invitations or pairings are open as may be.
+    /// The limit of open invitations or pairings is reached.
     TooManyOpen { most: Number } = "too-many-open", Conflict;
     /// Not an invitation at all.
     NotAnInvitation { begins: Text } = "not-an-invitation", Invalid;
@@ -342,7 +343,7 @@ refusals! {
     MovedSilent { peer: Text } = "moved-silent", Unreachable;
     /// This node listens on no address that could stand in an invitation.
     NoAddress { } = "no-address", Failed;
-    /// The other side is not who the invitation says, or the handshake broke.
+    /// The other side is not the invitation's author, or the handshake failed.
     PairingFailed { } = "pairing-failed", Invalid;
     /// Our person said that the words differ.
     WordsDiffer { } = "words-differ", Declined;
@@ -350,7 +351,7 @@ refusals! {
     OtherDeclined { } = "other-declined", Declined;
     /// Nobody confirmed in time.
     PairingTimedOut { } = "pairing-timed-out", Expired;
-    /// We confirmed, and the other side was not heard in time: it may be paired.
+    /// We confirmed, but did not hear from the other side in time. It may consider itself paired.
     PairingUnheard { peer: Text } = "pairing-unheard", Unreachable;
     /// This home was restored, and its person has not resumed the peer's grants.
     PeerRestored { peer: Text } = "peer-restored", Conflict;
@@ -367,9 +368,9 @@ refusals! {
     NoSuchPairing { } = "no-such-pairing", NotFound;
     /// The invitation was cancelled here.
     PairingCancelled { } = "pairing-cancelled", Declined;
-    /// The disk is full: nothing of this was kept.
+    /// The disk is full, and nothing of the command was written.
     DiskFull { } = "disk-full", Failed;
-    /// The store failed before this was handled: the node stops.
+    /// The store failed before the command was handled, and the node stops.
     StoreFailed { } = "store-failed", Failed;
     /// The store is damaged.
     Damaged { } = "damaged", Damaged;
@@ -386,7 +387,7 @@ impl Refusal {
         Self::BadPath { path: path.to_owned(), why: error.to_string() }
     }
 
-    /// The refusal for a value that is not one.
+    /// The refusal for an invalid value.
     #[must_use]
     pub fn bad_value(path: &str, error: &ValueError) -> Self {
         let path = path.to_owned();

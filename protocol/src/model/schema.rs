@@ -1,10 +1,10 @@
-//! Schemas: what the fields of a well-known kind are called, which type each has, and how people read them.
+//! Built-in schemas: the names, types and labels of the fields of well-known kinds.
 //!
-//! A schema advises and never forbids: a kind without one, and a field that none names, are kept all the same. What it decides is the
-//! type of a value that came without one, the name that a column of somebody's table gets, and the words on a screen. The built-in
-//! ones are files under `schemas/`, one a version, so that a change is a new file and not another meaning of an old one.
+//! A schema only advises, so kinds and fields without one are stored all the same. It decides the type of an untyped
+//! value, the field name of an imported column, and the labels on a screen. Each version is its own file under
+//! `schemas/`, so an old version never changes its meaning.
 //!
-//! A second value of the same sort has a number behind its name: `email`, `email_2`, `email_3`. The number shares the field's line.
+//! Further values of a field are numbered (`email`, `email_2`, `email_3`), and share its definition.
 
 use std::sync::LazyLock;
 
@@ -36,7 +36,7 @@ static BUILT_IN: LazyLock<Vec<Schema>> = LazyLock::new(|| {
         .collect()
 });
 
-/// What a kind's records hold.
+/// The fields of one kind of record.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Schema {
@@ -48,8 +48,8 @@ pub struct Schema {
     pub en: String,
     /// The kind in French.
     pub fr: String,
-    /// The fields by which a person tells one record from another, best first: the first of these sets that a record has names it. Never a
-    /// number that somebody assigned. None where there is no such field, as with transactions.
+    /// The sets of fields that identify a record to a person, best first. The first set that a record has names it. It
+    /// is never an assigned number, and is empty for kinds such as transactions.
     #[serde(default)]
     pub key: Vec<Vec<FieldName>>,
     /// The fields that are delicate ([`is_delicate`]).
@@ -61,7 +61,7 @@ pub struct Schema {
     pub fields: Vec<Field>,
 }
 
-/// One line of a schema.
+/// The definition of one field in a schema.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Field {
@@ -74,7 +74,7 @@ pub struct Field {
     pub en: String,
     /// Its name in French.
     pub fr: String,
-    /// What others call it in the tables that they hand out, as field names.
+    /// Its aliases in other programs' exports, written as field names.
     #[serde(default)]
     pub also: Vec<String>,
     /// The century of years written with two digits, where such files leave no doubt: 20 for 2000 to 2099.
@@ -106,14 +106,14 @@ impl Schema {
         format!("{}.v{}", self.kind, self.version)
     }
 
-    /// The line for a field; `email_2` has that of `email`.
+    /// The definition of a field. `email_2` has that of `email`.
     #[must_use]
     pub fn field(&self, name: &FieldName) -> Option<&Field> {
         let line = |text: &str| self.fields.iter().find(|field| field.name.as_str() == text);
         line(name.as_str()).or_else(|| line(unnumbered(name.as_str())?))
     }
 
-    /// The field that others call by this name, which is none of the schema's own.
+    /// The field that has this alias or French label. Returns `None` for one of the schema's own names.
     #[must_use]
     pub fn meant_by(&self, foreign: &FieldName) -> Option<&Field> {
         if self.field(foreign).is_some() {
@@ -125,7 +125,7 @@ impl Schema {
             .find(|field| field.fr.eq_ignore_ascii_case(name) || field.also.iter().any(|other| other == name))
     }
 
-    /// Whether a field has this name, or is called so by others.
+    /// Whether `name` is `field` itself or an alias of it.
     #[must_use]
     pub fn is_called(&self, field: &FieldName, name: &FieldName) -> bool {
         field == name || self.meant_by(name).is_some_and(|meant| meant.name == *field)
@@ -138,9 +138,10 @@ impl Schema {
     }
 }
 
-/// Whether a field is about health, an identity or account number, a place where somebody was, or another person. `id` may be `*`.
+/// Whether a field is about health, an identity or account number, a place where somebody was, or another person. `id`
+/// may be `*`.
 ///
-/// A delicate field is lent only by a yes of its own, is never preselected, and is named in no notification.
+/// A delicate field needs its own consent, is never preselected, and is named in no notification.
 #[must_use]
 pub fn is_delicate(kind: &Kind, id: &str, field: &FieldName) -> bool {
     #[derive(Deserialize)]
@@ -180,7 +181,7 @@ impl Kind {
     }
 }
 
-/// `email` of `email_2`; nothing if there is no such number from 2 on.
+/// Strips a number from 2 upwards, so `email_2` gives `email`. Returns `None` if the name has none.
 pub(crate) fn unnumbered(name: &str) -> Option<&str> {
     let (base, number) = name.rsplit_once('_')?;
     let counts = !number.starts_with('0') && number != "1" && number.bytes().all(|b| b.is_ascii_digit());

@@ -1,6 +1,6 @@
 //! Suggestions for a mistyped name.
 
-/// The name that is most like the one that was typed, unless none is.
+/// The name closest to the typed one, if any is close enough.
 pub(crate) fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
     let plain = typed.to_lowercase();
     names
@@ -10,7 +10,7 @@ pub(crate) fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> 
         .map(|(_, name)| name.to_owned())
 }
 
-/// Edits between two words, a swap of neighbours counting as one.
+/// The edit distance, in which swapping two neighbouring letters counts as one edit.
 fn distance(one: &str, other: &str) -> usize {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
     let mut rows = vec![vec![0usize; other.len() + 1]; one.len() + 1];

@@ -1,7 +1,7 @@
-//! Time as the protocol sees it: handed in, never asked for.
+//! Timestamps and clock readings, which the caller passes in since this crate reads no clock.
 //!
-//! Instants that are stored, signed or compared between nodes are milliseconds since 1970 (UTC). The driver hands both readings of its
-//! clocks to every step; a restart resets the monotonic one, so nothing stored depends on it.
+//! Times that are stored, signed or compared between nodes are milliseconds since 1970 (UTC). Every step gets a reading
+//! of the wall clock and of the monotonic clock. A restart resets the latter, so nothing stored depends on it.
 
 use std::time::Duration;
 
@@ -27,13 +27,13 @@ impl Timestamp {
         self.0
     }
 
-    /// This time and `span` more; stops at [`Timestamp::NEVER`].
+    /// Adds `span`, saturating at [`Timestamp::NEVER`].
     #[must_use]
     pub fn after(self, span: Duration) -> Self {
         Self(self.0.saturating_add(u64::try_from(span.as_millis()).unwrap_or(u64::MAX)))
     }
 
-    /// This time less `span`; stops at 1970.
+    /// Subtracts `span`, saturating at 1970.
     #[must_use]
     pub fn before(self, span: Duration) -> Self {
         Self(self.0.saturating_sub(u64::try_from(span.as_millis()).unwrap_or(u64::MAX)))
@@ -45,13 +45,13 @@ impl Timestamp {
         Duration::from_millis(self.0.saturating_sub(earlier.0))
     }
 
-    /// The number of the UTC day that lies so many calendar months later.
+    /// The UTC day that is `months` calendar months later, in days since 1970. The date is clamped to that month's end.
     #[must_use]
     pub fn day_after_months(self, months: u8) -> u64 {
         crate::model::value::months_later(self.day(), months)
     }
 
-    /// The number of the UTC day.
+    /// The UTC day, in days since 1970.
     #[must_use]
     pub const fn day(self) -> u64 {
         self.0 / 86_400_000
@@ -61,8 +61,8 @@ impl Timestamp {
 /// Both clocks of the machine at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Now {
-    /// The wall clock: may jump, may be wrong.
+    /// The wall clock, which may jump or be wrong.
     pub wall: Timestamp,
-    /// Time since the process began: never goes back.
+    /// Monotonic time since the process started.
     pub running: Duration,
 }

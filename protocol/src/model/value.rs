@@ -1,7 +1,8 @@
-//! Values: what a field holds. Nine types; lists and maps hold scalars only.
+//! Field values in nine types, of which lists and maps hold only scalars (`docs/PROTOCOL.md` §4.3).
 //!
-//! Each type has one written form (what a person types and sees) and one encoding, so that the same value is the same bytes everywhere.
-//! A decimal keeps its exact digits without trailing zeros; a map is pairs in strictly ascending order of name.
+//! Each type has one written form, which a person types and sees, and one encoding, so that a value has the same bytes
+//! everywhere. A decimal keeps its exact digits without trailing zeros. A map's pairs are in strictly ascending order
+//! of name.
 
 use std::fmt;
 
@@ -60,7 +61,7 @@ impl Decimal {
     /// The most digits behind the point.
     pub const SCALE_MAX: u8 = 38;
 
-    /// The canonical decimal of this value.
+    /// Returns `coefficient / 10^scale`, with trailing zeros removed.
     #[must_use]
     pub fn new(mut coefficient: i128, mut scale: u8) -> Self {
         while scale > 0 && coefficient % 10 == 0 {
@@ -70,7 +71,7 @@ impl Decimal {
         Self { coefficient, scale }
     }
 
-    /// Reads `-12.50`; a comma, an exponent or a blank is refused, never guessed at.
+    /// Parses a number such as `-12.50`. Commas, exponents and spaces are refused.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (negative, digits) = match text.as_bytes().first()? {
@@ -96,13 +97,13 @@ impl Decimal {
         self.coefficient < 0
     }
 
-    /// The same below zero, or above it.
+    /// The decimal with the opposite sign.
     #[must_use]
     pub const fn negated(self) -> Self {
         Self { coefficient: self.coefficient.saturating_neg(), scale: self.scale }
     }
 
-    /// The sum, unless it is beyond what a decimal holds.
+    /// The sum, or `None` on overflow.
     #[must_use]
     pub fn plus(self, other: Self) -> Option<Self> {
         let scale = self.scale.max(other.scale);
@@ -141,7 +142,7 @@ pub struct Date {
 }
 
 impl Date {
-    /// A day that exists, of the years 0 to 9999.
+    /// Returns `None` unless the day exists and its year is 0 to 9999.
     #[must_use]
     pub fn new(year: i16, month: u8, day: u8) -> Option<Self> {
         let date = Self { year, month, day };
@@ -190,7 +191,7 @@ impl Moment {
     const MIN_MICROS: i64 = -62_167_219_200_000_000;
     const MAX_MICROS: i64 = 253_402_300_799_999_999;
 
-    /// A moment from microseconds since 1970.
+    /// A moment from microseconds since 1970, or `None` outside the years 0 to 9999.
     #[must_use]
     pub fn from_micros(micros: i64) -> Option<Self> {
         (Self::MIN_MICROS..=Self::MAX_MICROS).contains(&micros).then_some(Self(micros))
@@ -202,7 +203,7 @@ impl Moment {
         self.0
     }
 
-    /// Reads RFC 3339, with `Z` or an offset; the offset is applied and not kept.
+    /// Parses RFC 3339 and converts it to UTC. Digits beyond microseconds are dropped, and leap seconds are refused.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let date = Date::parse(text.get(..10)?)?;
@@ -250,7 +251,7 @@ impl Moment {
     }
 }
 
-/// The day with the same date so many months later, or that month's last day. Days count from 1970, and stop in the year 9001.
+/// The same date `months` later, or that month's last day. Days count from 1970, and are capped in the year 9001.
 pub(crate) fn months_later(day: u64, months: u8) -> u64 {
     let date = civil_from_days(day.min(2_568_100).cast_signed());
     let count = i16::from(date.month) - 1 + i16::from(months);
@@ -332,7 +333,7 @@ pub enum Value {
     Map(Vec<(String, Scalar)>),
 }
 
-/// Values are nobody's business in a log: only the type is shown.
+/// Prints only the type, so that no value can reach a log.
 impl fmt::Debug for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Value({})", self.kind_of())
@@ -364,7 +365,7 @@ impl Scalar {
         }
     }
 
-    /// Reads the written form of a type that has one here: bytes, lists and maps have theirs in JSON.
+    /// Parses the written form of a type. It fails for bytes, lists and maps, which are written in JSON.
     pub fn parse(expected: Type, text: &str) -> Result<Self, ValueError> {
         let trimmed = text.trim();
         let parsed = match expected {
@@ -389,7 +390,7 @@ impl Scalar {
     }
 }
 
-/// The written form. Bytes have none of their own: their length stands for them.
+/// The written form. For bytes it is only their length.
 impl fmt::Display for Scalar {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -429,7 +430,8 @@ impl Value {
         }
     }
 
-    /// Reads the written form of a scalar type. Lists and maps come as JSON, which the door that takes them reads.
+    /// Parses the written form of a scalar type, and checks its limits. Lists and maps come as JSON, which the caller
+    /// parses.
     pub fn parse(expected: Type, text: &str) -> Result<Self, ValueError> {
         Self::Scalar(Scalar::parse(expected, text)?).checked()
     }

@@ -1,12 +1,16 @@
-//! The company's node carries a request out: it gives, erases or corrects, and signs what it did in the same step.
+//! Carries out a rights request on a company's node (docs/PROTOCOL.md §15.2).
+//!
+//! The node hands over, erases or corrects the data, and signs what it did in the same step.
 
 mod holdings;
 
 use self::holdings::Holding;
 use crate::{
     exchanges::rights::{
-        Answered, Contents, Item, Outcome, Place, Reply, Request, Right, Step, Tally, Transfer, View, names, parcel,
-        parcel::Parcel, rows::Slot, tasks::view,
+        Answered, Contents, Item, Outcome, Place, Reply, Request, Right, Step, Tally, Transfer, View, names,
+        parcel::{self, Parcel},
+        rows::Slot,
+        tasks::view,
     },
     model::{
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
@@ -15,8 +19,7 @@ use crate::{
         value::Value,
     },
     peer::{case::Case, log, relationship::Relationship},
-    record,
-    record::SOURCE_TYPED,
+    record::{self, SOURCE_TYPED},
     sharing::{give_back, grant::Grant},
     step::{
         command::{Gone, Whose},
@@ -29,20 +32,20 @@ use crate::{
 /// One value that a person wants corrected.
 #[derive(Clone, Debug)]
 pub struct Correction {
-    /// The company's field; the person's own name for it if none was found.
+    /// The company's field, or the person's own path for it if no field matched.
     pub path: FieldPath,
-    /// None if no single field of the company is meant. Then nothing is written.
+    /// The current value. `None` if the correction matches no single field, in which case nothing is written.
     pub old: Option<Value>,
     pub new: Value,
 }
 
-/// What an answer does.
+/// The changes that answering a request makes.
 #[derive(Debug, Default)]
 pub struct Plan {
     pub outcome: Outcome,
     pub corrections: Vec<Correction>,
     give: Vec<Item>,
-    /// Each record with the fields that go; none if it goes whole.
+    /// Each record with the fields to erase. `None` erases the whole record.
     erase: Vec<(RecordPath, Option<Vec<FieldName>>)>,
     give_back: Vec<Grant>,
 }
@@ -63,7 +66,7 @@ impl Plan {
         let (mut plan, paths) = (Self::default(), request.body.paths.as_slice());
         match request.body.right {
             Right::Erase => {
-                // A partial erasure that does not say what stays erases no record of the company's own.
+                // A partial erasure that names nothing to keep erases none of the company's own records.
                 let all: Vec<String> = own.iter().map(|one| one.record.kind.to_string()).collect();
                 plan.erase_own(own, paths, if step == Step::Partly && keep.is_empty() { &all } else { keep });
                 loans.into_iter().for_each(|(grant, copies)| plan.erase_loan(grant, &copies, paths, keep));
@@ -129,7 +132,7 @@ impl Plan {
         }
     }
 
-    /// A holder can only give a loan back whole. So a loan goes if the request touches it, and stays if any of it is kept.
+    /// A holder can only give back a whole loan. It does so if the request touches the loan and nothing of it is kept.
     fn erase_loan(&mut self, grant: Grant, copies: &[Holding], paths: &[String], keep: &[String]) {
         let touches = |paths: &[String]| {
             let live = grant.selectors.iter().filter(|lent| lent.taken_back.is_none());
@@ -196,7 +199,8 @@ impl Plan {
     }
 }
 
-/// Shows what the answer `done` would do. There is no plan for a request that is ours, is over, or is not about records.
+/// Shows what the answer `done` would do. There is no plan for a request that is ours, is over, or is not about
+/// records.
 #[derive(Debug)]
 pub struct Preview(pub String);
 
@@ -238,7 +242,8 @@ impl Task for Fulfil {
             return Err(Refusal::BadEnd {}.into());
         }
         let peer = Relationship::load(tx, request.relationship)?;
-        // A parcel can wait until a doubt is over. What a thief has had erased or rewritten stays so.
+        // A parcel can be held back until the asker's identity is settled, but an erasure or correction for a thief
+        // could not be undone.
         if !right.brings_records() && parcel::held_until(tx, &peer)?.is_some() {
             return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
         }

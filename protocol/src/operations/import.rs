@@ -1,8 +1,9 @@
-//! One step of an import.
+//! Imports one page of records in one step.
 //!
-//! An import must never send a peer a wrong value. `who` matches each item to a record, and `places` matches each value to a field. A value that
-//! the last import brought too does not undo the person's edits (`record::import_digests`). A change to a lent field waits for the person's consent
-//! (`holders`). On a company's node a row never writes to a record about somebody else, and no consent changes that.
+//! An import must never send a peer a wrong value. `matching` matches each item to a record, and `places` matches each
+//! value to a field. A value that the previous import also had does not undo the person's edits
+//! (`record::import_digests`). A change to a lent field waits for the person's consent (`holders`). On a company's node
+//! a row never writes to a record about somebody else, even with consent.
 
 mod holders;
 mod matching;
@@ -33,9 +34,8 @@ use crate::{
         about,
         petname::{EVERYBODY, NOBODY},
     },
-    record,
     record::{
-        Counts, RecordRow, SOURCE_TYPED,
+        self, Counts, RecordRow, SOURCE_TYPED,
         import_digests::ImportDigests,
         writing::{Tombstones, Writing, add},
     },
@@ -50,7 +50,7 @@ use crate::{
     },
 };
 
-/// Pictures are left out of many an export: a card without its photo says nothing about it.
+/// Many exports omit these binary fields, so their absence from a card does not mean that they were removed.
 const LEFT_OUT: [&str; 4] = ["photo", "logo", "sound", "key"];
 
 /// What an import would do, or did, to one record.
@@ -61,7 +61,7 @@ pub enum ImportOutcome {
     Unchanged,
 }
 
-/// One record that was taken in: which one it is, and what happened to it.
+/// The record that an item was matched to, and what happened to it.
 #[derive(Debug)]
 pub struct Taken {
     pub record: RecordPath,
@@ -76,13 +76,14 @@ pub struct Imported {
     pub written: Vec<Written>,
     /// The fields that a newer card no longer has.
     pub gone: Vec<Removed>,
-    /// Whom the records are about that were about nobody, or did not exist.
+    /// The new subjects of records that were about nobody or did not exist.
     pub about: Vec<(RecordPath, Whose)>,
 }
 
-/// Where the store keeps these records, as keys to sort them by.
+/// Returns a sort key for each record, in the order of the store.
 ///
-/// Keys are blinded, so the rows of a file land all over the store. Written in this order, each page of the store is loaded once.
+/// Store keys are blinded, so the rows of a file land all over the store. Writing them in this order loads each page of
+/// the store only once.
 #[derive(Debug)]
 pub struct StoreOrder(pub Vec<RecordPath>);
 
@@ -107,7 +108,7 @@ pub struct Import {
     holders: Holders,
     added: Counts,
     wrote: Vec<Wrote>,
-    /// Whom this step has made records about. The store learns it only when the step ends.
+    /// The subjects that this step has assigned to records. They are stored only when the step ends.
     assigned: BTreeMap<[u8; 16], Whose>,
     done: Imported,
 }
@@ -118,7 +119,7 @@ impl Import {
         let none = tx.scan_raw(&Key::table(Table::Tombstones), None, 1)?.is_empty();
         let tombstones = if none { Tombstones::None } else { Tombstones::Some };
         let ImportPage { mut source, dry_run, consent, is_me, so_far, .. } = page;
-        // The source is stored with every field, so it is cut short.
+        // The source is stored with every field, so it is truncated.
         let end = (0..=SOURCE_MAX_BYTES.min(source.len())).rev().find(|end| source.is_char_boundary(*end));
         source.truncate(end.unwrap_or(0));
         let import = match so_far.import {
@@ -149,10 +150,11 @@ impl Import {
         })
     }
 
-    /// Takes in one record as an importer read it. Fields that it does not name stay as they are, unless it is a newer card of somebody.
+    /// Imports one item. Fields that it does not name are left unchanged, unless it is a newer version of a contact
+    /// card.
     ///
     /// # Errors
-    /// [`StepError::Refused`] if a value or the number of fields is beyond the limits.
+    /// [`StepError::Refused`] if a value or the number of fields exceeds the limits.
     pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, StepError> {
         let said = item.about.as_ref().map(|word| about::read(tx, word, about::Origin::File)).transpose()?;
         let unsaid = if about::is_companys(tx)? { Whose::Nobody } else { Whose::Ours };
@@ -170,7 +172,7 @@ impl Import {
         let before = if who.row.is_some() { around.whose(tx, &who.record)? } else { unsaid };
         let whose = said.unwrap_or(unsaid);
         if let Some(row) = who.row.as_ref().filter(|_| before != whose && !self.is_me) {
-            // A row that names nobody and brings nothing new leaves the record as it is, and needs no mention.
+            // A row that names nobody and has no new value changes nothing, so it is not reported.
             let is_idle = said.is_none() && holds_all(tx, row, &item)?;
             if is_idle || before != Whose::Nobody || !matching::reveals_nothing(tx, row, &item)? {
                 if !is_idle {
@@ -201,7 +203,7 @@ impl Import {
             _ => ImportDigests::load(tx, who.tag)?,
         };
         if writing.is_new {
-            // What was removed comes back whole.
+            // A removed record is imported again in full.
             brought.forget();
         }
         writing.brought = Some(brought);
@@ -307,7 +309,7 @@ impl Import {
         Ok(())
     }
 
-    /// Counts a record that was taken in, and names it if it is new or changed.
+    /// Counts an imported record, and lists it if it is new or changed.
     pub fn count(&mut self, taken: Taken) {
         let view = &mut self.done.view;
         view.counts.records += 1;
@@ -323,7 +325,7 @@ impl Import {
         view.brought.push(BroughtView { record: taken.record, name: taken.name, is_new });
     }
 
-    /// Counts what is new and notes what was written, once all records of the step are in.
+    /// Updates the counts and records the writes for undoing. Call it after the last item of the step.
     pub fn finish(self, tx: &mut Tx<'_>) -> Result<Imported, StoreFault> {
         add(tx, self.added)?;
         if let Some(import) = self.import.filter(|_| !self.dry_run) {
@@ -333,14 +335,12 @@ impl Import {
     }
 }
 
-/// What happened to the fields of one record.
 #[derive(Default)]
 struct FieldChanges {
     any: bool,
     fields: Vec<FieldChange>,
 }
 
-/// Whether a record has every value of an item already.
 fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
     for (name, value) in &item.fields {
         if record::present_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
@@ -365,7 +365,7 @@ fn short(record: [u8; 16]) -> u64 {
     u64::from_be_bytes(*half)
 }
 
-/// What a person calls it: the fields that name records of its kind.
+/// The item's display name, made from the key fields of its kind.
 fn name_of(item: &ImportItem) -> Option<String> {
     let value =
         |wanted: &FieldName| item.fields.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.to_string());
@@ -373,7 +373,6 @@ fn name_of(item: &ImportItem) -> Option<String> {
     Schema::of(&item.record.kind)?.key.iter().find_map(named).map(|parts| parts.join(" "))
 }
 
-/// The stored record, as `places` sees it.
 struct Standing<'a, 't> {
     tx: &'a Tx<'t>,
     writing: &'a Writing<'a>,
@@ -414,7 +413,7 @@ impl Writing<'_> {
         }
     }
 
-    /// The untouched fields that files of this type wrote and these slots lack, by place.
+    /// The fields that earlier files of this type wrote and these slots lack, by place. Typed fields are left out.
     fn left_by(&self, slots: &[Slot], source: &str) -> BTreeMap<Place, Vec<FieldName>> {
         let mut left: BTreeMap<Place, Vec<FieldName>> = BTreeMap::new();
         if !places::has_lists(&self.record.kind) {
@@ -430,7 +429,7 @@ impl Writing<'_> {
         left
     }
 
-    /// What it takes to undo a change of this field.
+    /// The data needed to undo a change of this field.
     fn change_of(&self, tx: &Tx<'_>, name: &FieldName) -> FieldChange {
         let before = self.place(name).ok().map(|place| self.row.fields[place].version);
         let brought = self.brought.as_ref().and_then(|brought| brought.of(tx, name));

@@ -1,4 +1,4 @@
-//! Upgrades a home that stored logs and grants under their plain ids: its rows move to their [`crate::model::id::Scoped`] keys.
+//! Moves the logs and grants of an older home from their plain ids to [`crate::model::id::Scoped`] keys.
 //!
 //! This happens once, in the step that opens the home, so that no other step ever sees both layouts.
 
@@ -17,7 +17,6 @@ use crate::{
 const OF_A_LOG: [Table; 3] = [Table::Entries, Table::EntryKeys, Table::ForkProofs];
 const OF_A_GRANT: [Table; 2] = [Table::FieldKeys, Table::Cells];
 
-/// Moves the rows of an older home. It does nothing in any other.
 pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     let logs = tx.scan::<PeerRef>(&Key::table(Table::LogIds), None, usize::MAX)?;
     if logs.is_empty() {
@@ -49,7 +48,6 @@ pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     Ok(())
 }
 
-/// Moves all rows of these tables from one id to another.
 pub(crate) fn move_rows(tx: &mut Tx<'_>, tables: &[Table], from: &[u8; 16], to: &[u8; 16]) -> Result<(), StoreFault> {
     for table in tables {
         for (key, stored) in tx.scan_raw(&Key::table(*table).and(from), None, usize::MAX)? {

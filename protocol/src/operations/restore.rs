@@ -1,14 +1,16 @@
-//! After a restore from a backup, a relationship continues in new logs, and our grants are suspended until the person resumes them.
+//! Continues relationships in new logs after a restore from a backup (docs/PROTOCOL.md §7.2).
 //!
 //! ```text
 //! restored side                      the other side
 //! hello under the restore psk  ->
-//! offer, Resumed, …            ->    its old log ends, ours too; what only one side knows of ends or is resent
+//! offer, Resumed, …            ->    both old logs end; what only one side knows ends or is resent
 //!                              <-    offer, Resumed, Granted, Keys, Cells, …
 //! ```
-//! The home may have signed more after the backup, so a restored log is never appended to. Each side begins a new log with its own id and chain,
-//! and the two chains yield the next keys. Its first entry, `Resumed`, lists the cases that its writer knows to be open. A grant that the other
-//! side no longer lists ends. Nothing more is taken on trust.
+//!
+//! The home may have signed more entries after the backup, so a restored log is never appended to. Each side begins a
+//! new log with its own id and chain, and the next keys are derived from the two chains. A new log's first entry,
+//! `Resumed`, lists the cases that its writer knows to be open. A grant that the other side no longer lists ends.
+//! Nothing else is taken on trust. The restored side's grants are suspended until the person resumes them.
 
 pub(crate) mod claim;
 pub(crate) mod former_keys;
@@ -47,17 +49,16 @@ use crate::{
     },
 };
 
-/// What became of an offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Taken {
-    /// The other side's log began anew, or we heard only after a restore that it had.
+    /// The peer began a new log, or we learned of it only after our own restore.
     New,
-    /// It is the log that we have.
+    /// We already have this log.
     Known,
 }
 
 impl Incarnation {
-    /// Whether the other side begins anew more often than anybody loses a home.
+    /// Whether the peer has begun new logs more often than real restores could explain.
     fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
         u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
     }
@@ -102,7 +103,8 @@ pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> R
     Ok(incarnation.map_or_else(|| relationship.speaking().duplicate(), |row| row.keys(relationship)))
 }
 
-/// The keys for answering a hello of this generation. A restored side accepts only the restore keys until the peer has answered.
+/// The keys for answering a hello of this generation. A restored side accepts only the restore keys until the peer has
+/// answered.
 pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> Result<Option<KeySet>, StoreFault> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
@@ -115,7 +117,8 @@ pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32)
     Ok(relationship.key_set(generation).map(KeySet::duplicate))
 }
 
-/// Prepares one page of a restored home's relationships, before the node goes online. Returns the writes and the next cursor.
+/// Prepares one page of a restored home's relationships, before the node goes online. Returns the writes and the next
+/// cursor.
 pub fn begin(
     view: &dyn View,
     vault: &allod_crypto::Vault,
@@ -124,7 +127,7 @@ pub fn begin(
     rng: &mut dyn rand_core::CryptoRng,
     after: Option<RelationshipId>,
 ) -> Result<(Batch, Option<RelationshipId>), StoreFault> {
-    /// Each writes a row a grant, and a few more.
+    /// How many relationships one page has. Each writes one row per grant, and a few more.
     const AT_ONCE: usize = 8;
     let mut tx = Tx::new(view, vault, rng, now);
     if after.is_none() {
@@ -185,10 +188,10 @@ fn forget_what_was_told(relationship: &mut Relationship) {
     }
 }
 
-/// The other side's log begins anew, and ours too unless it did already.
+/// Switches to the peer's new log, and begins a new log of our own unless we already have.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if the log is no new one.
+/// [`StepError::Misbehaved`] if the offered log was used before.
 pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> Result<Taken, StepError> {
     let known = log::theirs(tx, relationship)?.log == offer.log;
     if known && !waits(tx, relationship)? {
@@ -222,8 +225,8 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     Ok(Taken::New)
 }
 
-/// Whether an offer of the peer's present log may open a session. That log's id is in the peer's backups, so the id alone proves nothing: the
-/// offer must be the one that began the log.
+/// Whether an offer of the peer's current log may open a session. That log's id is in the peer's backups, so the id
+/// alone proves nothing. The offer must be the one that began the log.
 pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> Result<bool, StoreFault> {
     let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
     let began_it = first.is_some_and(|first| log::acknowledged_by_first(relationship, offer, &first).is_ok());
@@ -265,7 +268,8 @@ fn take_keys(
     Ok(())
 }
 
-/// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or used the keys derived from it.
+/// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or used the keys derived
+/// from it.
 pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
         && row.offer.is_some()
@@ -281,7 +285,7 @@ pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<()
 mod tests {
     use super::*;
     use crate::{
-        dispatch::{kinds, kinds::Body},
+        dispatch::kinds::{self, Body},
         engine::fixtures::Ours,
         exchanges::rekey,
         model::{limits::STATED_MAX, purpose::Purpose},
@@ -293,7 +297,7 @@ mod tests {
         Offer { log: LogId::from_bytes([7; 16]), chain: [8; 32] }
     }
 
-    /// As section 7.2 of the protocol's page has it, computed from what both sides offered.
+    /// Recomputes the keys from both sides' offers, following docs/PROTOCOL.md §7.2.
     #[test]
     fn the_keys_after_a_restore_come_of_both_new_logs_and_their_names() {
         for side in [Side::Inviter, Side::Scanner] {
@@ -318,7 +322,7 @@ mod tests {
         }
     }
 
-    /// What both sides draw then is in no backup.
+    /// The secrets that both sides generate in that rotation are in no backup.
     #[test]
     fn the_keys_are_changed_at_once_after_a_restore() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);

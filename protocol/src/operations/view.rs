@@ -1,6 +1,6 @@
-//! What people see: listings put together from rows, and the check of whole logs.
+//! Builds the listings and views that users see from stored rows.
 //!
-//! Nothing here changes anything. A listing reads what it shows and no more of the store than that.
+//! Nothing here writes to the store. [`check`] verifies whole logs.
 
 pub mod check;
 mod latest;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 pub use self::latest::latest;
 use crate::{
-    dispatch::{kinds, kinds::Body},
+    dispatch::kinds::{self, Body},
     exchanges::rules::Ruled,
     link::{dialler::Dialler, session::Sessions},
     model::{
@@ -19,8 +19,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        about,
-        about::rule,
+        about::{self, rule},
         case::Case,
         entry_handler::{Lines, LogLine, Names},
         incarnation, log,
@@ -46,7 +45,7 @@ use crate::{
     wire::body::{Paired, Profile},
 };
 
-/// The message ids of all lines that views hold, each with its facts: what the catalogues must cover.
+/// The message ids of all lines in views, each with the names of its arguments. The message catalogues must cover them.
 pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'static str])> {
     kinds::lines().chain([LINES]).flatten()
 }
@@ -84,7 +83,7 @@ const LINES: Lines = &[
     ("peer-misbehaved", &[]),
 ];
 
-/// What a peer looks like now.
+/// The current view of a peer.
 pub fn peer(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -131,7 +130,8 @@ pub fn peer(
 
 /// What a peer can still read, because it has not heard that it was taken back or removed.
 pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Untold>, StoreFault> {
-    // An older copy of a home knows neither what the peer has heard nor how long it reads, and says so in other words.
+    // An older copy of a home cannot know what the peer has received or how long it can read. It shows a different
+    // message.
     if matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
         return Ok(None);
     }
@@ -163,7 +163,8 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Untold>
     Ok(all)
 }
 
-/// The peers that have not heard that something was taken back, by petname. Only those for whom something waits are read.
+/// The peers that have not heard that something was taken back, by petname. Only those for whom something waits are
+/// read.
 #[derive(Debug)]
 pub struct AllUntold;
 
@@ -206,7 +207,7 @@ struct Peers<'a, 'tx> {
 struct PeerFacts {
     petname: String,
     state: PeerState,
-    /// What we lend it waits for our person.
+    /// Whether our grants to it are suspended.
     suspended: bool,
     their_heard: Option<(Timestamp, Timestamp)>,
 }
@@ -262,7 +263,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         Ok(Some(view))
     }
 
-    /// When the peer last had a head of ours: at the latest when we last heard from it.
+    /// The latest time at which the peer can have received a head of ours, which is when we last heard from it.
     fn given_heard(&self, grant: &Grant) -> Result<Option<(Timestamp, Timestamp)>, StoreFault> {
         let their: Option<log::TheirLog> = self.tx.get(&Key::their_log(grant.relationship))?;
         let at = their.and_then(|their| their.last_contact()).unwrap_or(grant.not_before);
@@ -270,7 +271,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
     }
 }
 
-/// Grants that a filter lets through, oldest first.
+/// Lists the grants that match a filter, oldest first.
 pub fn grants(
     tx: &Tx<'_>,
     relationship: Option<RelationshipId>,
@@ -293,7 +294,8 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> Result<Vec<GrantView>, StoreFau
     Ok(views.into_iter().flatten().collect())
 }
 
-/// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest is listed.
+/// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest
+/// is listed.
 pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFault> {
     let whose = about::whose(tx, &path.record)?;
     let mut all = Vec::new();
@@ -318,7 +320,7 @@ pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> 
     Peers::new(tx).grant(row)
 }
 
-/// Asks that a direction lets through, oldest first.
+/// Lists the asks of one direction or of both, oldest first.
 pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
     let mut found = Ask::all(tx)?;
     found.sort_by_key(|ask| (ask.at, ask.id));
@@ -332,8 +334,8 @@ pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<L
     Ok(Listing { items: views, next })
 }
 
-/// The exact values that would leave for a peer under these selectors, [`PREVIEW_MAX_VALUES`] at most for each column. Where none is named it is
-/// what anybody would get.
+/// The exact values that a peer would get under these selectors, at most [`PREVIEW_MAX_VALUES`] for each column.
+/// Without a peer, it returns what any peer would get.
 pub fn preview(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -401,7 +403,7 @@ fn log_entries(
     let mut last: Option<Profile> = None;
     for sequence in 1.. {
         let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
-        // A peer dates its entries as it likes, but it wrote each after the one of ours that it acknowledges.
+        // A peer can put any date on an entry, but it wrote the entry after the one of ours that it acknowledges.
         if direction == "received"
             && let Ok(Some((ours, _))) =
                 kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
@@ -472,7 +474,8 @@ fn entry(
     })
 }
 
-/// How many peers are paired, and which of them know more of this home than it does itself.
+/// Returns the number of paired peers, and the petnames of those that know a newer state of this home than it has
+/// itself.
 pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
     let (mut paired, mut older_than) = (0, Vec::new());
     for (_, row) in tx.scan::<Relationship>(&Key::table(Table::Relationships), None, usize::MAX)? {

@@ -1,16 +1,16 @@
-//! Whom a record is about, and who may therefore get it.
+//! Tracks whom each record is about, which decides who may get it.
 //!
-//! A person lends their own records, and a `*` covers every record of its kind. A company keeps records about many people. There, no selector
-//! gives one peer's record to another, a `*` covers the records about its borrower or about everybody, and a record about nobody is lent only by
-//! name. All lending checks this with [`Whose::goes_to`] for one record, or `record::covered` for a `*`.
+//! A person lends their own records, and a `*` covers every record of its kind. A company keeps records about many
+//! people. There, no selector gives one peer's record to another, a `*` covers the records about its borrower or about
+//! everybody, and a record about nobody is lent only by name. All lending checks this with [`Whose::goes_to`] for one
+//! record, or `record::covered` for a `*`.
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
         codec::Coded,
-        id,
-        id::{RelationshipId, SHOWN_LETTERS},
+        id::{self, RelationshipId, SHOWN_LETTERS},
         path::{FieldPath, RecordPath},
         refusal::Refusal,
         time::Timestamp,
@@ -29,7 +29,7 @@ use crate::{
     },
 };
 
-/// Whom a company's record is about; a record about nobody has no row. None: everybody.
+/// Whom a company's record is about, with `None` for everybody. A record about nobody has no row.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct AboutRow(Option<RelationshipId>);
 
@@ -102,7 +102,7 @@ pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPat
     }
 }
 
-/// Where a word comes from.
+/// Where a customer's name or account was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     Typed,
@@ -153,8 +153,8 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, StepError>
     .into())
 }
 
-/// Refuses if one of these records is about another customer than its word names. A number that was used again must not
-/// hand over the record, so a command that writes values runs this first.
+/// Refuses if one of these records is about a different customer than the one named with it. Commands that write values
+/// run this first, so that a reused account number does not hand over the record.
 #[derive(Debug)]
 pub struct NoOthers(pub Vec<(RecordPath, String)>);
 
@@ -173,7 +173,7 @@ impl Task for NoOthers {
     }
 }
 
-/// Finds those of a file's words that no record can be about, each with the reason. A person's home refuses it.
+/// Finds the names in a file that resolve to no single customer, each with the reason. A person's home refuses it.
 #[derive(Debug)]
 pub struct Unusable(pub Vec<String>);
 
@@ -201,7 +201,7 @@ fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
     Some(Key::among(peer, tx.kind_tag(&record.kind), tx.record_tag(record)))
 }
 
-/// Notes whom a record is about, and tells nobody.
+/// Stores whom a record is about, without notifying any peer.
 pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(), StoreFault> {
     let before = whose(tx, record)?;
     if before == now || before == Whose::Ours {

@@ -1,8 +1,9 @@
-//! Entries of a peer that wait for an update of this program.
+//! The backlog of a peer's entries that wait for an update of this program (`docs/PROTOCOL.md` §9.7).
 //!
-//! An unreadable entry waits, with its payload. So does each later entry that names something unknown here, since it may belong to the
-//! unreadable one: a grant that is read after an update has to be followed by its revocation. The backlog is bounded, and the oldest entry
-//! goes first, so that no entry outlives the one that ended it.
+//! An unreadable entry waits, with its payload. So does each later entry that names something unknown here, since it
+//! may belong to the unreadable one. For example, a grant that is read after an update has to be followed by its
+//! revocation. The backlog is bounded and evicts the oldest entry first, so that no entry outlives the one that ended
+//! it.
 
 use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
@@ -37,7 +38,7 @@ pub(crate) struct Deferred {
     pub(crate) sequence: u64,
     pub(crate) kind: u16,
     pub(crate) received: Timestamp,
-    /// If not, it waits behind one that is.
+    /// If false, it is readable but waits behind an unreadable entry.
     pub(crate) is_unreadable: bool,
     pub(crate) payload_bytes: u64,
 }
@@ -65,7 +66,7 @@ impl Backlog {
         Ok(rows.first().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))))
     }
 
-    /// Adds an entry. Returns those that had to make room for it.
+    /// Adds an entry, and returns those that it evicted.
     pub(crate) fn push(
         &mut self,
         tx: &mut Tx<'_>,
@@ -86,7 +87,7 @@ impl Backlog {
         self.remove(tx, |one| one.sequence < oldest)
     }
 
-    /// Removes these entries, and those that then wait behind nothing. Returns all of them.
+    /// Removes the matching entries, and readable ones that no unreadable entry precedes any more. Returns all of them.
     pub(crate) fn remove(
         &mut self,
         tx: &mut Tx<'_>,

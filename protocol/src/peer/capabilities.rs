@@ -1,7 +1,7 @@
-//! What the two sides of a relationship have said that they read.
+//! The kinds of entry that each side of a relationship reads (`docs/PROTOCOL.md` §9.8).
 //!
-//! Nothing is written that the peer does not read. The base kinds are read by every node whatever its list says, so that no peer can stop a
-//! revocation by claiming not to understand one.
+//! Nothing is written that the peer does not read. Every node reads the base kinds whatever its list says, so that no
+//! peer can stop a revocation by claiming not to understand one.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,7 +20,7 @@ use crate::{
 pub struct Vocabulary {
     /// The peer's newest list.
     pub theirs: Speaks,
-    /// Our list, as the peer was last told.
+    /// Our list, as last sent to the peer.
     pub told: Speaks,
     /// When the peer last said that it cannot read an entry of ours; none if its list changed since.
     pub too_old: Option<Timestamp>,
@@ -29,7 +29,7 @@ pub struct Vocabulary {
 impl Coded for Vocabulary {}
 
 impl Vocabulary {
-    /// The row of a relationship; an empty one where nothing was said.
+    /// Loads a relationship's row, or an empty one.
     pub fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
         Ok(tx.get(&Key::vocabulary(id))?.unwrap_or_default())
     }
@@ -59,13 +59,14 @@ pub fn peer_reads(
     }))
 }
 
-/// Keeps the peer's list in place of the one before.
+/// Replaces the peer's list.
 pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> Result<(), StoreFault> {
     Vocabulary { theirs, too_old: None, ..Vocabulary::of(tx, id)? }.save(tx, id);
     Ok(())
 }
 
-/// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of their step.
+/// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of
+/// their step.
 pub(crate) fn unless_too_old<T>(sent: Result<T, StepError>) -> Result<Option<T>, StepError> {
     match sent {
         Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(None),

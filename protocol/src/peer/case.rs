@@ -1,21 +1,19 @@
-//! A case: something that stays open between two sides until it ends, such as a grant or an ask.
+//! Cases, such as grants and asks, which stay open between two sides until they end.
 //!
-//! A type that implements [`Case`] and has its line in [`crate::dispatch::cases`] is stored, found by a short id, woken at its deadline, stated after a
-//! restore, and compared on both sides by the simulator.
+//! A type that implements [`Case`] and is listed in [`crate::dispatch::cases`] is stored, found by a short id, woken at
+//! its deadline, stated after a restore, and compared on both sides by the simulator.
 
 use crate::{
     model::{
         codec::Coded,
-        id,
-        id::{RelationshipId, ShortId},
+        id::{self, RelationshipId, ShortId},
         refusal::Refusal,
         time::Timestamp,
     },
     peer::relationship::Relationship,
     step::{
         deadline::Deadline,
-        short_id,
-        short_id::ShownRow,
+        short_id::{self, ShownRow},
         store::StoreFault,
         table::{Key, Table},
         tx::{StepError, Tx},
@@ -23,7 +21,8 @@ use crate::{
     wire::statement::Open,
 };
 
-/// Implemented by the table in `cases.rs` alone. A case that is missing there would lose its deadlines, and be left out of a restore.
+/// Implemented only by the table in [`crate::dispatch::cases`]. A case that is missing there would lose its deadlines,
+/// and be left out of a restore.
 #[diagnostic::on_unimplemented(message = "add `{Self}` to the table in protocol/src/dispatch/cases.rs")]
 pub trait Listed {}
 
@@ -68,7 +67,7 @@ pub trait Case: Coded + Listed {
         Ok(())
     }
 
-    /// How far it has come, for the statement after a restore.
+    /// Its state, for the statement after a restore.
     fn state(&self) -> Vec<(u16, u32)>;
 
     /// Another case that is stated together with this one.
@@ -76,7 +75,8 @@ pub trait Case: Coded + Listed {
         None
     }
 
-    /// One side was restored, and `theirs` is what the peer states of this case. It is called unless the case is settled and not stated.
+    /// Reconciles it with `theirs`, the peer's statement of it after a restore. This is not called for a settled case
+    /// that the peer does not state.
     fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError>;
 
     /// Whether our case and the peer's row of it agree, as they must once each side has all entries of the other.
@@ -103,7 +103,7 @@ pub trait Case: Coded + Listed {
         Ok(())
     }
 
-    /// Writes the row. Cases that are over are stored apart, so that nobody reads through the past to find the open ones.
+    /// Writes the row. Ended cases are stored apart, so that listing the open ones stays cheap.
     fn save(&self, tx: &mut Tx<'_>) {
         let open = place::<Self>(Shelf::Open, self.key());
         if self.is_over() {
@@ -117,7 +117,7 @@ pub trait Case: Coded + Listed {
         }
     }
 
-    /// The case of an id on the wire.
+    /// Finds a case by its wire id.
     fn find(tx: &Tx<'_>, relationship: RelationshipId, id: Self::Id) -> Result<Option<Self>, StoreFault> {
         match tx.get(&place::<Self>(Shelf::Open, (relationship, id)))? {
             Some(open) => Ok(Some(open)),
@@ -125,12 +125,12 @@ pub trait Case: Coded + Listed {
         }
     }
 
-    /// The one case whose shown id begins like this.
+    /// Finds the case whose shown id starts with `beginning`. Refuses if none or several do.
     fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
         Self::named_among(tx, beginning, |_| true)
     }
 
-    /// The same, among the cases that a filter lets through.
+    /// Like [`Case::named`], among the cases that `wanted` accepts.
     fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, StepError> {
         let bytes = beginning
             .strip_prefix(Self::Id::LETTER)
@@ -158,7 +158,7 @@ pub trait Case: Coded + Listed {
     /// The open cases with a peer, both ways.
     fn open_with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
         let mut cases: Vec<Self> = rows(tx, &[Shelf::Open], relationship.as_bytes())?;
-        // Older homes left asks that had ended among the open ones.
+        // Older releases left ended asks among the open ones.
         cases.retain(|case| !case.is_over());
         Ok(cases)
     }

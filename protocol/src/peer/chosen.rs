@@ -1,7 +1,8 @@
-//! The words that our own side chose for a relationship: the account of our invitation, and a name that was typed here.
+//! The labels that our own side chose for a relationship: the account in our invitation, and a name typed here.
 //!
-//! A petname often comes from what the peer calls itself, so it is no identity. These words are. Nothing that a peer
-//! sends can change them. A relationship without a row has none, and that includes all those of older homes.
+//! A petname often comes from what the peer calls itself, so it does not identify the peer. These labels do, since
+//! nothing that a peer sends can change them. A relationship without a row has none, and that includes all those from
+//! older releases.
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -19,20 +20,20 @@ use crate::{
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chosen {
     pub account: Option<String>,
-    /// The name as it was typed. The petname differs if it had to get a number.
+    /// The name as it was typed. The petname differs if a number had to be appended.
     pub name: Option<String>,
 }
 
 impl Coded for Chosen {}
 
-/// An index entry: it leads from a word to one of the relationships that have it.
+/// An index entry from a label to one of the relationships that have it.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct WordRow;
 
 impl Coded for WordRow {}
 
 impl Chosen {
-    /// Replaces the words of a relationship. An empty word counts as none.
+    /// Replaces the labels of a relationship. An empty label counts as none.
     pub(crate) fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
         let kept = |word: Option<String>| word.as_deref().map(normalised).filter(|word| !word.is_empty());
         let (before, now) = (Self::of(tx, id)?, Self { account: kept(self.account), name: kept(self.name) });
@@ -53,12 +54,12 @@ impl Chosen {
         Ok(())
     }
 
-    /// The words of a relationship.
+    /// The labels of a relationship.
     pub fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
         Ok(tx.get(&Key::chosen(id))?.unwrap_or_default())
     }
 
-    /// The relationships that have this word. Capitals count.
+    /// The relationships that have this label. The match is case-sensitive.
     pub(crate) fn holders(tx: &Tx<'_>, word: &str) -> Result<Vec<RelationshipId>, StoreFault> {
         let rows = tx.scan_raw(&index(tx, &normalised(word)), None, usize::MAX)?;
         Ok(rows.into_iter().map(|(key, _)| RelationshipId::from_bytes(key.last_id())).collect())
@@ -70,7 +71,7 @@ impl Chosen {
     }
 }
 
-/// A word as it is stored: without spaces around it, and with accents composed.
+/// A label as it is stored: trimmed, and in NFC.
 pub(crate) fn normalised(word: &str) -> String {
     word.trim().nfc().collect()
 }

@@ -1,6 +1,7 @@
-//! What is wrong with a peer although the relationship continues: its clock, a false claim, old keys, a used-up quota, another version.
+//! Warnings about a peer: a wrong clock, a false claim, old keys, an exhausted quota, or a different version.
 //!
-//! A peer has a row only while there is something to remember. `doctor`, `peers show` and the page report it.
+//! None of them ends the relationship. A peer has a row only while there is something to remember. `doctor`,
+//! `peers show` and the page report it.
 
 use std::time::Duration;
 
@@ -57,7 +58,7 @@ impl Noted {
     }
 }
 
-/// All that there is to tell about a peer now.
+/// All current warnings about a peer.
 pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Concern>, StoreFault> {
     let noted = Noted::of(tx, peer.id)?;
     let mut concerns = Vec::new();
@@ -79,7 +80,7 @@ fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> Result<Duration, StoreFault>
     if peer.rekeyed_at.as_millis() > 0 {
         return Ok(tx.wall().since(peer.rekeyed_at));
     }
-    // A restore sets the date to zero, so that a change is due. These keys are as old as the log that began then.
+    // A restore sets the date to zero to force a rotation. Such keys are as old as the log that the restore began.
     let first = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?;
     Ok(first.map_or(Duration::ZERO, |wire| tx.wall().since(wire.at)))
 }

@@ -1,7 +1,7 @@
-//! A company proves its domain: its key names the domain in each relationship, and a file on the domain names the key.
+//! Proof of a company's domain: its key signs the domain in each relationship, and a file on the domain lists the key.
 //!
-//! The engine keeps the company's key, and what was found out about each peer's claim. The daemon fetches the file: it asks [`Due`] what
-//! to fetch, and reports with [`Checked`].
+//! The engine keeps the company's key, and the results of checking each peer's claim. The daemon fetches the file. It
+//! asks [`Due`] what to fetch, and reports with [`Checked`].
 
 use std::time::Duration;
 
@@ -34,7 +34,8 @@ const DAY: Duration = Duration::from_secs(86_400);
 /// The wait after the first check that proves nothing. It doubles each time, up to a day.
 const RETRY: Duration = Duration::from_secs(10);
 
-/// The least time between two readings of a file for its addresses, while an end of a grant waits and otherwise.
+/// The shortest interval between fetches of a file for its addresses: this one while the end of a grant is undelivered,
+/// and the next one otherwise.
 const PRESSED_REREAD: Duration = Duration::from_secs(20);
 const REREAD: Duration = Duration::from_secs(60);
 
@@ -83,7 +84,8 @@ pub(crate) fn sign(
     Ok(Some((claim, signature.to_vec())))
 }
 
-/// Our proof for one side of a pairing. It has no end, since the company ends it by taking the key out of its file.
+/// Our proof for one side of a pairing. It never expires, since the company revokes it by removing the key from its
+/// file.
 pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> Result<Option<DomainProof>, StoreFault> {
     Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| {
         let unsigned = DomainProof { domain, key, until: Timestamp::NEVER, signature: Vec::new() };
@@ -121,7 +123,7 @@ pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> Result<Option<Domain
 #[derive(Debug)]
 pub enum Ours {
     Show,
-    /// Names the domain. A key that exists is kept.
+    /// Sets the domain, and keeps an existing key.
     Prove(String),
     /// Drops the domain and its key.
     Remove,
@@ -170,9 +172,10 @@ struct Checks {
     last: Option<(Claim, Found)>,
     /// The claim that was confirmed last, and when.
     proven: Option<(Claim, Timestamp)>,
-    /// When it proved another domain than the one before.
+    /// When the peer proved a different domain than before.
     moved: Option<Timestamp>,
-    /// Checks in a row that proved nothing. A new claim does not reset it, so a peer cannot make us call host after host.
+    /// Consecutive failed checks. A new claim does not reset the count, so a peer cannot make us contact host after
+    /// host.
     failures: u8,
     next: Timestamp,
     /// When the file was last fetched.
@@ -220,8 +223,8 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Sto
     Ok(())
 }
 
-/// Has the file of a proven domain read again after a dial failed, since it may list where the peer is now. The longer that lasts, the
-/// rarer this is, down to once a day. `untold` is the time of the newest end that the peer has to hear of.
+/// Schedules a fetch of a proven domain's file after a failed dial, since it may list the peer's new address. Fetches
+/// slow down to once a day. `untold` is the time of the newest end that the peer has not received.
 pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Timestamp>) -> Result<(), StoreFault> {
     let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
     let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
@@ -230,7 +233,7 @@ pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Tim
     }
     let absent = now.since(log::theirs(tx, peer)?.last_seen.unwrap_or(peer.since));
     let wait = untold.map_or((absent / 4).max(REREAD), |ended| (now.since(ended) / 60).max(PRESSED_REREAD));
-    // A clock that went back must not put this off.
+    // A clock that went back must not delay this.
     if checks.fetched > now || now.since(checks.fetched) >= wait.min(DAY) {
         checks.is_sought = true;
         tx.put(&Checks::key(peer.id), &checks);
@@ -245,7 +248,7 @@ pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
     tx.delete(&told_key(peer));
 }
 
-/// Where a peer's domain stands; none if it claims none and never proved one.
+/// The status of a peer's domain, or `None` if it claims none and never proved one.
 pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Standing>, StoreFault> {
     let (claim, checks) = (claim_of(tx, peer), Checks::of(tx, peer.id)?);
     let found = claim.as_ref().and_then(|claim| checks.found(claim));
@@ -286,7 +289,7 @@ impl Task for Due {
         rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
         for (key, checks) in rows {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
-            // After the end the file is read only to find a company that has not heard of it.
+            // For a closed relationship, the file is fetched only to find a company that has not received the closing.
             let wait = if checks.is_sought { Duration::ZERO } else { checks.next.since(tx.wall()) };
             if (peer.state != PeerState::Closed || checks.is_sought)
                 && let Some(check) = check(peer, wait)
@@ -302,7 +305,7 @@ impl Task for Due {
 #[derive(Debug)]
 pub struct Checked(pub Check, pub Found, pub Vec<String>);
 
-/// The first [`ADDRESSES_MAX`] of a file's addresses that can be dialled, in their usual spelling.
+/// The first [`ADDRESSES_MAX`] of a file's addresses that can be dialled, in canonical form.
 #[must_use]
 pub fn usable(listed: &[String]) -> Vec<String> {
     let usable = listed.iter().filter_map(|address| dial_address(address)).map(|address| multiaddr(&address));
@@ -335,7 +338,7 @@ impl Task for Checked {
                 tx.touch(peer.id);
             }
         }
-        // Silence neither lifts a denial nor passes an earlier proof on to another claim.
+        // No answer neither lifts a denial nor transfers an earlier proof to another claim.
         if found == Found::NoAnswer && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed) {
             found = Found::NotNamed;
         }
@@ -344,7 +347,7 @@ impl Task for Checked {
             if former.is_some_and(|(former, _)| former.domain != claim.domain) {
                 checks.moved = Some(now);
             }
-            // The hour is random, so that the web host cannot tell by it whose check this is.
+            // The hour is random, so that the web host cannot use it to recognise who is checking.
             let hour = Duration::from_secs(tx.rng.next_u64() % DAY.as_secs());
             (checks.failures, checks.next) = (0, now.after(6 * DAY + hour));
         } else {
@@ -362,7 +365,7 @@ impl Task for Checked {
     }
 }
 
-/// The running relationships whose proof is gone: each peer's name, and its standing.
+/// Lists the open relationships whose domain proof is gone, each with the peer's name and status.
 #[derive(Debug)]
 pub struct Lost;
 

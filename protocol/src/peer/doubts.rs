@@ -1,6 +1,7 @@
-//! What a relationship remembers of doubts about who one of its sides is, and what a person is shown of them.
+//! Stored doubts about the identity of either side of a relationship, and how they are shown.
 //!
-//! Whoever has a backup and its words can claim to be its owner. The rules that limit the harm are in `restore/claim.rs`.
+//! Whoever has a backup and its recovery phrase can claim to be its owner. The rules that limit the harm are in
+//! `operations/restore/claim.rs`.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,18 +14,18 @@ use crate::{
 /// Part of a relationship's row. It is empty unless somebody restored a backup.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Doubts {
-    /// The peer began anew, and gets no values as long as this is set. It is cleared at this time, or by our person.
+    /// The peer was restored, and gets no values while this is set. It is cleared at this time, or by our person.
     pub paused_until: Option<Timestamp>,
     /// When a second node last claimed to be the peer while the first was connected.
     pub(crate) rival_at: Option<Timestamp>,
     pub(crate) waiting: Option<WaitingOffer>,
     /// What the peer last wrote about us, and when it arrived.
     pub(crate) theirs: Option<(Doubt, Timestamp)>,
-    /// Why the peer does not take our offer.
+    /// Why the peer does not accept our offer.
     pub(crate) objection: Option<Objection>,
 }
 
-/// An offer that needs our person's yes.
+/// An offer that needs our person's approval.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct WaitingOffer {
     pub(crate) log: LogId,
@@ -35,7 +36,7 @@ pub(crate) struct WaitingOffer {
 }
 
 impl Doubts {
-    /// What there is to show, besides a freeze.
+    /// The doubts to show, apart from a freeze.
     pub(crate) fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
         let is_recent = |at: &Timestamp| now.since(*at) < FORMER_KEYS_KEPT;
         let waiting = self.waiting.filter(|offer| !offer.is_accepted && is_recent(&offer.last_offered));

@@ -1,7 +1,8 @@
-//! What one side can say to the other: who may say it, what it changes, and how the log shows it.
+//! The trait that each kind of entry implements to be authorized, applied and shown in the log.
 //!
-//! [`crate::peer::log::receive`] settles that the peer signed an entry. Whether it may say that is settled here, from the relationship's state and
-//! from [`EntryHandler::allowed`]. An entry that is signed and not allowed stays in the log, and is not acted upon.
+//! [`crate::peer::log::receive`] verifies that the peer signed an entry. Whether it may send that entry is decided
+//! here, from the relationship's state and [`EntryHandler::allowed`] (`docs/PROTOCOL.md` §9.4). An entry that is signed
+//! but not allowed stays in the log, and is not applied.
 
 use allod_crypto::Zeroizing;
 
@@ -27,7 +28,7 @@ pub type Lines = &'static [(&'static str, &'static [&'static str])];
 pub trait EntryHandler: EntryKind {
     /// The stored row that allows it: a grant, an ask, or `()`.
     type Row;
-    /// Every line that [`EntryHandler::line`] can return. A test holds both catalogues to it.
+    /// Every line that [`EntryHandler::line`] can return. A test checks that both catalogues have them.
     const LINES: Lines;
     /// Whether it still counts once the relationship is frozen or closed.
     const AFTER_END: AfterEnd;
@@ -37,10 +38,10 @@ pub trait EntryHandler: EntryKind {
         Self::AFTER_END
     }
 
-    /// The row that lets this peer say it; none if it may not.
+    /// The row that authorizes this entry from this peer, or `None` if it is not allowed.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault>;
 
-    /// Acts on it. An error drops the whole message that brought it.
+    /// Applies the entry. An error drops the whole message that brought it.
     fn apply(
         said: &Authorized<Self>,
         row: Self::Row,
@@ -78,7 +79,7 @@ pub enum Verdict {
     NotAllowed,
 }
 
-/// Something that the other side said and may say: made by `hear` alone.
+/// A peer's entry that passed authorization. Only `hear` creates one.
 #[derive(Debug)]
 pub struct Authorized<T> {
     body: T,
@@ -89,7 +90,7 @@ pub struct Authorized<T> {
 }
 
 impl<T> Authorized<T> {
-    /// What it says.
+    /// Its decoded body.
     #[must_use]
     pub fn body(&self) -> &T {
         &self.body
@@ -101,7 +102,7 @@ impl<T> Authorized<T> {
         &self.extras
     }
 
-    /// When its writer says that it was written.
+    /// When it was written, by its writer's clock.
     #[must_use]
     pub fn at(&self) -> Timestamp {
         self.at
@@ -113,14 +114,14 @@ impl<T> Authorized<T> {
         self.sequence
     }
 
-    /// Its delivery, if that came with it.
+    /// Its payload, if that came with it.
     #[must_use]
     pub fn payload(&self) -> Option<&[u8]> {
         self.payload.as_ref().map(|payload| payload.as_slice())
     }
 }
 
-/// Reads an entry as a `T`, and acts on it if the peer may say it.
+/// Decodes an entry as a `T`, and applies it if the peer is allowed to send it.
 pub(crate) fn hear<T: EntryHandler>(
     tx: &mut Tx<'_>,
     peer: &mut Relationship,
@@ -197,7 +198,7 @@ pub struct Names<'a, 'tx> {
 }
 
 impl Names<'_, '_> {
-    /// The case of an id on the wire.
+    /// Finds a case by its wire id.
     pub fn case<C: Case>(&self, id: C::Id) -> Result<Option<C>, StoreFault> {
         C::find(self.tx, self.peer.id, id)
     }

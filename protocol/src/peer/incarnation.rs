@@ -1,4 +1,4 @@
-//! What a relationship keeps across restores: its first routes, the logs that ended, and whether it waits for the other side.
+//! The state that a relationship keeps across restores: first routes, ended logs, and whether it awaits the peer.
 
 use serde::{Deserialize, Serialize};
 
@@ -26,11 +26,11 @@ pub struct Incarnation {
     pub(crate) their_route: RouteId,
     /// The logs that ended, oldest first.
     pub former: Vec<FormerLog>,
-    /// Where the chain of our log began, until the other side has its first entry.
+    /// The first chain value of our log, kept until the other side has its first entry.
     pub(crate) offer: Option<StoredKey>,
     /// We were restored, and have not received the peer's new log.
     pub(crate) waits: bool,
-    /// How often the other side began anew.
+    /// How often the other side was restored.
     pub(crate) renewals: u64,
 }
 
@@ -58,7 +58,7 @@ impl Incarnation {
         self.waits
     }
 
-    /// Our log's beginning, as long as the other side does not have it.
+    /// The offer of our new log, until the other side has received it.
     #[must_use]
     pub fn offer(&self, own: LogId) -> Option<Offer> {
         self.offer.as_ref().map(|chain| Offer { log: own, chain: *chain.bytes() })
@@ -79,11 +79,11 @@ impl Incarnation {
     }
 }
 
-/// A log that ended, and where.
+/// An ended log, with its final position.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct FormerLog {
     pub log: LogId,
-    /// Ours.
+    /// Whether it was our log.
     pub sent: bool,
     pub next: u64,
     pub last: Hash,
@@ -94,7 +94,7 @@ pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, St
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
 
-/// Keeps the first routes while they are still known: the first change of keys takes them away.
+/// Stores the first routes before the first key rotation deletes them.
 pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     if !tx.has(&Key::incarnation(relationship.id))?
         && let Some(row) = Incarnation::of(tx, relationship)?
@@ -131,7 +131,7 @@ pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'st
     Ok(logs)
 }
 
-/// Whether the other side's log is one that follows another.
+/// Whether the other side's current log began with a restore.
 pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
     Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.sent)))

@@ -1,8 +1,8 @@
-//! Logs: what our side appends, and what is verified of the other side's.
+//! Appends to our signed log, and verifies the peer's (`docs/PROTOCOL.md` §9).
 //!
-//! A log is a chain of signed headers. Appending draws the body and payload keys from the chain value and replaces it in the same commit,
-//! so that a used value is gone. Receiving checks signature, hashes, order and seal; only then does an entry become [`Verified`]. Of two
-//! headers of one log with one sequence and different hashes both are kept, and the relationship is frozen.
+//! A log is a chain of signed headers. Appending derives the body and payload keys from the chain value, and replaces
+//! that value in the same commit. An entry becomes [`Verified`] only after its signature, hashes, order and seal are
+//! checked. If two different headers have the same log and sequence, both are kept and the relationship is frozen.
 
 pub mod receipt;
 
@@ -33,7 +33,7 @@ use crate::{
     },
 };
 
-/// Where our own log to one peer stands.
+/// The position of our log to one peer.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct OwnLog {
     pub log: LogId,
@@ -46,11 +46,11 @@ pub struct OwnLog {
     pub acknowledged: u64,
 }
 
-/// Where a peer's log to us stands.
+/// The position of a peer's log to us.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct TheirLog {
     pub log: LogId,
-    /// The sequence of the next entry that we can take.
+    /// The sequence of the next entry that we can accept.
     pub next: u64,
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub last: Hash,
@@ -65,7 +65,8 @@ pub struct TheirLog {
 impl TheirLog {
     /// The last contact, from which the peer's lease is counted.
     ///
-    /// A clock of ours that was behind at that contact made no lease shorter, so the time of the peer's head counts too.
+    /// A clock of ours that was behind at that contact made no lease shorter, so the time of the peer's head counts
+    /// too.
     pub(crate) fn last_contact(&self) -> Option<Timestamp> {
         self.last_seen.max(self.head.map(|head| head.at))
     }
@@ -87,7 +88,7 @@ struct BodyKey(StoredKey);
 
 impl Coded for BodyKey {}
 
-/// An entry of the other side whose signature, chain, hashes and seal hold. There is no other way to make one than [`receive`].
+/// A peer's entry whose signature, chain, hashes and seal were verified by [`receive`].
 #[derive(Debug)]
 pub struct Verified {
     sequence: u64,
@@ -102,7 +103,7 @@ impl Verified {
         self.sequence
     }
 
-    /// What it says, not yet read as its kind.
+    /// Its body, not yet decoded by kind.
     #[must_use]
     pub fn wire(&self) -> &WireBody {
         &self.wire
@@ -122,9 +123,9 @@ impl Verified {
 /// What became of an entry that came in.
 #[derive(Debug)]
 pub enum Received {
-    /// It is new, and stands in the log now.
+    /// It is new, and was stored.
     New(Box<Verified>),
-    /// We have it.
+    /// We already have it.
     Known,
     /// Entries before it are missing.
     TooEarly,
@@ -157,7 +158,7 @@ pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
     chain
 }
 
-/// The other side's log begins anew.
+/// Starts a new log for the other side, after a restore.
 pub(crate) fn begin_theirs(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -203,10 +204,10 @@ fn their_entry_missing() -> StoreFault {
     StoreFault::damaged("an entry is missing")
 }
 
-/// Appends an entry to our log: durable with the step, sent after it.
+/// Appends an entry to our log, and returns its sequence. It is sent after the step is committed.
 ///
 /// # Errors
-/// [`Refusal::TooMuchToSay`] if nobody could read it: a log in which it stood would end there for good.
+/// [`Refusal::TooMuchToSay`] if it exceeds the limits, since the peer could never read past it.
 pub fn append(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -219,7 +220,7 @@ pub fn append(
 /// Appends an entry whose body ends with extras.
 ///
 /// # Errors
-/// Fails like [`append`], and both fail with [`Refusal::PeerTooOld`] if the peer has not said that it reads such a body.
+/// As [`append`]. Both also fail with [`Refusal::PeerTooOld`] if the peer has not announced that it reads such a body.
 pub fn append_with(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -323,10 +324,10 @@ pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
     tx.delete(&Key::entry(log, sequence, EntryPart::Payload));
 }
 
-/// Takes in one entry of the other side.
+/// Verifies and stores one entry of the other side.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it does not verify: nothing is kept of it.
+/// [`StepError::Misbehaved`] if it does not verify. Nothing of it is stored then.
 pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> Result<Received, StepError> {
     let header = entry.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let their = theirs(tx, relationship)?;
@@ -346,7 +347,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         return Ok(Received::TooEarly);
     }
     if header.previous != their.last {
-        // It follows a header that is not the one we verified: whoever signed both has two histories.
+        // It follows a different header than the one that we verified, so its signer has two histories.
         keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence - 1, entry)?;
         return Ok(Received::Fork);
     }
@@ -389,7 +390,7 @@ pub(crate) fn reread(
     Ok(Verified { sequence, wire, payload })
 }
 
-/// How far an offered log's first entry says that its writer had our log. Nothing is stored.
+/// What the first entry of an offered log acknowledges of our log. Nothing is stored.
 pub(crate) fn acknowledged_by_first(
     relationship: &Relationship,
     offer: &Offer,
@@ -462,7 +463,7 @@ pub fn kept_as<T: EntryKind>(
     Ok(kept(tx, peer, log, sequence)?.and_then(|wire| wire.read()))
 }
 
-/// Signs where our log stands, and until when that may be relied on.
+/// Signs our log's head, which the peer may rely on until `until`.
 pub fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> Result<SignedHead, StoreFault> {
     let own = own(tx, relationship)?;
     let head = Head { log: own.log, sequence: own.next - 1, hash: own.last, at: tx.wall(), until };
@@ -472,24 +473,25 @@ pub fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> 
 /// What became of a head that came in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HeadReceived {
-    /// We have all entries up to it: it is relied on.
+    /// We have all entries up to it, and rely on it.
     Level,
-    /// Entries up to it are still to come; nothing is relied on.
+    /// Entries up to it are still missing, so it is not relied on.
     Ahead,
-    /// As old as what we rely on.
+    /// It is no newer than what we already know.
     Old,
-    /// Of the same history, and lower than what we rely on: it is not relied on.
+    /// It has the same history, but a lower sequence than the head that we rely on.
     Lower,
-    /// Too far ahead of our clock to be relied on. What came with it counts all the same.
+    /// It is too far ahead of our clock to be relied on. The entries that came with it still count.
     FromTheFuture,
     /// It contradicts what the same writer signed before.
     Fork,
 }
 
-/// Takes in a head, after the entries that came with it.
+/// Verifies and stores a head, after the entries that came with it. One that is lower than what we know is never relied
+/// on.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it is forged or of another log. One that is lower than what we know is never relied on.
+/// [`StepError::Misbehaved`] if it is forged or of another log.
 pub fn receive_head(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -518,9 +520,8 @@ pub fn receive_head(
     if their.head.is_some_and(|known| head.sequence < known.sequence) {
         return Ok(HeadReceived::Lower);
     }
-    // Requests and answers of one session overtake each other. A head below what we verified is true and says nothing new: its writer has
-    // signed more since.
-    // A longer log was signed later, whatever its writer's clock showed.
+    // Requests and answers of one session can overtake each other, so a head below what we verified is only stale. A
+    // longer log was signed later, whatever its writer's clock showed.
     let age = (head.sequence, head.at, head.until);
     if head.sequence + 1 < their.next || their.head.is_some_and(|known| age <= (known.sequence, known.at, known.until))
     {
@@ -556,7 +557,7 @@ mod tests {
         })
     }
 
-    /// Where whoever copied a chain's value gets from there by these entries.
+    /// The chain value that somebody with a copy of `chain` reaches after these entries.
     fn followed(chain: &StoredKey, log: LogId, entries: std::ops::Range<u64>) -> StoredKey {
         let mut chain = ChainValue::from_bytes(*chain.bytes());
         for sequence in entries {

@@ -1,7 +1,7 @@
-//! Our side names a relationship, or gives it an account.
+//! Commands that rename a relationship or give it an account.
 //!
-//! On a company's node, no name that a peer chose equals a word that the company chose for another: the peer's gets a
-//! number. So the company's word means the same customer in every command.
+//! On a company's node, a number is appended to a peer's own name if the company chose that label for another peer. So
+//! the company's label means the same customer in every command.
 
 use crate::{
     model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, refusal::Refusal},
@@ -28,7 +28,7 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Numbers the petname of a company's peer who only calls himself by this word. Returns that peer.
+/// Frees a label in a company's home by numbering the petname of a peer that only named itself so. Returns that peer.
 pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> Result<Option<Relationship>, StoreFault> {
     let word = normalised(word);
     let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&word)))? else { return Ok(None) };

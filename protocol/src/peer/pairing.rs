@@ -1,12 +1,15 @@
-//! Pairing: from an invitation to a relationship that both people confirmed. It grants nothing.
+//! Pairing, from an invitation to a relationship that both people confirmed (`docs/PROTOCOL.md` §6).
 //!
-//! `Open -> Comparing -> Waiting -> Paired`, or `Ended` from anywhere with the reason. An invitation is a row, so that it outlives a
-//! restart, and the first genuine message marks it used in the very step whose answer goes out after the commit: whether or not the rest
-//! succeeds, the secret never works again. A second genuine message is reported as "someone else tried". Anything else is dropped.
+//! The stages are `Open -> Comparing -> Waiting -> Paired`, and an unfinished pairing can go to `Ended` with a reason.
+//! Pairing grants nothing.
 //!
-//! The handshake lives in memory for a few seconds. The relationship is pending until both people have confirmed and both `Paired` entries are
-//! verified, and is erased after ten minutes otherwise. It is kept longer once our person has confirmed, since the other side may already be
-//! paired.
+//! An invitation is stored, so it survives a restart. The first genuine message marks it used before the answer is
+//! sent, so its secret never works again, even if the rest fails. A second genuine message is reported as "someone else
+//! tried". Anything else is dropped.
+//!
+//! The handshake lives in memory for a few seconds. The relationship is pending until both people have confirmed and
+//! both `Paired` entries are verified, and is erased after ten minutes otherwise. It is kept longer once our person has
+//! confirmed, since the other side may already be paired.
 
 pub mod invitation;
 mod inviter;
@@ -57,11 +60,11 @@ use crate::{
 
 /// How long a handshake may take between two messages.
 const STEP_DEADLINE: Duration = Duration::from_secs(30);
-/// First messages that are checked per second; more are dropped unread. A link's first attempt and its later ones have separate budgets, so that
-/// a flood on one link blocks nobody else.
+/// First messages that are checked per second; more are dropped unread. A link's first attempt and its later ones have
+/// separate budgets, so that a flood on one link blocks nobody else.
 const FIRSTS_PER_SECOND: u32 = 100;
 
-/// Where a handshake stands.
+/// The state of a handshake.
 enum Handshake {
     InviterAwaitsThird(Box<InviterAwaitsThird>),
     InviterAwaitsFifth(Box<InviterAwaitsFifth>),
@@ -75,7 +78,7 @@ enum Handshake {
         keys: Box<KeySchedule>,
         rest: Box<PairedRest>,
     },
-    /// Nothing to exchange: not begun, or over.
+    /// The handshake has not begun, or is over.
     Idle,
 }
 
@@ -88,7 +91,7 @@ struct Pairing {
     relationship: Option<RelationshipId>,
     peer: Option<String>,
     wished_petname: Option<String>,
-    /// Whoever made the invitation is connected with us already, under this name.
+    /// Our name for the inviter, if we are already connected with it.
     connected_as: Option<String>,
     account: Option<Account>,
     sas: Option<Sas>,
@@ -108,7 +111,7 @@ pub struct Pairings {
     more: Pace,
     /// Links over which a first message came.
     tried: BTreeSet<Link>,
-    /// Whom to tell that nobody confirmed in time.
+    /// Declines to send for pairings that nobody confirmed in time.
     late: Vec<(Link, PairRequest)>,
     /// The links of pairings that ended after showing their words, until the engine takes them.
     compared: Vec<Link>,
@@ -143,22 +146,22 @@ impl Pairings {
         self.pairings.values().filter(|pairing| pairing.is_under_way()).count()
     }
 
-    /// An errand (a dial or a request) serves this pairing.
-    pub fn on_errand(&mut self, outbound_id: OutboundId, id: InvitationId) {
+    /// Associates a dial or a request with a pairing.
+    pub fn on_outbound(&mut self, outbound_id: OutboundId, id: InvitationId) {
         self.outbound_ids.insert(outbound_id, id);
     }
 
-    /// Ends an errand, and returns its pairing.
-    pub fn take_errand(&mut self, outbound_id: OutboundId) -> Option<InvitationId> {
+    /// Removes a dial or a request, and returns its pairing.
+    pub fn take_outbound(&mut self, outbound_id: OutboundId) -> Option<InvitationId> {
         self.outbound_ids.remove(&outbound_id)
     }
 
-    /// A link is gone.
+    /// Forgets a closed link.
     pub fn link_down(&mut self, link: Link) {
         self.tried.remove(&link);
     }
 
-    /// No answer, or no connection.
+    /// Handles a failed dial or request, which ends a pairing that has not shown its words yet.
     pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
         let before_words = self.pairings.get(&id).is_some_and(|pairing| pairing.stage == PairingStage::Open);
         if before_words {
@@ -166,7 +169,7 @@ impl Pairings {
         }
     }
 
-    /// Both sides have the same secret: a pending relationship, and words to compare.
+    /// Creates the pending relationship and shows the words to compare, once both sides have the same secret.
     fn compare(
         &mut self,
         tx: &mut Tx<'_>,
@@ -217,14 +220,15 @@ impl Pairings {
         pairing.sas = Some(paired.sas);
         pairing.deadline = tx.now.running + PENDING_LIFETIME;
         if let Some(link) = pairing.link {
-            // The network closes a stranger's link after an idle minute. Comparing can take longer, and a refusal must still arrive.
+            // The network closes a stranger's link after an idle minute. Comparing can take longer, and a refusal must
+            // still arrive.
             tx.effect(Effect::Protect { link });
         }
         self.go(tx, id, PairingStage::Comparing);
         Ok(())
     }
 
-    /// Moves a pairing on, and tells whoever waits for that.
+    /// Sets a pairing's stage, and answers the commands that wait for it.
     fn go(&mut self, tx: &mut Tx<'_>, id: InvitationId, stage: PairingStage) {
         let Some(pairing) = self.pairings.get_mut(&id) else { return };
         pairing.stage = stage;
@@ -265,8 +269,8 @@ impl Pairings {
         Ok(())
     }
 
-    /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an entry, only a signed one
-    /// can end it.
+    /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an
+    /// entry, only a signed one can end it.
     fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StoreFault> {
         let paired = self.pairings.get(&id).filter(|pairing| pairing.stage == PairingStage::Paired);
         if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
@@ -296,7 +300,7 @@ impl Pairings {
         Ok(())
     }
 
-    /// What our person says after comparing. Returns the relationship that is confirmed on our side, and the link to it.
+    /// Records that our person confirmed the words. Returns the relationship and the link to it.
     pub fn confirmed(
         &mut self,
         tx: &mut Tx<'_>,
@@ -313,15 +317,15 @@ impl Pairings {
         Ok(found)
     }
 
-    /// Our person says that the words differ. Returns what to tell the other side.
+    /// Ends a pairing because our person says that the words differ. Returns the decline to send.
     pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, StepError> {
         let pairing = self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?;
         if pairing.stage == PairingStage::Paired {
-            // Too late: the other side is paired too, or about to be, and this would leave us alone.
+            // It is too late. The other side is paired or about to be, and would be left paired alone.
             return Ok(None);
         }
         let tell = pairing.link.zip(pairing.attempt);
-        // Before there are words it is the invitation that is taken back.
+        // Before the words are shown, this cancels the invitation.
         let why = match pairing.stage {
             PairingStage::Open => Refusal::PairingCancelled {},
             _ => Refusal::WordsDiffer {},
@@ -331,7 +335,7 @@ impl Pairings {
         Ok(tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt })))
     }
 
-    /// Cancels the pairing of a pending relationship. Returns what to tell the other side.
+    /// Cancels the pairing of a pending relationship. Returns the decline to send.
     pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
         let id = self.of(relationship)?;
         let tell = self.pairings.get(&id).and_then(|pairing| pairing.link.zip(pairing.attempt));
@@ -347,7 +351,7 @@ impl Pairings {
         }
     }
 
-    /// The other side's person may have confirmed, and waits for ours.
+    /// Queues a decline, since the other person may have confirmed and be waiting for ours.
     fn tell_late(&mut self, id: InvitationId) {
         let under_way = self.pairings.get(&id).filter(|pairing| pairing.is_under_way());
         if let Some((link, attempt)) = under_way.and_then(|pairing| pairing.link.zip(pairing.attempt)) {
@@ -355,7 +359,7 @@ impl Pairings {
         }
     }
 
-    /// What to tell the other sides of pairings that nobody confirmed in time: link and request.
+    /// Takes the declines to send for pairings that nobody confirmed in time.
     pub fn take_late(&mut self) -> Vec<(Link, PairRequest)> {
         std::mem::take(&mut self.late)
     }
@@ -376,13 +380,13 @@ impl Pairings {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
     }
 
-    /// Whether a relationship came of a pairing over this link.
+    /// Whether a relationship was paired over this link.
     #[must_use]
     pub fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.relationship == Some(relationship))
     }
 
-    /// Both sides confirmed.
+    /// Completes a pairing that both sides confirmed.
     pub fn paired(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         if let Some(id) = self.of(relationship) {
             if let Some(pairing) = self.pairings.get_mut(&id) {
@@ -397,7 +401,7 @@ impl Pairings {
         Ok(self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?.view(id))
     }
 
-    /// Ends what took too long, and forgets what ended long ago. Returns when to look again.
+    /// Times out pairings, and forgets old ones. Returns the next deadline on the monotonic clock.
     pub fn tick(&mut self, tx: &mut Tx<'_>) -> Result<Option<Duration>, StoreFault> {
         let running = tx.now.running;
         let late: Vec<InvitationId> =
@@ -510,7 +514,7 @@ fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
     (rs.schedule(), rest)
 }
 
-/// Erases relationships that nobody confirmed in time, also those of an earlier run.
+/// Erases a pending relationship whose time is over, even one from an earlier run. Returns whether it did.
 pub fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
     let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
     if late {

@@ -1,4 +1,4 @@
-//! Petnames: which texts can name a peer, and how one is made from what a peer calls itself.
+//! Validation of petnames, and their derivation from a peer's own name.
 
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
@@ -13,7 +13,8 @@ pub const EVERYBODY: &str = "everybody";
 
 pub const NOBODY: &str = "nobody";
 
-/// Whether a text can name a peer: no `/`, no control characters, like neither an id nor an option of a command, and no word for all or none.
+/// Whether a text is a valid petname: 1 to 64 bytes of trimmed NFC, without `/`, control or invisible characters. It
+/// must not look like an id or a command-line option, or be `everybody` or `nobody`.
 #[must_use]
 pub fn is_petname(text: &str) -> bool {
     let like_an_id = text.len() > 2 && text.as_bytes()[1] == b'-' && b"acgiklnoprstv".contains(&text.as_bytes()[0]);
@@ -53,7 +54,7 @@ pub fn is_unseen(character: char) -> bool {
 /// A self-chosen name without ticks, badges or words such as "verified", which could pass for our own judgement.
 #[must_use]
 pub fn unadorned(name: &str) -> String {
-    /// In small letters, without accents and the endings of French.
+    /// In lower case, without accents or French endings.
     const CLAIMS: [&str; 12] = [
         "proven",
         "unproven",
@@ -91,7 +92,7 @@ pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
     while base.len() > PETNAME_MAX_BYTES - 8 {
         base.pop();
     }
-    // One letter is a name, and looks like the beginning of an id with a number behind it.
+    // A name must also stay valid when a number is appended.
     if !is_own_name(&base) {
         base = "peer".to_owned();
     }

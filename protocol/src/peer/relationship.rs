@@ -1,7 +1,8 @@
-//! A relationship: two paired nodes, and the keys that only these two share.
+//! The stored relationship between two paired nodes, with the keys that only they share.
 //!
-//! `Pending -> Paired -> Closed`, and `Frozen` where the other side showed two histories. Pending grants nothing and is erased when nobody
-//! confirmed in time. Closed is final: meeting again is a new pairing with new keys.
+//! The states are `Pending -> Paired -> Closed`, plus `Restored` after a restore and `Frozen` for the reasons in
+//! [`Freeze`]. A pending relationship grants nothing, and is erased if nobody confirms in time. Closed is final, so
+//! meeting again is a new pairing with new keys.
 
 use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
@@ -9,8 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id,
-        id::{LogId, Pseudonym, RelationshipId, RouteId},
+        id::{self, LogId, Pseudonym, RelationshipId, RouteId},
         limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
         path::RecordPath,
         refusal::Refusal,
@@ -41,17 +41,17 @@ const LOOKED_THROUGH_MAX: usize = 1_000;
 pub enum Freeze {
     /// The other side signed two histories.
     Forked,
-    /// The other side has seen more of our log than we have: this home is older than what it signed.
+    /// The other side has seen more of our log than we have, so this home is an older copy.
     WeAreOlder,
     /// Two nodes claim to be the other side.
     Contested,
-    /// The same, while our own restore still waited for our person's yes.
+    /// The same, while our own restore still waited for our person's approval.
     ContestedWhileRestored,
     /// The other side says that a node restored from our backup has taken our place.
     Replaced,
 }
 
-/// Which of our two sides the pairing gave us, in a form that rows can hold.
+/// Our role in the pairing, in a form that can be stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Side {
     Inviter,
@@ -78,7 +78,7 @@ impl Side {
     }
 }
 
-/// One relationship's row. What changes with every entry stands in the rows of its two logs.
+/// One relationship's row. What changes with every entry is in the rows of its two logs.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Relationship {
     pub id: RelationshipId,
@@ -96,20 +96,20 @@ pub struct Relationship {
     pub their_profile: Profile,
     /// The profile that we last sent.
     pub told_profile: Option<Profile>,
-    /// Drawn once: the mailbox that we name to this peer.
+    /// The mailbox topic that we announce to this peer, chosen at random once.
     pub mailbox: u8,
-    /// The hash of the pairing handshake: names this relationship in every AAD, on both sides.
+    /// The hash of the pairing handshake, which identifies this relationship in every AAD on both sides.
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub tag: Hash,
-    /// One, or two while a change of keys is being taken up: oldest first.
+    /// One set, or two during a key rotation, oldest first.
     pub key_sets: Vec<KeySet>,
-    /// The generation in which we say hello.
+    /// The generation that our hellos use.
     pub speaks: u32,
-    /// A change of keys under way.
+    /// A key rotation in progress.
     pub rekey: Option<Rekey>,
-    /// When these keys came.
+    /// When the current keys were set.
     pub rekeyed_at: Timestamp,
-    /// The logs that the pairing named: every cell is bound to them. Which logs are written at present stands in their own rows.
+    /// The logs that the pairing named, to which every cell is bound. The current logs are in their own rows.
     pub my_log: LogId,
     pub their_log: LogId,
     signing_seed: StoredKey,
@@ -122,15 +122,18 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// Keys of the newest generation that are kept for later use, since its secret is erased. Older rows get them with the next change of keys.
+    /// Keys of the newest generation that are kept for later use, since its secret is erased. Older rows get them with
+    /// the next change of keys.
     pub(crate) reserved_keys: Option<ReservedKeys>,
-    /// The proof in their newest profile, if its signature holds. Whether the domain names that key has not been checked.
+    /// The proof in their newest profile, if its signature verifies. Whether the domain lists that key is checked
+    /// elsewhere.
     pub their_domain: Option<DomainProof>,
-    /// The ready sets of terms that their newest profile accepts.
+    /// The standard sets of terms that their newest profile accepts.
     pub their_terms: AcceptedTerms,
     pub doubts: Doubts,
     pub whereabouts: Whereabouts,
-    /// A node with the peer's keys lacked entries that the peer had signed. If one that has them is heard next, there are two.
+    /// A node with the peer's keys lacked entries that the peer had signed. If one that has them connects next, there
+    /// are two nodes.
     pub(crate) met_older_copy: bool,
 }
 
@@ -173,7 +176,7 @@ impl KeySet {
     }
 }
 
-/// What pairing leaves, before there is a row.
+/// The result of a pairing, before it is stored.
 pub struct NewRelationship {
     pub side: Side,
     pub petname: String,
@@ -237,8 +240,8 @@ impl Relationship {
         }
     }
 
-    /// Records our person's confirmation and the profile that we send. The peer may become paired before we hear from it, so the row is now kept
-    /// longer.
+    /// Records our person's confirmation and the profile that we send. The peer may become paired before we hear from
+    /// it, so the row is now kept longer.
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
         self.confirmed_here = true;
         self.told_profile = Some(profile);
@@ -246,12 +249,12 @@ impl Relationship {
         self.save(tx);
     }
 
-    /// Whether the other side's person could have confirmed by now, and its node would know us if so.
+    /// Whether it is still pending although the other person's time to confirm is over.
     pub(crate) fn is_unheard(&self, now: Timestamp) -> bool {
         self.state == PeerState::Pending && self.since.after(PENDING_LIFETIME) <= now
     }
 
-    /// Takes the peer's profile and its extras in place of the ones before.
+    /// Replaces the peer's profile and its extras.
     pub(crate) fn describe(&mut self, profile: Profile, extras: &Extras) {
         if profile.addresses != self.their_profile.addresses {
             self.whereabouts = Whereabouts::default();
@@ -274,7 +277,7 @@ impl Relationship {
         !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default()
     }
 
-    /// Whether the peer has met two nodes in our name, and takes nothing new from either.
+    /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
     #[must_use]
     pub fn is_contested_there(&self) -> bool {
         matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
@@ -303,7 +306,7 @@ impl Relationship {
         tx.put(&Key::hint_key(self.id), &HintKeyRow { key: self.hint_key.duplicate(), side: self.side });
     }
 
-    /// Adds a new hint key. Hints are accepted under both keys, and sent under that of our hellos.
+    /// Adds a new hint key. Hints are accepted under both keys, and sent under the generation that our hellos use.
     pub(crate) fn change_hint_key(&mut self, tx: &mut Tx<'_>, key: StoredKey) {
         let former = HintKeyRow { key: std::mem::replace(&mut self.hint_key, key), side: self.side };
         tx.put(&Key::former_hint_key(self.id), &former);
@@ -315,7 +318,7 @@ impl Relationship {
         tx.delete(&Key::former_hint_key(self.id));
     }
 
-    /// The key under which we hint: the other side may not have the newest yet.
+    /// The key for the hints that we send. The other side may not have the newest yet.
     pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> Result<allod_crypto::SecretKey, StoreFault> {
         let speaks_newest = self.key_sets.iter().all(|set| set.generation <= self.speaks);
         let former = if speaks_newest { None } else { tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))? };
@@ -354,7 +357,7 @@ impl Relationship {
         }
     }
 
-    /// The relationships whose ids begin so.
+    /// The relationships whose ids start with this text.
     pub(crate) fn beginning_with(tx: &Tx<'_>, beginning: &str) -> Result<Vec<Self>, StoreFault> {
         let Some(bytes) = RelationshipId::beginning(beginning) else { return Ok(Vec::new()) };
         let rows = tx.scan::<Self>(&Key::relationships(&bytes), None, usize::MAX)?;
@@ -366,7 +369,8 @@ impl Relationship {
         Chosen::holders(tx, word)?.into_iter().map(|id| Self::load(tx, id)).collect()
     }
 
-    /// No petname begins like an id, but an account may, and it comes first.
+    /// Finds a relationship by a chosen label, or else by the beginning of its id. An account may look like an id, and
+    /// wins.
     fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
         let mut fitting = Self::chosen_as(tx, beginning)?;
         if fitting.is_empty() {
@@ -387,7 +391,7 @@ impl Relationship {
         }
     }
 
-    /// The relationship of a petname, if it is one to lend to or ask from.
+    /// Like [`Self::named`], but refuses unless the relationship allows lending and asking.
     pub fn paired(tx: &Tx<'_>, petname: &str) -> Result<Self, StepError> {
         let relationship = Self::named(tx, petname)?;
         let peer = petname.to_owned();
@@ -416,7 +420,8 @@ impl Relationship {
         Ok(rows.into_iter().map(|(_, row)| row).collect())
     }
 
-    /// All relationships. For listings that a person asked for; nothing on the way of an entry calls it.
+    /// All relationships. This is a full scan, meant for listings that a person asked for and never for handling an
+    /// entry.
     pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
         Self::page(tx, None, usize::MAX)
     }
@@ -479,13 +484,13 @@ impl Relationship {
         self.state == PeerState::Paired && self.doubts.paused_until.is_none() && !self.is_contested_there()
     }
 
-    /// The keys of a generation, if they are still, or already, good for a session.
+    /// The keys of a generation, if they are currently valid for a session.
     #[must_use]
     pub fn key_set(&self, generation: u32) -> Option<&KeySet> {
         self.key_sets.iter().find(|set| set.generation == generation)
     }
 
-    /// The keys with which we say hello.
+    /// The keys that our hellos use.
     #[must_use]
     pub fn speaking(&self) -> &KeySet {
         self.key_set(self.speaks).unwrap_or(&self.key_sets[0])
@@ -508,7 +513,7 @@ impl Relationship {
         AgreementIdentity::from_bytes(self.static_seed.bytes())
     }
 
-    /// Their signing key.
+    /// The key that verifies their signatures.
     #[must_use]
     pub fn their_key(&self) -> VerifyKey {
         VerifyKey::from_bytes(self.their_verify)
@@ -545,12 +550,12 @@ pub struct PeerRef(pub RelationshipId);
 
 impl Coded for PeerRef {}
 
-/// Where a change of keys stands on our side.
+/// Our state in a key rotation.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Rekey {
     pub(crate) generation: u32,
     pub(crate) my_route: RouteId,
-    /// All that was said so far, byte for byte: both sides bind the new secret to it.
+    /// The exact transcript so far, to which both sides bind the new secret.
     pub(crate) said: Vec<u8>,
     pub(crate) stage: RekeyStage,
 }
@@ -563,7 +568,7 @@ pub(crate) enum RekeyStage {
     Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
     /// We are the inviter, and wait for `Done`.
     Finished { their_chain: StoredKey },
-    /// We are the scanner, and were asked too early: we reply when it is time.
+    /// We are the scanner and were asked too early, so we reply later.
     Early { public: Vec<u8>, their_route: RouteId },
 }
 

@@ -1,4 +1,4 @@
-//! How a relationship is created and erased, together with its logs and other rows.
+//! Creates and erases a relationship, together with its logs and other rows.
 
 use crate::{
     model::time::Timestamp,
@@ -32,8 +32,8 @@ impl Relationship {
         Ok(relationship)
     }
 
-    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The other person may have
-    /// cancelled just as ours confirmed.
+    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The
+    /// other person may have cancelled just as ours confirmed.
     pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let (own, their) = (crate::peer::log::own(tx, self)?, crate::peer::log::theirs(tx, self)?);
         // Logs that began after a restore have others before them.
@@ -41,7 +41,7 @@ impl Relationship {
         Ok(self.state == PeerState::Paired && is_first && own.acknowledged == 0 && (own.next, their.next) == (2, 2))
     }
 
-    /// Erases a relationship that was never confirmed, or by our side alone.
+    /// Erases a relationship that at most one side confirmed.
     pub fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         if self.state == PeerState::Paired {
             crate::peer::watch_event::of_peer(tx, self, "closed");

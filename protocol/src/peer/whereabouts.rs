@@ -1,21 +1,22 @@
-//! Where a peer may be, besides the addresses in its profile.
+//! Fallback addresses of a peer, besides those in its profile.
 //!
-//! A company that moves can't tell a customer whom it can't dial. The customer then learns of the new place from the company's proven
-//! domain, or from an invitation of which the person says whose it is. None of that is believed: the session's handshake proves the peer.
+//! A company that moves can't notify a customer whom it can't dial. The customer learns the new address from the
+//! company's proven domain, or from an invitation that the person attributes to it. Neither is trusted, since the
+//! session's handshake authenticates the peer.
 
 use serde::{Deserialize, Serialize};
 
-/// Part of a relationship's row. It is emptied when the peer itself tells other addresses than before.
+/// Part of a relationship's row. It is cleared when the peer announces different addresses.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Whereabouts {
-    /// Those of an invitation, at one of which the peer has proved itself.
+    /// The addresses of an invitation, at one of which the peer has authenticated.
     pub invited: Vec<String>,
-    /// Those in the file of its proven domain.
+    /// The addresses in the file of its proven domain.
     pub listed: Vec<String>,
 }
 
 impl Whereabouts {
-    /// The different lists of addresses that are known, beginning with the one that the peer told.
+    /// The distinct lists of known addresses, beginning with the one that the peer announced.
     fn lists<'a>(&'a self, told: &'a [String]) -> Vec<&'a [String]> {
         let mut lists: Vec<&[String]> = Vec::new();
         for list in [told, &self.invited, &self.listed] {

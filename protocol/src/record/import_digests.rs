@@ -1,7 +1,7 @@
 //! The last imported values of fields that the person has since edited or removed.
 //!
-//! Importing the same file again must not undo the person's changes. An untouched field still holds the imported value. For the others a keyed
-//! digest is kept, which reveals only equality.
+//! Importing the same file again must not undo the person's changes. An untouched field still holds the imported value.
+//! For the others a keyed digest is kept, which reveals only equality.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ use crate::{
     step::{store::StoreFault, table::Key, tx::Tx},
 };
 
-/// By the blinded names of the fields.
+/// Pairs of a blinded field name and a value's digest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct BroughtRow(Vec<([u8; 8], [u8; 8])>);
 
@@ -49,7 +49,7 @@ impl ImportDigests {
         self.row.0.iter().find(|(field, _)| *field == tag).map(|(_, digest)| *digest)
     }
 
-    /// Whether any field was brought with this value.
+    /// Whether any field was imported with this value.
     pub(crate) fn holds(&self, tx: &Tx<'_>, value: &Value) -> bool {
         let digest = tx.value_tag(value);
         self.row.0.iter().any(|(_, known)| *known == digest)
@@ -59,7 +59,7 @@ impl ImportDigests {
         self.put(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
-    /// Notes a digest again, or that there is none.
+    /// Sets or removes a field's digest.
     pub(crate) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
         let before = self.row.0.len();
         self.row.0.retain(|(known, _)| *known != field);

@@ -23,7 +23,7 @@ use crate::{
     },
 };
 
-/// Values whose encoding is longer than this are stored in a row of their own, in bytes: a record's row stays small whatever it holds.
+/// Values with a longer encoding get a row of their own, so that a record's row stays small.
 const INLINE_MAX_BYTES: usize = 1_024;
 
 /// Writes fields, all or none.
@@ -67,10 +67,11 @@ pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &st
     Ok(written)
 }
 
-/// Removes one field, or a whole record where no field is named. The rows go here; the rotation that makes old bytes unreadable follows.
+/// Removes one field, or the whole record if none is named. The caller then schedules the key rotation that makes the
+/// old bytes unreadable.
 pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, StepError> {
     if let Some(row) = row_of(tx, record)? {
-        // A file that is read again does not bring back what a person removed.
+        // Importing the same file again must not bring back what a person removed.
         let mut brought = ImportDigests::load(tx, tx.record_tag(record))?;
         let gone = row.fields.iter().filter(|one| field.is_none_or(|field| one.name == *field));
         for one in gone.filter(|one| one.source != SOURCE_TYPED) {
@@ -98,7 +99,7 @@ pub(crate) fn take_out(
             let versions = Key::versions_of(record_tag, field_tag);
             let gone = match row.fields.iter().position(|field| field.name == *name) {
                 Some(place) => removed(&row.fields.remove(place)),
-                // An import took it out, and only its past is left.
+                // An import removed the field, and only its history is left.
                 None => {
                     let past = tx.scan::<VersionRow>(&versions, None, usize::MAX)?.pop();
                     removed(&past.ok_or_else(|| no_field(&row, &record.field(name.clone())))?.1.0)
@@ -149,7 +150,7 @@ fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> Result<(), StoreF
     Ok(())
 }
 
-/// Whether any record was ever removed. If none was, the lookup of graves is skipped.
+/// Whether any record was ever removed. If none was, the lookup of tombstones is skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tombstones {
     None,
@@ -165,7 +166,7 @@ pub(crate) struct Writing<'r> {
     pub(crate) is_new: bool,
     fields_before: usize,
     changed: bool,
-    /// What imports brought, once that matters.
+    /// The digests of imported values, loaded when needed.
     pub(crate) brought: Option<ImportDigests>,
 }
 
@@ -174,7 +175,7 @@ impl<'r> Writing<'r> {
         Self::of(tx, record, row_of(tx, record)?, tombstones)
     }
 
-    /// The same, of a record whose row was read.
+    /// Starts editing a record whose row was already read.
     pub(crate) fn of(
         tx: &Tx<'_>,
         record: &'r RecordPath,
@@ -307,7 +308,7 @@ impl<'r> Writing<'r> {
         Ok(Written { path: self.record.field(name.clone()), version, unchanged: false, made_record })
     }
 
-    /// Takes a field out of the record. Its versions stay, to be looked at and to be restored, until it is removed.
+    /// Takes a field out of the record. Its history can be read and restored until the field is removed.
     pub(crate) fn retire(&mut self, tx: &mut Tx<'_>, name: &FieldName) -> Result<Option<Removed>, StoreFault> {
         let Ok(place) = self.place(name) else { return Ok(None) };
         let field = self.row.fields.remove(place);

@@ -1,7 +1,8 @@
-//! A person's own assistant: a peer whose engine runs inside the person's node.
+//! Stored rows and lending limits for a person's assistants.
 //!
-//! To the person's engine it is a relationship like any other, with one row more that says so. What a peer calls itself never makes it an
-//! assistant. [`crate::engine::host::Host`] runs the engines side by side; this file has the rows and the limits on what an assistant is lent.
+//! An assistant is a peer whose engine runs inside the person's node. The person's engine sees an ordinary
+//! relationship, with an extra row that marks it as an assistant. A peer cannot become one by calling itself so.
+//! [`crate::engine::host::Host`] runs the engines side by side.
 
 use std::time::Duration;
 
@@ -39,7 +40,7 @@ use crate::{
     },
 };
 
-/// What an assistant's engine calls the person. Their own name is not lent.
+/// The name by which an assistant's engine knows the person. Their real name is not lent.
 pub const PERSON: &str = "person";
 
 impl AgentId {
@@ -50,7 +51,7 @@ impl AgentId {
         Self::from_bytes(std::array::from_fn(|place| hash[place]))
     }
 
-    /// The assistants of a store. This needs no keys, so a locked node knows them too.
+    /// Lists the assistants in a store. This needs no keys, so it also works on a locked node.
     pub fn all(view: &dyn View) -> Result<Vec<Self>, StoreFault> {
         let rows = view.scan(Key::table(Table::Agents).as_bytes(), None, AGENTS_MAX)?;
         Ok(rows.into_iter().map(|(key, _)| Self::from_bytes(Key::from_stored(key).last_id())).collect())
@@ -66,10 +67,10 @@ impl AgentId {
 pub struct Agent {
     /// The name that its client uses. It stays when the relationship is renamed.
     pub name: String,
-    /// The company that runs its model, as the person said; none if it runs on this computer.
+    /// The company that runs its model, as the person stated it. `None` if the model runs on this computer.
     pub company: Option<String>,
     pub relationship: RelationshipId,
-    /// What the keys of its own rows begin with. It is random, so a later assistant of the same name inherits nothing.
+    /// The key prefix of its own rows. It is random, so a later assistant of the same name inherits nothing.
     pub(crate) space: [u8; 16],
 }
 
@@ -105,13 +106,14 @@ impl std::fmt::Debug for VaultRow {
     }
 }
 
-/// For how long an assistant asked, in whole minutes.
+/// The duration that an assistant asked for, rounded up to whole minutes. Without `until` it is the default loan.
 #[must_use]
 pub fn wished(at: Timestamp, until: Option<Timestamp>) -> Duration {
     until.map_or(AGENT_LOAN, |until| Duration::from_secs(until.since(at).as_secs().div_ceil(60).max(1) * 60))
 }
 
-/// When a loan ends if the person names no time. An assistant gets at most an hour from the yes, whatever it asked for.
+/// When a loan ends if the person names no time. An assistant gets at most an hour from the approval, whatever it asked
+/// for.
 pub(crate) fn default_end(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> Result<Option<Timestamp>, StoreFault> {
     Ok(if Agent::is(tx, peer)? { Some(tx.wall().after(wished(ask.at, ask.until).min(AGENT_LOAN))) } else { ask.until })
 }
@@ -155,7 +157,7 @@ pub struct Loan {
     pub until: Option<Timestamp>,
 }
 
-/// In an assistant's engine: its asks and its loans, both newest first.
+/// Lists an assistant's asks and loans, both newest first. It runs in the assistant's engine.
 #[derive(Debug)]
 pub struct Borrowed;
 
@@ -182,7 +184,7 @@ impl Task for Borrowed {
 /// The changes that a [`crate::engine::host::Host`] makes to the person's rows.
 #[derive(Debug)]
 pub(crate) enum Change {
-    /// Checks that there is room for an assistant of this name. One that was removed gives its name up.
+    /// Checks that an assistant of this name can be added. A removed assistant of that name is renamed.
     MakeRoom(String),
     Add(Agent),
     Vault(AgentId, VaultRow),
@@ -192,14 +194,14 @@ pub(crate) enum Change {
 impl Task for Change {
     type Output = ();
 
-    // Forgetting an assistant ends with a change. Adding one is refused at its invitation.
+    // Removing an assistant must work on a full disk. Adding one is refused earlier, at its invitation.
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         match self {
             Self::MakeRoom(name) => return make_room(tx, name),
             Self::Add(agent) => tx.put(&AgentId::of(&agent.name).key(Table::Agents), &agent),
-            // Old bytes of the store hold the former vault, so the key that sealed it has to go too.
+            // Old bytes of the store still hold the former vault, so the key that sealed it is rotated.
             Self::Vault(id, vault) => {
                 tx.put(&id.key(Table::AgentVaults), &vault);
                 Job::reseal(tx, id.as_bytes()[0])?;

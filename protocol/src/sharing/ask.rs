@@ -1,6 +1,6 @@
-//! Asks: what a vendor would like to read, and why. Silence is no.
+//! Asks: a vendor's requests to read fields for a purpose. An unanswered ask grants nothing.
 //!
-//! `Open -> Granted | Partly | Declined | Withdrawn`, and all ends are final.
+//! The states are `Open -> Granted | Partly | Declined | Withdrawn`. An ask that has ended never reopens.
 
 use serde::{Deserialize, Serialize};
 
@@ -52,12 +52,13 @@ pub struct Ask {
     pub mode: Mode,
     pub at: Timestamp,
     pub state: AskState,
+    /// The reason given for declining or withdrawing it. Empty if there is none.
     pub end_reason: String,
     /// The shown id of the grant that answered it.
     pub grant: Option<GrantId>,
     /// The asker's own terms, if it brought any.
     pub terms: Option<AskTerms>,
-    /// The id that people see: `id`, unless a peer chose one that was in use here.
+    /// The id that people see. It differs from `id` only if the peer chose an id that was already in use here.
     pub shown: AskId,
 }
 
@@ -69,7 +70,6 @@ impl Ask {
         self.required.iter().chain(&self.optional)
     }
 
-    /// Appends it to our log.
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, StepError> {
         log::append_with(tx, peer, &self.said(), &Extras::of(self.terms.as_ref()), None)
     }
@@ -96,7 +96,7 @@ impl Ask {
         }
     }
 
-    /// What people see of it.
+    /// The ask as users see it. `peer` is the peer's petname.
     #[must_use]
     pub fn view(&self, peer: &str) -> AskView {
         let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
@@ -124,7 +124,10 @@ fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection
     Ok(Ask::open_with(tx, relationship)?.iter().filter(|ask| ask.direction == direction).count())
 }
 
-/// Asks a peer for fields.
+/// Asks a peer for fields. Returns the ask and the sequence of its log entry.
+///
+/// # Errors
+/// [`StepError::Refused`] if the terms are invalid, a text is too long, or too many asks to this peer are open.
 pub fn ask(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -181,7 +184,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
     });
 }
 
-/// Finds an open ask to us by the beginning of its id.
+/// Finds an open incoming ask by a prefix of its id.
 pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Incoming {
@@ -190,7 +193,7 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     is_open(ask)
 }
 
-/// Finds an open ask of ours by the beginning of its id.
+/// Finds an open outgoing ask by a prefix of its id.
 pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Outgoing {
@@ -207,7 +210,7 @@ fn is_open(ask: Ask) -> Result<Ask, StepError> {
     }
 }
 
-/// Ends an ask without a grant.
+/// Declines or withdraws an ask. Returns the sequence of the log entry.
 pub fn end(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -285,7 +288,8 @@ impl Case for Ask {
         Vec::new()
     }
 
-    /// An ask that a restored peer lost is sent again. Any other that the peer does not know was answered or forgotten there, and ends.
+    /// Resends an ask that a restored peer lost. Any other ask that the peer does not know has been answered or
+    /// forgotten there, so it is marked as withdrawn.
     fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         if theirs.is_some() {
             return Ok(());
@@ -299,7 +303,7 @@ impl Case for Ask {
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        // It can have been withdrawn while its answer was on the way.
+        // The ask may have been withdrawn while its answer was in transit.
         (self.state, self.grant) == (theirs.state, theirs.grant)
             || self.state == AskState::Withdrawn && theirs.is_over()
     }

@@ -1,4 +1,6 @@
-//! Cells: one value sealed for one place of one grant, and the form in which a holder stores it.
+//! Sealing, opening and storage format of cells (docs/PROTOCOL.md §10.3).
+//!
+//! A cell is one value, sealed for one selector and record of one grant.
 
 use allod_crypto::{Domain, ExtractedKey, Padding, SecretKey, open, seal};
 
@@ -9,7 +11,7 @@ use crate::{
     wire::body::{CellContent, CellPlace},
 };
 
-/// The key of one record's cells under a column's key.
+/// Derives the key of one record's cells from a column's key. Without a record, it returns the field key itself.
 #[must_use]
 pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey {
     match record {
@@ -18,20 +20,21 @@ pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey
     }
 }
 
-/// The same, from a column's key that serves many records.
+/// Like [`record_key`], from an extracted column key that can be reused for many records.
 #[must_use]
 pub fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
     column_key.derive_parts(&[b"allod/record-key/1", record.as_bytes()])
 }
 
-/// How a cell's length is hidden: a single field pads its own; the cells of a column share their entry's padding.
+/// The padding that hides a cell's length. A single field is padded by itself, while the cells of a column share the
+/// padding of their entry.
 #[must_use]
 pub fn padding(record: Option<Pseudonym>) -> Padding {
     if record.is_some() { Padding::None } else { Padding::Padme }
 }
 
-/// Seals a value with the day on which it was written, or the time of lending if that is later. Two holders who were told the same second
-/// could match their customers by it.
+/// Seals a value with the day on which it was written, or the time of lending if that is later. Exact times would let
+/// two holders match their customers.
 pub(crate) fn seal_cell(
     key: &SecretKey,
     place: &CellPlace<'_>,
@@ -40,7 +43,7 @@ pub(crate) fn seal_cell(
     tx: &mut Tx<'_>,
 ) -> Vec<u8> {
     const DAY_S: u64 = 86_400;
-    // The time of a record's id is that of its oldest field, which may not be lent.
+    // The time of a record's id is that of its oldest field, which might not be lent.
     let written_s = if place.selector.field().is_id() { 0 } else { present.at.as_millis() / 1_000 };
     let at_s = (written_s - written_s % DAY_S).max(lent_at.as_millis() / 1_000);
     let content = CellContent { at_s, value: present.value };
@@ -91,7 +94,6 @@ pub(crate) fn open_cell(field_key: &SecretKey, place: &CellPlace<'_>, sealed: &[
     opened_cell(&record_key(field_key, place.record), place.record, &place.aad(), sealed)
 }
 
-/// Opens a cell with the key that is its own.
 pub(crate) fn opened_cell(
     key: &SecretKey,
     record: Option<Pseudonym>,

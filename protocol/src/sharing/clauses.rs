@@ -1,21 +1,22 @@
-//! The ready clauses, clauses in somebody's own words, and the difference between two texts.
+//! Clauses of terms: the predefined ("ready") ones, free-text ones, and the comparison of two texts.
 //!
-//! The sentences stand here and not in the message catalogues because they are signed: a changed letter makes another clause.
+//! The sentences are here and not in the message catalogues because they are signed. Changing one letter makes a
+//! different clause.
 
 pub mod sets;
 
 use crate::wire::extras::{AskTerms, Clause, WithinLimits};
 
-/// The machine line of a clause in somebody's own words.
+/// The machine-readable line of a free-text clause.
 const OWN_WORDS: &str = "dpv:hasRule dpv:Rule";
 
-/// The hashed bytes of one text.
+/// The largest size of a text, in the encoding that is hashed.
 const TEXT_MAX_BYTES: usize = 32 * 1024;
 
 /// Clauses with their salt, in the form that they also have on an ask.
 pub type Text = AskTerms;
 
-/// What stands behind a clause. Each reader decides this for itself; it does not travel.
+/// What enforces a clause. Each node decides this locally, and it is never sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeptBy {
     Software,
@@ -26,7 +27,7 @@ pub enum KeptBy {
 /// A clause that comes with the program.
 #[derive(Debug)]
 pub struct Ready {
-    /// What people type for it.
+    /// The keyword that users type for it.
     pub word: &'static str,
     /// A set has at most one clause on each topic.
     pub topic: &'static str,
@@ -175,19 +176,19 @@ impl Ready {
         READY.iter().find(|ready| ready.word == word)
     }
 
-    /// The ready clause that this is, letter for letter. A familiar machine line over other sentences is not enough.
+    /// Finds the ready clause that equals this one exactly. The sentences must match as well as the machine line.
     #[must_use]
     pub fn of(clause: &Clause) -> Option<&'static Self> {
         READY.iter().find(|ready| ready.machine == clause.machine && ready.clause() == *clause)
     }
 
-    /// As it is signed.
+    /// The clause in the form that is signed.
     #[must_use]
     pub fn clause(&self) -> Clause {
         Clause { machine: self.machine.to_owned(), sentences: in_both(self.en, self.fr) }
     }
 
-    /// The machine line of a sentence that takes its place.
+    /// The machine line of a free-text sentence that replaces this clause.
     fn replacement(&self) -> String {
         format!("{OWN_WORDS}; dct:replaces [ {} ]", self.machine)
     }
@@ -197,8 +198,8 @@ fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
     vec![("en".to_owned(), en.trim().to_owned()), ("fr".to_owned(), fr.trim().to_owned())]
 }
 
-/// Reads a ready clause's word, a sentence, or `WORD=SENTENCE` for a sentence in place of a ready clause. A sentence may be
-/// `ENGLISH | FRENCH`. One unknown word is taken for a typing mistake.
+/// Parses a ready clause's keyword, a sentence, or `WORD=SENTENCE` for a sentence that replaces a ready clause. A
+/// sentence may be `ENGLISH | FRENCH`. A single unknown word is rejected as a typing mistake.
 fn parse(typed: &str) -> Option<Clause> {
     if let Some(ready) = Ready::named(typed) {
         return Some(ready.clause());
@@ -214,12 +215,12 @@ fn parse(typed: &str) -> Option<Clause> {
     (words.contains(' ') && !typed.contains(char::is_control)).then_some(Clause { machine, sentences })
 }
 
-/// The place of the ready clause that a machine line is or replaces.
+/// The index in [`READY`] of the clause that a machine line is or replaces.
 fn place(machine: &str) -> Option<usize> {
     READY.iter().position(|ready| machine == ready.machine || machine == ready.replacement())
 }
 
-/// What a machine line says that its clause is about.
+/// The topic of a machine line. `None` unless the line is or replaces that of a ready clause.
 #[must_use]
 pub fn topic(machine: &str) -> Option<&'static str> {
     place(machine).map(|place| READY[place].topic)
@@ -231,7 +232,8 @@ pub fn are_same(one: &[Clause], other: &[Clause]) -> bool {
     one.iter().all(|clause| other.contains(clause)) && other.iter().all(|clause| one.contains(clause))
 }
 
-/// Every clause that only one text has, as (the person's, the company's). Two on the same topic make one pair.
+/// Lists the clauses that only one text has, as pairs of (person's, company's). Two clauses on the same topic form one
+/// pair.
 #[must_use]
 pub fn difference<'c>(persons: &'c [Clause], companys: &'c [Clause]) -> Vec<(Option<&'c Clause>, Option<&'c Clause>)> {
     let mut added: Vec<&Clause> = companys.iter().filter(|clause| !persons.contains(clause)).collect();

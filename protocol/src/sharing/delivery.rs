@@ -1,9 +1,14 @@
-//! Delivery: the fields that a follower lacks, and the cells that are sealed ("cut") for it.
+//! Delivery of lent values: tracks the fields that a holder lacks, and seals ("cuts") cells for it (docs/PROTOCOL.md
+//! §10.4).
 //!
-//! A change marks the field as due for each grant that follows it; cells are cut when the other side is connected, newest versions only, and
-//! one `Cells` entry of a follow grant is under way at a time. A peer that is away for a year costs one mark a field. A `once` grant is cut
-//! at once, whether or not its peer is connected, since it lends the versions of the moment of lending. Those versions are noted, so that a
-//! cell that is cut again holds the same value. A record's own versions and exact times never leave: cells carry the grant's counter and the day.
+//! A change marks the field as due for each grant that follows it. Cells are cut only while the peer is connected, from
+//! the newest versions, and a follow grant has one `Cells` entry in flight at a time. A peer that is away for a year
+//! therefore costs one mark per field.
+//!
+//! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of that moment. Those
+//! versions are recorded, so that a cell that is cut again holds the same value.
+//!
+//! A record's own versions and exact times are never sent. Cells carry the grant's counter and the day.
 
 mod followers;
 mod removals;
@@ -24,8 +29,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{about, case::Case, log, relationship::Relationship},
-    record,
-    record::Present,
+    record::{self, Present},
     sharing::{
         cell::seal_cell,
         field_keys::{FieldKeyRow, send_keys},
@@ -47,20 +51,20 @@ use crate::{
     },
 };
 
-/// How many cells one step cuts: each takes a few writes, and a step has a thousand.
+/// How many cells one step cuts. Each needs a few writes, and a step is limited to a thousand.
 const CELLS_PER_STEP: usize = CELLS_PER_ENTRY_MAX * 9 / 10;
 
 /// A field that a follower lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct DueRow {
     record: RecordPath,
-    /// The field was removed, having had this version.
+    /// If the field was removed, its last version.
     gone: Option<u64>,
 }
 
 impl Coded for DueRow {}
 
-/// The entries of our log that were cut when something was lent once.
+/// The range of our log entries that were cut for a `once` grant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct LentOnceRow {
     log: LogId,
@@ -76,10 +80,10 @@ struct OnceVersionsRow(Vec<((u16, Option<Pseudonym>), u64)>);
 
 impl Coded for OnceVersionsRow {}
 
-/// The versions that were lent once, by selector and record.
 type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 
-/// Everything under this selector is due, from the moment of lending on.
+/// Marks everything under the selector at `place` as due, and registers the grant as a follower if its mode follows
+/// changes.
 pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
     let selector = grant.selectors[usize::from(place)].selector.clone();
     if grant.mode.follows() {
@@ -95,7 +99,6 @@ pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16)
     }
 }
 
-/// A cell whose payload was withdrawn is due again.
 pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> Result<(), StoreFault> {
     let selector = &grant.selectors[usize::from(cell.selector)].selector;
     match selector {
@@ -104,7 +107,8 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> R
             let gone = cell.gone.then_some(cell.version);
             tx.put(&Key::due(grant.id, cell.selector, tx.record_tag(&record)), &DueRow { record, gone });
         }
-        // Finding a record from its pseudonym is costly, so the whole column is resent. The peer keeps the cells that it has.
+        // Finding a record from its pseudonym is costly, so the whole column is resent. The peer keeps the cells that
+        // it has.
         Selector::Column { .. } => match grant.backfill.iter_mut().find(|(place, _)| *place == cell.selector) {
             Some((_, reached)) => *reached = None,
             None => grant.backfill.push((cell.selector, None)),
@@ -113,9 +117,11 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> R
     Ok(())
 }
 
-/// Withdraws the unacknowledged payloads that hold removed fields of one record, in every mode, from the peers that are `concerned`. Their other
-/// cells become due again. A peer may have received them already, so it is also told that the fields are gone. Returns the grants that now have
-/// something to send, each with its peer.
+/// Withdraws unacknowledged payloads that hold removed fields of one record. This applies in every mode, to the
+/// `concerned` peers.
+///
+/// The other cells of those payloads become due again. A peer may already have received a payload, so it is also told
+/// that the fields are gone. Returns the grants that have something to send, each with its peer.
 pub fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
@@ -155,7 +161,7 @@ pub fn withdraw_removed(
             log::drop_payload(tx, relationship.id.scope(log), sequence);
             tx.delete(&Key::flight(log, sequence));
             grant.unacknowledged.retain(|other| *other != sequence);
-            // The references to fields that are gone stand in the entry itself, and go out with it.
+            // References to removed fields are in the entry itself, so they are still sent.
             for cell in cells.iter().filter(|cell| !cell.gone) {
                 match version_of(cell.selector, cell.record) {
                     None => due_again(tx, grant, cell)?,
@@ -180,20 +186,20 @@ pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     Ok(!grant.backfill.is_empty() || !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty())
 }
 
-/// What is being cut: the cells of one entry.
+/// The cells of the entry that is being built.
 struct Cut {
     refs: Vec<CellRef>,
     payload: CellsPayload,
     bytes: usize,
     keys: BTreeMap<u16, (u32, SecretKey)>,
     fresh_keys: Vec<u16>,
-    /// The only versions that may be cut, if not the present ones.
+    /// If set, these versions are cut instead of the current ones.
     versions: Option<Versions>,
     /// Our own versions of the cells so far.
     own_versions: OnceVersionsRow,
 }
 
-/// Cuts all that is lent once, in the step that lends it, and notes where its versions are named.
+/// Cuts all cells of a `once` grant in the step that creates it, and records the range of their entries.
 pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
     let first = log::own(tx, relationship)?.next;
     while is_due(tx, grant)? {
@@ -204,7 +210,8 @@ pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant)
     Ok(())
 }
 
-/// The versions that a grant lent once. Grants from earlier releases have no rows of them: their entries name our own versions.
+/// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their entries name our
+/// own versions.
 fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Versions, StoreFault> {
     let noted = tx.scan::<OnceVersionsRow>(&Key::once_versions_of(grant.id), None, usize::MAX)?;
     if !noted.is_empty() {
@@ -246,7 +253,8 @@ fn cut_versions(
     versions: Option<Versions>,
 ) -> Result<Option<u64>, StepError> {
     let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
-    // The first entry of a grant brings its keys; its cells may follow at once. After that, one at a time.
+    // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry is in flight at a
+    // time.
     let cells_under_way = match grant.mode {
         Mode::Follow | Mode::Give => cells_in_flight(tx, relationship, grant)?,
         Mode::Once | Mode::Reference => false,
@@ -302,7 +310,7 @@ fn cut_versions(
     Ok(Some(sequence))
 }
 
-/// The next due marks. Marks of revoked selectors yield no cell, so this reads on until it finds a live one.
+/// Reads the next due marks. Marks of revoked selectors yield no cell, so it continues until it finds a live one.
 fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault> {
     let is_lent = |key: &Key| grant.lent(key.selector()).is_some_and(|lent| lent.taken_back.is_none());
     let mut due: Vec<(Key, DueRow)> = Vec::new();
@@ -330,7 +338,7 @@ pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> Result
     Ok(marks.len() == most)
 }
 
-/// The newest version among these cells, unless a newer one is known.
+/// The highest of `known` and the versions of these cells, ignoring removed ones.
 fn newest(cells: &[CellRef], known: u64) -> u64 {
     cells.iter().filter(|cell| !cell.gone).map(|cell| cell.version).fold(known, u64::max)
 }
@@ -412,7 +420,7 @@ impl Cut {
         self.refs.len() >= CELLS_PER_STEP || self.bytes >= STEP_MAX_BYTES * 3 / 4
     }
 
-    /// The version that is lent of a field: the present one, or the one that was lent once.
+    /// The value to lend for a field: the current one, or the version that a `once` grant lent.
     fn lendable(
         &self,
         tx: &Tx<'_>,
@@ -477,7 +485,8 @@ impl Cut {
         Ok(())
     }
 
-    /// The holder drops a literal selector's key with its cell, so that a value set later needs a fresh one.
+    /// Adds a removal marker. The holder drops a single field's key with its cell, so we destroy ours too and a later
+    /// value gets a fresh key.
     fn tombstone(
         &mut self,
         tx: &mut Tx<'_>,
@@ -497,7 +506,7 @@ impl Cut {
         Ok(())
     }
 
-    /// The key of a selector, drawn anew if it was destroyed.
+    /// Loads a selector's key, or generates a new one if it was destroyed. Returns its epoch.
     fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> Result<u32, StepError> {
         if let Some((epoch, _)) = self.keys.get(&place) {
             return Ok(*epoch);
@@ -520,7 +529,7 @@ impl Cut {
     }
 }
 
-/// The pseudonym of a record under a selector; none where the selector names the record.
+/// The pseudonym of a record under a column selector. `None` if the selector names the record.
 pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record: &RecordPath) -> Option<Pseudonym> {
     match selector {
         Selector::Field(_) => None,
@@ -528,7 +537,8 @@ pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record
     }
 }
 
-/// Clears the flights that the peer has acknowledged. Returns their grants, which may now send more.
+/// Clears the in-flight entries that the peer has acknowledged, up to sequence `through`. Returns their grants, which
+/// may now send more.
 pub fn arrived(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -554,7 +564,7 @@ pub fn arrived(
     Ok(grants.into_iter().collect())
 }
 
-/// How many fields are due under these grants, at most `most`. A column that is not delivered to its end counts as one more.
+/// Counts the fields that are due under these grants, up to `most`. Each unfinished column counts as one more.
 pub fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {

@@ -1,8 +1,8 @@
-//! The end of a grant's time reaches its holder, whatever a clock did.
+//! Expiry of grants, on which lender and holder must agree even if a clock is wrong.
 //!
-//! A lender whose clock leaps past the end destroys its keys for good, while the holder's clock says that the grant goes on. So the lender
-//! says that the grant is over, in an entry. A holder that can't read that entry is sent a revocation, if its own clock shows that it
-//! would read on.
+//! If the lender's clock jumps past a grant's end, the lender destroys its keys for good while the holder still
+//! considers the grant active. The lender therefore announces the expiry in an entry. A holder that is too old to read
+//! that entry gets a revocation instead, if its own clock shows that it would keep reading.
 
 use std::time::Duration;
 
@@ -30,18 +30,17 @@ use crate::{
     wire::body::Expired,
 };
 
-/// Ends that one step looks at.
 const ENDS_AT_ONCE: usize = 64;
-/// An older holder whose clock is this near the end is left to reach it by itself.
+/// An older holder whose clock is this close to the end is left to expire the grant itself.
 const NEAR_ENOUGH: Duration = Duration::from_secs(30);
 
-/// Ends a grant of ours whose time is over by our clock, and tells its holder.
+/// Ends a grant of ours that has expired by our clock, and tells its holder.
 pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> Result<(), StepError> {
     close_expired(tx, peer, grant, end)?;
     tell(tx, peer, grant)
 }
 
-/// Tells the holder that a grant expired here, unless it was told or has said so itself.
+/// Tells the holder that a grant expired here, unless it has already confirmed the purge.
 fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
     let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else { return Ok(()) };
     let own = log::own(tx, peer)?;
@@ -56,7 +55,8 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), S
     Ok(())
 }
 
-/// Tells of the ends that an older program kept to itself. Only those matter that still lie ahead, now that the clock is right again.
+/// Announces expiries that an earlier release did not announce. Only grants whose end is still in the future by the
+/// corrected clock matter.
 pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     for mut grant in Grant::with(tx, peer.id)? {
         if grant.direction == Direction::Given && grant.revoked_in.is_none() && grant.ended_early(tx.wall()) {
@@ -66,8 +66,8 @@ pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> Result<()
     Ok(())
 }
 
-/// Settles the grants that expired by our clock alone. `relied_on` is the time of the peer's head that we rely on, and `shown` what its
-/// clock showed just now.
+/// Settles the grants that have expired by our clock only. `relied_on` is the time of the peer's head that we trust,
+/// and `shown` is the time that the peer's clock has just shown.
 pub(crate) fn confirm(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -95,7 +95,8 @@ pub(crate) fn confirm(
     Ok(())
 }
 
-/// Ends a grant of ours whose holder has dropped all of it when its time was over there. Our own clock may have come back since.
+/// Ends a grant of ours that the holder has dropped entirely because it expired there. Our own clock may have been set
+/// back since.
 pub(crate) fn ended_there(
     tx: &mut Tx<'_>,
     peer: &Relationship,

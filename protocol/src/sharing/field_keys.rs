@@ -1,4 +1,6 @@
-//! Field keys: one for each grant, selector and epoch. They are sent, replaced and destroyed here.
+//! Sending, rotation and destruction of field keys (docs/PROTOCOL.md §10.1).
+//!
+//! There is one field key for each grant, selector and epoch.
 
 use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
@@ -25,7 +27,7 @@ pub(crate) struct FieldKeyRow(pub(crate) StoredKey);
 
 impl Coded for FieldKeyRow {}
 
-/// Encodes keys as a payload, still in clear: the log seals it. The keys that are passed in are wiped.
+/// Encodes keys as a plaintext payload, which the log then seals. The keys that are passed in are wiped.
 pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u8>> {
     let mut payload = KeysPayload { keys };
     let bytes = allod_crypto::Zeroizing::new(payload.encode());
@@ -33,7 +35,6 @@ pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u
     bytes
 }
 
-/// Sends the newest keys of these selectors.
 pub(crate) fn send_keys(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -78,7 +79,6 @@ pub(crate) fn next_epoch(
     Ok(places)
 }
 
-/// Destroys all keys of these selectors. One scan finds them.
 pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u16]) -> Result<(), StoreFault> {
     let prefix = match places {
         [place] => Key::field_keys_of(grant, *place),
@@ -101,7 +101,7 @@ pub(crate) fn field_key(
     Ok(tx.get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?.map(|row| row.0.key()))
 }
 
-/// An old epoch's key goes when no live cell needs it: a literal selector has one cell.
+/// Destroys a single field's keys from before `epoch`. Such a field has only one cell, so nothing needs them any more.
 pub(crate) fn destroy_older_keys(
     tx: &mut Tx<'_>,
     grant: Scoped<GrantId>,

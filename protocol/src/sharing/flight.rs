@@ -1,4 +1,4 @@
-//! Entries of ours that carry keys or values of a grant, and that the peer has not acknowledged yet.
+//! Tracks our unacknowledged entries ("flights") that carry keys or values of a grant.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ pub(crate) struct FlightRow {
 
 impl Coded for FlightRow {}
 
-/// Notes that an entry carries a payload of this grant, until the peer has it.
+/// Records that an entry carries a payload of this grant, until the peer acknowledges it.
 pub fn note_flight(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -29,7 +29,7 @@ pub fn note_flight(
     Ok(())
 }
 
-/// Drops the oldest unfetched answers to live reads, to make room for one more. Their reader has stopped waiting.
+/// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has stopped waiting.
 pub fn make_room_for_an_answer(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -1,8 +1,9 @@
-//! Mode give, on the receiving side: values from a company become records of our own.
+//! Receives gifts: values that a company sends in mode give become our own records (docs/PROTOCOL.md §10.5).
 //!
-//! The company never chooses where they go. Each record's id comes from a key that only this node has, so a gift cannot reach a record that
-//! was typed, imported or given by another. Nor does it leave by itself: a `*` covers a given field only if it was here before that grant.
-//! Which values count as our own is decided in [`acceptance`].
+//! The company never chooses where they are stored. Each record's id is derived from a key that only this node has, so
+//! a gift cannot overwrite a record that was typed, imported or given by another peer. A gift is not passed on
+//! automatically either: a `*` covers a given field only if it arrived before that grant. [`acceptance`] decides which
+//! values count as our own.
 
 pub mod acceptance;
 
@@ -30,15 +31,14 @@ use crate::{
     },
 };
 
-/// The beginning of a given record's id.
+/// The prefix of a given record's id.
 pub const ID_PREFIX: &str = "given-";
-/// Letters of the pseudonym in that id: 60 bits, which the giver cannot compute.
+/// How many letters of the pseudonym that id has. They make 60 bits, which the giver cannot compute.
 const ID_LETTERS: usize = 12;
-/// The beginning of a given value's source. The giver's name follows.
+/// The prefix of a given value's source. The giver's petname follows.
 pub const SOURCE_PREFIX: &str = "given:";
-/// Records that one step of a removal looks at.
 const RECORDS_PER_STEP: usize = 100;
-/// The kinds that sums are made of, and the fields by which sums group them.
+/// The kinds of records that are summed. [`LABELS`] lists the fields by which sums group them.
 const SUMMED: [&str; 3] = ["transaction", "consumption", "steps"];
 const LABELS: [&str; 10] = [
     "account",
@@ -53,12 +53,13 @@ const LABELS: [&str; 10] = [
     "unit",
 ];
 
-/// A field that was given. The row of the field `id` stands for the record. Rows outlive a removal, as those of imports do.
+/// A field that was given. The row of the field `id` stands for the whole record. Like the rows of imports, it outlives
+/// the field's removal.
 #[derive(Debug, Serialize, Deserialize)]
 struct GiftRow {
     /// The delivery that first brought the field. Deliveries are counted because clocks can be set back.
     arrival: u64,
-    /// The grant and the keyed digest of the value that came last.
+    /// The grant and the keyed digest of the most recent value.
     last: Option<(Scoped<GrantId>, [u8; 8])>,
 }
 
@@ -69,12 +70,15 @@ struct CountRow(u64);
 
 impl Coded for CountRow {}
 
-/// How many deliveries of gifts have reached this node, with each yes to a giver counted among them.
+/// The gift counter. It increases with each delivery of a gift and each acceptance of a giver.
 pub(crate) fn count(tx: &Tx<'_>) -> Result<u64, StoreFault> {
     Ok(tx.get::<CountRow>(&Key::meta("gifts"))?.map_or(0, |row| row.0))
 }
 
-/// Where a given cell goes among our records.
+/// The path of a given cell among our records.
+///
+/// # Panics
+/// If the selector is a column and `record` is `None`.
 #[must_use]
 pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudonym>) -> FieldPath {
     let named = |id: &str| RecordPath {
@@ -95,13 +99,12 @@ pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudon
     RecordPath { kind: stored_kind(selector.kind()), ..named(&format!("{ID_PREFIX}{letters}")) }.field(field)
 }
 
-/// The kind under which a given record is stored.
 fn stored_kind(kind: &Kind) -> Kind {
     // Otherwise a company could write the person's rules, or the address that their letters go to.
     if kind.is_reserved() { Kind::parse(&format!("their_{kind}")).expect("a plain name") } else { kind.clone() }
 }
 
-/// Whether a record is named as given ones are.
+/// Whether a record's id has the prefix of given records.
 #[must_use]
 pub fn is_given(record: &RecordPath) -> bool {
     record.id.as_str().starts_with(ID_PREFIX)
@@ -120,7 +123,7 @@ pub(crate) fn keep(
     acceptance::note_giver(tx, grant)?;
     for (path, value) in &mut values {
         bound_label(path, value);
-        // What an answer brought counts again whenever the field has that value.
+        // A value from an answer to a rights request counts again whenever the field has that value.
         if let Some((by, digest)) = tx.get::<GiftRow>(&key(tx, &path.record, &path.field))?.and_then(|row| row.last)
             && acceptance::giver(tx, by)?.is_none()
         {
@@ -130,7 +133,6 @@ pub(crate) fn keep(
     write(tx, giver, grant.scoped(), values)
 }
 
-/// Cuts a label to [`LABEL_MAX_BYTES`], and shows that it was cut.
 fn bound_label(path: &FieldPath, value: &mut Value) {
     const CUT: &str = "…";
     if SUMMED.contains(&path.record.kind.as_str()) && LABELS.contains(&path.field.as_str()) {
@@ -181,7 +183,8 @@ fn write(
     Ok(())
 }
 
-/// Writes values that answer a rights request, each named as the giver names it. Returns where they are among our records.
+/// Writes the values that answer a rights request. They come with the giver's paths, and their local paths are
+/// returned.
 pub(crate) fn keep_answer(
     tx: &mut Tx<'_>,
     giver: &Relationship,
@@ -193,11 +196,12 @@ pub(crate) fn keep_answer(
     for (theirs, pseudonym, value) in values {
         let column = Selector::Column { kind: theirs.record.kind.clone(), field: theirs.field.clone() };
         let mut path = path_of(giver, &Selector::Field(theirs), None);
-        // A record goes where a gift by name has put it, and otherwise where a gift by `*` would.
+        // A record goes where a gift by name has stored it, and otherwise where a gift by `*` would.
         if pseudonym.is_some() && !tx.has(&key(tx, &path.record, &FieldName::id()))? {
             path = path_of(giver, &column, pseudonym);
         }
-        // An answer may be weeks old. It replaces neither what a running gift keeps up to date, nor a correction of the same value.
+        // An answer may be weeks old. It must not replace a value that an active gift updates, or the person's
+        // correction of the same value.
         let last = tx.get::<GiftRow>(&key(tx, &path.record, &path.field))?.and_then(|row| row.last);
         let is_known = last.is_some_and(|(by, digest)| running.contains(&by) || digest == tx.value_tag(&value));
         if !is_known || record::present(tx, &path)?.is_none() {
@@ -212,8 +216,8 @@ pub(crate) fn keep_answer(
     Ok(paths)
 }
 
-/// Whether a selector of a grant of ours must leave out this record, because it is a `*` and the field was given to us
-/// later, or was not accepted before.
+/// Whether a selector of our grant must leave out this record. A `*` leaves out fields that were given or accepted
+/// after the grant began, or never accepted.
 pub(crate) fn is_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -225,8 +229,8 @@ pub(crate) fn is_withheld(
         && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counts_for(tx, grant, record, field)?))
 }
 
-/// Whether [`is_withheld`] has held from the grant's start. If not, the borrower may have a value, and must hear of its
-/// end.
+/// Whether [`is_withheld`] has been true since the grant began. If not, the borrower may hold a value and must be told
+/// of its removal.
 pub(crate) fn was_always_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -244,14 +248,14 @@ fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<u64, S
     Ok(of(field)?.max(of(&FieldName::id())?))
 }
 
-/// Removes one page of the values that a grant gave, except those that the person typed over or that an answer held
-/// too. Returns them, and the record to continue after.
+/// Removes one page of the values that a grant gave, except those that the person overwrote or that an answer also
+/// held. Returns them, and the record to continue after.
 pub(crate) fn remove(
     tx: &mut Tx<'_>,
     grant: &Grant,
     after: Option<&RecordPath>,
 ) -> Result<(Vec<Gone>, Option<RecordPath>), StepError> {
-    // An earlier version stored some kinds under their own name that are reserved now.
+    // An earlier release stored some kinds that are now reserved under their own name.
     let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
     let kinds: BTreeSet<Kind> = kinds.flat_map(|kind| [kind.clone(), stored_kind(kind)]).collect();
     let mut gone = Vec::new();
@@ -280,7 +284,7 @@ pub(crate) fn remove(
     Ok((gone, None))
 }
 
-/// The log line of an entry about this grant. A gift is never said to be lent, taken back or dropped.
+/// The message id for an entry about this grant. A gift is never described as lent, taken back or dropped.
 pub(crate) fn log_line(grant: &Grant, of_a_loan: &'static str) -> &'static str {
     match (grant.mode, of_a_loan) {
         (Mode::Give, "log-granted") => "log-gift",

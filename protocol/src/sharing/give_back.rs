@@ -1,6 +1,7 @@
-//! A holder ends a grant itself: it gives back what it was lent, or refuses what a company gives.
+//! Lets a holder end a grant, by giving back a loan or refusing a company's gift.
 //!
-//! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are gone, as after a revocation.
+//! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are gone, as after a
+//! revocation.
 
 use crate::{
     model::{id::GrantId, limits::SELECTORS_MAX, refusal::Refusal},
@@ -26,7 +27,7 @@ use crate::{
     wire::body::GaveBack,
 };
 
-/// The grant that the beginning of an id names, if we are its holder.
+/// Finds a grant by a prefix of its id, and refuses unless we are its holder.
 pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, StepError> {
     let grant = Grant::named(tx, beginning)?;
     match grant.direction {
@@ -35,7 +36,7 @@ pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, StepError> {
     }
 }
 
-/// Ends a grant that we hold. Returns the sequence of the entry that says so.
+/// Ends a grant that we hold. Returns the sequence of the `GaveBack` entry.
 pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<u64, StepError> {
     end_here(tx, peer, grant)?;
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)
@@ -49,7 +50,7 @@ fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(
     Ok(())
 }
 
-/// Refuses a grant that has just come in if it is a gift that we do not take. No value of it is ever opened.
+/// Refuses a newly received grant if it is an unwanted gift. None of its values is ever opened.
 pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Result<(), StepError> {
     let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else { return Ok(()) };
     if !acceptance::is_unwanted(tx, &grant)? {
@@ -60,13 +61,13 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
         return Ok(());
     }
     match log::append(tx, peer, &GaveBack { grant: id }, None) {
-        // A giver that says that it can't read a refusal is refused all the same.
+        // The gift is refused even if the giver claims that it cannot read the entry.
         Ok(_) | Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
         Err(stop) => Err(stop),
     }
 }
 
-/// After a restore the lender states a grant as open. If we gave it back, the entries that said so were lost, and are written again.
+/// Resends `GaveBack` and `Purged` for a grant that we gave back, when a restored lender still lists it as open.
 pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Result<(), StepError> {
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());

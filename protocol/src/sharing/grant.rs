@@ -1,8 +1,11 @@
-//! A grant's row, which is the same for lender and holder. Their acts are in [`crate::sharing::lending`] and [`crate::sharing::holding`].
+//! The stored state of a grant, which is the same for lender and holder.
 //!
-//! `Active -> Expired | Revoked`. Both ends are final: lending again makes a new grant with fresh keys. An expired grant can still be revoked
-//! until its holder confirms the purge, since the holder's clock may be behind. Revoking stops future reads. It cannot undo past ones, and no
-//! text in this project may suggest that it does.
+//! The lender's operations are in [`crate::sharing::lending`], and the holder's in [`crate::sharing::holding`].
+//!
+//! The states are `Active -> Expired | Revoked`. An ended grant never becomes active again: lending again makes a new
+//! grant with fresh keys. An expired grant can still be revoked until its holder confirms the purge, since the holder's
+//! clock may be behind. Revoking stops future reads. It cannot undo past ones, and no text in this project may suggest
+//! that it does.
 
 use std::time::Duration;
 
@@ -43,32 +46,34 @@ pub struct Grant {
     pub mode: Mode,
     pub not_before: Timestamp,
     pub not_after: Option<Timestamp>,
+    /// How long after the lender's newest head the holder may read its copy (docs/PROTOCOL.md §12).
     pub lease_ms: Option<u64>,
+    /// The limit on live reads. It is 0 outside mode reference.
     pub reads_per_hour: u32,
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub agreement: Hash,
     pub ended: Option<Ended>,
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
-    /// Columns whose records are still being delivered, each with the last record that was.
+    /// Columns that are still being delivered, each with the last record that was delivered.
     pub backfill: Vec<(u16, Option<RecordPath>)>,
-    /// Entries of ours with a payload of this grant that the peer does not have yet.
+    /// The sequences of our unacknowledged entries that carry a payload of this grant.
     pub unacknowledged: Vec<u64>,
-    /// The newest version that was delivered, as this grant counts them.
+    /// The newest delivered version, in this grant's own numbering.
     pub delivered_through: u64,
     pub last_delivery: Option<Timestamp>,
     pub last_use: Option<Timestamp>,
     pub uses: u64,
     pub reads: ReadCount,
-    /// The id that people see: `id`, unless a peer chose one that was in use here.
+    /// The id that people see. It differs from `id` only if the peer chose an id that was already in use here.
     pub shown: GrantId,
-    /// Where its newest `Revoked` or its `Expired` stands in our log.
+    /// The position in our log of its newest `Revoked` entry, or of its `Expired` entry.
     pub revoked_in: Option<(LogId, u64)>,
-    /// Selectors that ended, and that the holder did not state after a restore: no `Purged` may ever come for them.
+    /// Ended selectors that the holder did not list after a restore. A `Purged` for them might never arrive.
     pub lost: Vec<u16>,
-    /// How many deliveries of gifts had reached this node when the grant began. Its `*` covers those and no later ones.
+    /// The gift counter when the grant began. Its `*` covers no later gifts.
     pub gifts_before: u64,
-    /// Its holder ended it.
+    /// Whether its holder ended it.
     pub given_back: bool,
 }
 
@@ -78,14 +83,15 @@ pub struct Lent {
     pub selector: Selector,
     /// When it was taken back.
     pub taken_back: Option<Timestamp>,
-    /// The holder said that keys and cells under it are dropped.
+    /// Whether the holder confirmed that it dropped the selector's keys and cells.
     pub purged: bool,
     /// The newest epoch of its key.
     pub epoch: u32,
 }
 
 impl Lent {
-    /// Moves to the next epoch, up to the last. Only a holder that lied about epochs ever reaches that.
+    /// Moves to the next epoch, stopping at [`EPOCH_MAX`]. Only a holder that lies about epochs can cause that limit to
+    /// be reached.
     pub(crate) fn begin_epoch(&mut self) {
         self.epoch = EPOCH_MAX.min(self.epoch.saturating_add(1));
     }
@@ -101,6 +107,7 @@ pub enum Ended {
 /// Live reads in the present hour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct ReadCount {
+    /// Hours since the Unix epoch.
     pub hour: u64,
     pub served: u32,
     pub refused: u32,
@@ -108,7 +115,7 @@ pub struct ReadCount {
 
 impl Coded for Grant {}
 
-/// What a new grant is to be.
+/// The parameters of a new grant.
 #[derive(Clone, Debug)]
 pub struct Terms {
     pub selectors: Vec<Selector>,
@@ -117,11 +124,10 @@ pub struct Terms {
     pub until: Option<Timestamp>,
     pub lease: Option<Duration>,
     pub ask: Option<AskId>,
-    /// That of the person's default terms unless given.
+    /// The agreement's hash. `None` selects the person's default terms.
     pub agreement: Option<Hash>,
 }
 
-/// Who follows a selector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FollowerRow {
     pub(crate) relationship: RelationshipId,
@@ -132,7 +138,6 @@ pub(crate) struct FollowerRow {
 impl Coded for FollowerRow {}
 
 impl Grant {
-    /// The row of a grant under which nothing has happened yet.
     pub(crate) fn new(relationship: RelationshipId, direction: Direction, body: Granted) -> Self {
         let lent = |selector| Lent { selector, taken_back: None, purged: false, epoch: 0 };
         Self {
@@ -172,7 +177,6 @@ impl Grant {
         self.relationship.scope(self.id)
     }
 
-    /// The grant of an id on the wire, if it goes in this direction.
     pub(crate) fn find_as(
         tx: &Tx<'_>,
         peer: RelationshipId,
@@ -182,7 +186,7 @@ impl Grant {
         Ok(Self::find(tx, peer, id)?.filter(|grant| grant.direction == direction))
     }
 
-    /// Where it stands at `now`.
+    /// The grant's state at `now`.
     #[must_use]
     pub fn state(&self, now: Timestamp) -> GrantState {
         match self.ended {
@@ -193,7 +197,7 @@ impl Grant {
         }
     }
 
-    /// As it stands in the log.
+    /// The grant as the body of its log entry.
     pub(crate) fn said(&self) -> Granted {
         Granted {
             grant: self.id,
@@ -215,7 +219,8 @@ impl Grant {
         self.state(now) == GrantState::Active
     }
 
-    /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not confirmed the purge.
+    /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not
+    /// confirmed the purge.
     #[must_use]
     pub fn can_be_taken_back(&self) -> bool {
         match self.ended {
@@ -225,8 +230,8 @@ impl Grant {
         }
     }
 
-    /// The version of the cells that are cut next. It counts this grant's deliveries: a record's own versions would show how often its
-    /// other fields changed.
+    /// The version for the next cells. It counts this grant's deliveries, because a record's own versions would reveal
+    /// how often its other fields changed.
     pub(crate) fn next_version(&self) -> u64 {
         match self.mode {
             Mode::Follow | Mode::Give => self.delivered_through + 1,
@@ -234,13 +239,13 @@ impl Grant {
         }
     }
 
-    /// One selector, by its place.
+    /// The selector at this index.
     #[must_use]
     pub fn lent(&self, selector: u16) -> Option<&Lent> {
         self.selectors.get(usize::from(selector))
     }
 
-    /// What a cell of the selector at `place` is sealed to.
+    /// The associated data that a cell of the selector at `place` is bound to.
     pub(crate) fn cell_place<'a>(
         &'a self,
         peer: &'a Relationship,
@@ -253,7 +258,7 @@ impl Grant {
         CellPlace { relationship: &peer.tag, log, grant: self.id, selector, record, epoch, version, agreement }
     }
 
-    /// The places of all selectors that are not taken back.
+    /// The indexes of all selectors that have not been taken back.
     #[must_use]
     pub fn live_selectors(&self) -> Vec<u16> {
         let live = self.selectors.iter().enumerate().filter(|(_, lent)| lent.taken_back.is_none());
@@ -266,7 +271,8 @@ impl Grant {
         self.lease_ms.map(Duration::from_millis)
     }
 
-    /// What people see of it. `heard` is the newest head of the side that lends: its time, and until when it may be relied on.
+    /// The grant as users see it. `heard` describes the lender's newest head: its time, and until when it may be relied
+    /// on.
     #[must_use]
     pub fn view(&self, peer: &str, now: Timestamp, heard: Option<(Timestamp, Timestamp)>) -> GrantView {
         let state = self.state(now);
@@ -291,7 +297,7 @@ impl Grant {
             ended_at: self.ended_at().or(self.not_after.filter(|_| state == GrantState::Expired)),
             given_back: self.given_back,
             ended_early: self.ended_early(now),
-            // Of a gift only the keys are dropped, and nobody may read that as the values being gone.
+            // A gift only loses its keys, and users must not conclude that its values are gone.
             purge: if self.mode == Mode::Give { Purge::None } else { self.purge },
             purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
             unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
@@ -308,19 +314,19 @@ impl Grant {
         self.ended.map(|(Ended::Revoked { at } | Ended::Expired { at })| at)
     }
 
-    /// Whether our clock ended it, and has gone back to before its end since.
+    /// Whether it expired by our clock, and the clock has since been set back to before its end.
     #[must_use]
     pub fn ended_early(&self, now: Timestamp) -> bool {
         matches!(self.ended, Some(Ended::Expired { at }) if now < at)
     }
 
-    /// Whether we ended all or part of it before its time, and the holder has a copy and has not heard of that.
+    /// Whether we ended all or part of it early, and the holder has a copy and has not acknowledged the end.
     pub(crate) fn is_untold(&self, own: &OwnLog, now: Timestamp) -> bool {
         let has_copy = matches!(self.mode, Mode::Follow | Mode::Once) && self.delivered_through > 0;
         let is_agreed = matches!(self.ended, Some(Ended::Expired { at }) if at <= now);
         let is_unheard = match self.revoked_in {
             Some((log, sequence)) if log == own.log => own.acknowledged < sequence,
-            // The first entry of a later log states what goes on.
+            // The first entry of a later log lists the grants that continue.
             Some(_) => own.acknowledged == 0,
             None => self.ended_early(now),
         };
@@ -328,14 +334,14 @@ impl Grant {
         is_awaited && has_copy && is_unheard && !is_agreed
     }
 
-    /// Whether it ended and its holder said to have dropped all of it.
+    /// Whether it has ended and its holder has confirmed dropping all of it.
     #[must_use]
     pub fn is_dropped(&self) -> bool {
         self.mode != Mode::Give && self.ended.is_some() && self.selectors.iter().all(|lent| lent.purged)
     }
 
-    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as ended, since the holder may remember the
-    /// value. None if the holder never had the field.
+    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as ended, since the
+    /// holder may remember the value. None if the holder never had the field.
     #[must_use]
     pub fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
         if self.is_active(now) && covers(self, path) {
@@ -351,8 +357,8 @@ impl Grant {
         (!rest.selectors.is_empty()).then_some(rest)
     }
 
-    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if there is no limit. None if it keeps no copy or
-    /// has never synced.
+    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if there is no limit.
+    /// None if it keeps no copy or has never synced.
     #[must_use]
     pub fn readable_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         match self.mode {
@@ -362,7 +368,7 @@ impl Grant {
         }
     }
 
-    /// Until when it may be read on the strength of this head.
+    /// Until when the lease allows reads, given the lender's newest head. `None` without a lease or a head.
     #[must_use]
     pub fn lease_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         let lease = self.lease()?;
@@ -379,6 +385,10 @@ pub fn hex(bytes: &[u8]) -> String {
 }
 
 /// Checks what a person wants to lend or ask for.
+///
+/// # Errors
+/// A [`Refusal`] if the selectors are empty, repeated, too many or of a reserved kind, if `until` is not in the future,
+/// or if the lease is out of range.
 pub fn check_terms(
     selectors: &[Selector],
     until: Option<Timestamp>,
@@ -436,7 +446,8 @@ impl Grant {
         self.purge == Purge::Awaited && !self.lost.is_empty() && self.awaited().is_empty()
     }
 
-    /// The holder dropped keys and cells of these selectors. Once that is said of all that ended, the purge is confirmed.
+    /// Records that the holder dropped the keys and cells of these selectors. The purge is confirmed once all ended
+    /// selectors are dropped.
     pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, places: &[u16]) {
         for place in places {
             if let Some(lent) = self.selectors.get_mut(usize::from(*place)) {

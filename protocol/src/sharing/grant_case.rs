@@ -1,4 +1,4 @@
-//! A grant as a [`Case`]: what happens at its end, and after a restore.
+//! Implements [`Case`] for grants, which covers their expiry and their resumption after a restore.
 
 use allod_crypto::SecretKey;
 
@@ -81,7 +81,7 @@ impl Case for Grant {
         } else if log::theirs(tx, peer)?.head.is_some_and(|head| head.at >= end) {
             holding::drop_all(tx, peer, &mut self, Ended::Expired { at: end }, Announce::Tell)?;
         } else {
-            // Our clock alone does not end it for good: the lender's next head does.
+            // Our clock alone cannot end it for good. The lender's next head confirms the end.
             tx.put(&Key::overdue(peer.id, end, self.id), &PeerRef(peer.id));
         }
         Ok(())
@@ -92,7 +92,7 @@ impl Case for Grant {
         self.live_selectors().into_iter().map(epoch).collect()
     }
 
-    /// The ask that it answered stays open at a restored asker, until the grant arrives there again.
+    /// A restored asker keeps the answered ask open until the grant reaches it again.
     fn implies(&self) -> Option<Open> {
         let ask = self.ask.filter(|_| self.is_ours())?;
         Some(Open { case: ASK, id: ask.into(), mine: false, state: Vec::new() })
@@ -116,7 +116,7 @@ impl Case for Grant {
     }
 }
 
-/// `live` is what the holder states of the grant, and empty if it does not know it.
+/// `live` holds the selectors and epochs that the holder lists. It is empty if the holder does not know the grant.
 fn resume_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -129,7 +129,7 @@ fn resume_lending(
         }
     }
     if matches!(relationship.state, PeerState::Restored | PeerState::Closed) {
-        // A selector that the holder does not state was revoked after the backup, or never arrived.
+        // A selector that the holder does not list was revoked after the backup, or never arrived.
         let gone = unstated(grant.live_selectors(), live);
         if !gone.is_empty() {
             take_back(tx, relationship, grant, &gone)?;
@@ -145,7 +145,8 @@ fn resume_lending(
     Ok(())
 }
 
-/// Revokes again what ended and is not in the holder's statement. A holder that dropped it signs that again; one that only lost it stays silent.
+/// Repeats the revocation of ended selectors that the holder does not list. A holder that dropped them confirms it
+/// again, and one that only lost them stays silent.
 fn ask_for_purge(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -1,4 +1,6 @@
-//! The entries of a grant, from `Granted` to `Purged`. What a holder does with keys and cells is in [`crate::sharing::holding`].
+//! Handlers for the log entries of a grant, from `Granted` to `Purged`.
+//!
+//! The holder's work on keys and cells is in [`crate::sharing::holding`].
 
 use std::collections::BTreeSet;
 

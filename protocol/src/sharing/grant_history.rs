@@ -12,12 +12,10 @@ use crate::{
     step::{command::WatchEvent, store::StoreFault, tx::Tx},
 };
 
-/// Announces an event of a whole grant.
 pub(crate) fn of_grant(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, grant: &Grant, at: Timestamp) {
     of_selectors(tx, peer, event, grant, &(0..grant.selectors.len()).collect(), at);
 }
 
-/// Announces an event of the selectors at these places of a grant.
 pub(crate) fn of_selectors(
     tx: &mut Tx<'_>,
     peer: &Relationship,

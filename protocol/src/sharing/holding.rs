@@ -1,4 +1,5 @@
-//! What others lend to us: keys and cells come in here, and are dropped on `Revoked` or when a head confirms the end of their grant.
+//! The holder's side of a grant: stores incoming keys and cells, and drops them when the grant is revoked or its expiry
+//! is confirmed.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
@@ -31,7 +32,7 @@ use crate::{
     wire::body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
 };
 
-/// A grant comes in.
+/// Stores a received grant and its keys. A gift from a peer that is not a company is ignored.
 pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), StepError> {
     let body = order.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
@@ -66,7 +67,7 @@ pub(crate) struct Readable(pub(crate) u16);
 
 impl Coded for Readable {}
 
-/// Fresh keys come in.
+/// Stores the new keys of a `KeysChanged` entry.
 pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>) -> Result<(), StepError> {
     let Some(payload) = order.payload() else { return Ok(()) };
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
@@ -91,7 +92,7 @@ pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>)
     Ok(())
 }
 
-/// Stores the cells that open in exactly the granted place and are newer than those we hold.
+/// Stores the cells that are newer than ours. Each must decrypt for exactly its granted selector and record.
 pub fn cells(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -126,7 +127,7 @@ pub fn cells(
             Some(stored) => Some(HeldCell::read(&stored)?.age()),
             None => None,
         };
-        // After a restore its owner counts versions from an earlier one, under a later epoch.
+        // A restored lender reuses earlier version numbers under a later epoch, so the epoch is compared first.
         let age = (cell.epoch, cell.version);
         if cell.gone {
             if held.is_some_and(|held| held <= age) {
@@ -166,7 +167,7 @@ pub fn cells(
     grant.last_delivery = Some(order.at());
     grant.save(tx);
     if !gone.is_empty() {
-        // The keys that went with single fields' cells are in old bytes still, under the key of the grant's bucket.
+        // The keys of removed single fields remain in the store's old bytes, sealed with the key of the grant's bucket.
         if gone.iter().any(|cell| cell.record.is_none()) {
             Job::reseal(tx, grant.id.as_bytes()[0])?;
         }
@@ -177,7 +178,8 @@ pub fn cells(
     Ok(())
 }
 
-/// Selectors are taken back: their keys go with this step, their cells with a job that ends in `Purged`.
+/// Applies a revocation. The selectors' keys are destroyed in this step, and a job then deletes their cells and sends
+/// `Purged`.
 pub fn revoked(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -193,7 +195,7 @@ pub fn revoked(
     // Repeating a revocation must cost us nothing.
     let here = |place: &u16| grant.selectors[usize::from(*place)].taken_back.is_none();
     let (places, selectors): (Vec<u16>, Vec<u16>) = known.into_iter().partition(here);
-    // After a restore the lender may have lost our `Purged`, and asks for it in this way.
+    // After a restore the lender may have lost our `Purged`. It asks for it again by repeating the revocation.
     if !selectors.is_empty() && incarnation::is_resumed(tx, relationship)? {
         Job::Purge { relationship: relationship.id, grant: grant.id, selectors, announce: Announce::Tell }.start(tx);
     }
@@ -225,7 +227,7 @@ fn drop_selectors(
     destroy_keys(tx, grant.scoped(), places)?;
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
-        // A single field's cell goes at once; columns go in steps.
+        // A single field's cell is deleted immediately. The job deletes columns over several steps.
         tx.delete(&Key::cell(grant.scoped(), *place, None));
     }
     grant.purge = Purge::Awaited;
@@ -247,7 +249,7 @@ pub fn drop_all(
         drop_selectors(tx, relationship, grant, &places, at, announce)?;
     }
     if matches!(ended, Ended::Expired { .. }) {
-        // Nobody took anything back: the time was over.
+        // The grant expired, so its selectors do not count as taken back.
         for place in &places {
             grant.selectors[usize::from(*place)].taken_back = None;
         }
@@ -258,8 +260,8 @@ pub fn drop_all(
     Ok(())
 }
 
-/// Applies the lender's statement after a restore. Unstated selectors end. The rest are resent under a later epoch, so their older cells are
-/// dropped.
+/// Applies the lender's statement after a restore. Selectors that it does not list end. The rest are resent under a
+/// later epoch, so their older cells are dropped.
 pub(crate) fn resumed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

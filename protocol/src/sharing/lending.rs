@@ -1,4 +1,4 @@
-//! The lender's acts: making a grant, revoking it, and closing it when its time is over.
+//! The lender's side of a grant: creates it, revokes it, and closes it when it expires.
 
 use allod_crypto::SecretKey;
 
@@ -33,10 +33,11 @@ use crate::{
     },
 };
 
-/// Lends: the grant's rows, its entry with the field keys, and what is due under it. Nothing is delivered here.
+/// Creates a grant: stores it, appends its entry with the field keys, and marks its values as due. Nothing is delivered
+/// here.
 ///
 /// # Errors
-/// [`StepError::Refused`] if the terms are not ones to lend on, or a named field is not there, or about another.
+/// [`StepError::Refused`] if the terms are invalid, or a named field is missing or is about another peer.
 pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, StepError> {
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     crate::sharing::agent::check_terms(tx, relationship, &terms)?;
@@ -92,20 +93,22 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     Ok(grant)
 }
 
-/// Takes back selectors of one grant: keys destroyed, unsent payloads dropped, the entry appended. All of it is one step.
+/// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, destroys the keys and drops
+/// unacknowledged payloads.
 pub fn take_back(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
 ) -> Result<RevokedGrant, StepError> {
-    // The entry stands before what replaces the dropped payloads, so that nothing that follows can be read as lent under it.
+    // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to be lent under these
+    // selectors.
     grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
     log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
     stop_lending(tx, relationship, grant, places)
 }
 
-/// Ends these selectors here, and tells nobody.
+/// Ends these selectors locally, without telling the peer.
 pub(crate) fn stop_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -143,8 +146,8 @@ fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Re
     destroy_keys(tx, grant.scoped(), places)
 }
 
-/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are destroyed, so that the
-/// next cells use fresh ones.
+/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are
+/// destroyed, so that the next cells use fresh ones.
 fn withdraw_flights(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -171,7 +174,6 @@ fn withdraw_flights(
     Ok(())
 }
 
-/// Deletes the due marks of an ended grant.
 fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
     if grant.mode == Mode::Once {
         tx.delete(&Key::lent_once(grant.id));
@@ -183,7 +185,7 @@ fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
     Ok(())
 }
 
-/// What else lends these selectors to the same peer: (grant, selector).
+/// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and selector.
 pub fn still_lent(
     tx: &Tx<'_>,
     relationship: RelationshipId,

@@ -1,4 +1,6 @@
-//! Live reads: in mode reference the holder asks for each value, and the lender answers under a one-time key.
+//! Live reads in mode reference (docs/PROTOCOL.md §13).
+//!
+//! The holder asks for each value, and the lender answers under a one-time key.
 
 use crate::{
     model::{
@@ -87,7 +89,7 @@ impl EntryHandler for Served {
     }
 }
 
-/// Answers a live read from the present value, within the grant and its rate.
+/// Answers a live read with the current value, if the grant and its rate limit allow it.
 fn serve(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -107,7 +109,7 @@ fn serve(
         grant.reads.refused += 1;
         let refused = grant.reads.refused;
         if refused > 1 {
-            // One entry an hour says no; more would be a way to grow our log.
+            // Only one refusal per hour is logged, so that the peer cannot inflate our log.
             grant.save(tx);
             return Ok(());
         }
@@ -143,7 +145,7 @@ fn serve(
     Ok(())
 }
 
-/// The present value behind a selector, and a pseudonym where the selector is a column.
+/// The current value behind a selector. For a column, `record` is the record's pseudonym.
 fn present_of(
     tx: &Tx<'_>,
     relationship: &Relationship,

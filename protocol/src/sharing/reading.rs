@@ -1,7 +1,7 @@
-//! Reading and listing what a peer lends to us.
+//! Reads and lists what a peer lends to us.
 //!
-//! A read needs nobody online. Each time it checks that the selector is not revoked, that the grant's time has come and is not over, and that
-//! the lease holds. After the lease or the end it refuses and keeps the keys.
+//! Reading a stored copy works offline. Every read checks that the selector is not revoked, that the grant has not
+//! expired, and that the lease holds. Once the lease or the grant has run out, reads are refused but the keys are kept.
 
 mod cache;
 mod choice;
@@ -22,7 +22,13 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    peer::{case::Case, entry_handler::Authorized, incarnation, log, log::KnownHead, relationship::Relationship},
+    peer::{
+        case::Case,
+        entry_handler::Authorized,
+        incarnation,
+        log::{self, KnownHead},
+        relationship::Relationship,
+    },
     sharing::{
         cell::{HeldCell, open_cell},
         field_keys::field_key,
@@ -38,7 +44,8 @@ use crate::{
     wire::body::{Served, ServedPayload},
 };
 
-/// What `now` is towards a peer: our wall clock, and never earlier than the peer's newest head and what passed since.
+/// The current time for reads from a peer. It is our wall clock, but never earlier than the peer's newest head plus the
+/// time since it arrived (`heard`).
 #[must_use]
 pub fn relationship_now(wall: Timestamp, head: Option<KnownHead>, heard: Option<Timestamp>) -> Timestamp {
     let signed = head.map_or(wall, |head| head.at);
@@ -60,10 +67,10 @@ pub enum ReadOutcome {
     },
 }
 
-/// Reads what a peer lends.
+/// Reads one field that a peer lends.
 ///
 /// # Errors
-/// [`StepError::Refused`] with the reason that says most.
+/// [`StepError::Refused`] with the most informative reason.
 pub fn read(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -127,15 +134,16 @@ fn candidates(
     Ok(found)
 }
 
-/// The record that a pseudonym's written form names.
+/// Parses the full text of a pseudonym.
 #[must_use]
 pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
-    // Only the full text names a record; a beginning does not.
+    // A prefix does not identify a record.
     let bytes = (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
 }
 
-/// The value of a stored cell, whether or not it may be read now. Checks from outside use this; reads go through [`read`].
+/// The value of a stored cell, even if it may not be read now. It is for external checks, and ordinary reads use
+/// [`read`].
 pub fn stored_value(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -173,10 +181,10 @@ fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64
     FieldView { peer: Some(peer.to_owned()), grant: Some(grant), ..view }
 }
 
-/// The answer to a live read, opened. Nothing of it is kept.
+/// Opens the answer to a live read. Nothing of it is stored.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it does not open in the place that was asked for.
+/// [`StepError::Misbehaved`] if it does not decrypt for the requested selector and record.
 pub fn served(
     relationship: &Relationship,
     grant: &Grant,
@@ -262,7 +270,8 @@ pub fn list(
     Ok(page.cut(rest, |view| view.id.clone()))
 }
 
-/// The records that we hold a cell of in this column: the one named, or one page and one more. It never scans a whole column for one page.
+/// Lists the records that have a cell in this column: either `only`, or one page plus one record. It avoids scanning
+/// the whole column.
 fn held_of_column(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,
@@ -278,7 +287,7 @@ fn held_of_column(
     }
     let cursor = page.after.as_deref().and_then(|after| after.strip_prefix(kind.as_str())?.strip_prefix('/'));
     let after = cursor.and_then(parse_pseudonym).map(|record| Key::cell(grant, place, Some(record)));
-    // Pseudonyms stand in the order of their written forms. An id of another form may stand anywhere among them.
+    // Pseudonyms sort like their written forms. A cursor of another form could fall anywhere among them.
     let most = if cursor.is_some() && after.is_none() { usize::MAX } else { page.limit.saturating_add(1) };
     let rows = tx.scan_raw(&Key::cells_of(grant, place), after.as_ref(), most)?;
     Ok(rows.into_iter().map(|(key, _)| Pseudonym::from_bytes(key.sixteen(18))).collect())

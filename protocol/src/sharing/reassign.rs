@@ -1,4 +1,5 @@
-//! What follows for grants when records come to be about somebody else, or when a home changes between a person's rule and a company's.
+//! Updates grants when a record comes to be about somebody else, or when a home switches between the lending rules of a
+//! person and of a company.
 
 use std::collections::BTreeSet;
 
@@ -24,8 +25,8 @@ use crate::{
     },
 };
 
-/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers that gain it get it. Returns the grants with
-/// something to send, each with its peer.
+/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers that gain it get it.
+/// Returns the grants with something to send, each with its peer.
 pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
@@ -58,8 +59,8 @@ pub(crate) fn records(
     Ok(marked)
 }
 
-/// Switches a home to the lending rule of its kind, also a home from before that rule. A `*` then covers other records, so such grants are
-/// suspended until the person has reviewed them.
+/// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*` then covers
+/// different records, so such grants are suspended until the person has reviewed them.
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> {
     let companys = kind == NodeKind::Vendor;
     if rule(tx)?.is_some_and(|rule| rule.companys) != companys {

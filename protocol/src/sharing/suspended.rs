@@ -1,7 +1,7 @@
-//! Grants that wait for the person's consent, because they would now cover other records.
+//! Suspends grants that would now cover different records, until the person consents again.
 //!
-//! Suspending revokes the grant with an ordinary entry, so nothing more is sent and the holder drops its copy. Its selectors are stored, and
-//! resuming lends them in a new grant.
+//! Suspending revokes the grant with an ordinary entry, so nothing more is sent and the holder drops its copy. Its
+//! selectors are stored, and resuming lends them in a new grant.
 
 use serde::{Deserialize, Serialize};
 
@@ -39,7 +39,7 @@ fn key(grant: &Grant) -> Key {
     Key::suspended(grant.relationship, grant.id)
 }
 
-/// Suspends whatever is lent by a `*`.
+/// Suspends every grant of ours that has a `*` selector.
 pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> {
     for mut grant in Grant::all_open(tx)? {
         let places = grant.live_selectors();
@@ -59,18 +59,18 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> 
     Ok(())
 }
 
-/// Whether any grant to a peer waits for our person.
 pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
     Ok(!tx.scan_raw(&Key::all_suspended(peer), None, 1)?.is_empty())
 }
 
-/// Whether a grant waits for our person.
+/// Whether a grant is suspended and has not expired.
 pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     let in_time = grant.not_after.is_none_or(|end| tx.wall() < end);
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
-/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and named fields that this peer may no longer get.
+/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and named fields that this
+/// peer may no longer get.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>, StoreFault> {
     let mut going = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan::<SuspendedRow>(&Key::all_suspended(peer), None, usize::MAX)? {
@@ -122,7 +122,6 @@ pub(crate) fn end(
     Ok((!ended.selectors.is_empty()).then_some(ended))
 }
 
-/// Deletes the suspended grants of an ended relationship.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
     tx.delete_all(&Key::all_suspended(peer))
 }

@@ -1,7 +1,8 @@
-//! Terms signed by both: a person proposes a text, and the company accepts it, declines it, or makes one counter-offer.
+//! Negotiation of terms that both sides sign (docs/PROTOCOL.md §15.3).
 //!
-//! Every entry carries the whole negotiation so far with all its signatures, so one entry also repairs a restored side. Once a text is
-//! accepted, grants name the agreement's hash, and every value is sealed with it.
+//! A person proposes a text, and the company accepts it, declines it, or makes one counter-offer. Every entry carries
+//! the whole negotiation so far with all its signatures, so one entry also repairs a restored side. Once a text is
+//! accepted, grants name the agreement's hash, and every value is bound to it.
 
 pub mod choice;
 mod negotiation;
@@ -12,10 +13,7 @@ pub use negotiation::{DomainSignature, Negotiation, Parties, Party, SIGNED_AS, S
 use serde::{Deserialize, Serialize};
 pub use tasks::{List, Propose, Reply, Response, Show, View};
 
-pub use crate::sharing::{
-    clauses,
-    clauses::{Text, sets},
-};
+pub use crate::sharing::clauses::{self, Text, sets};
 use crate::{
     model::{
         codec::Coded,
@@ -43,16 +41,16 @@ use crate::{
     wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
 };
 
-/// Proposals that one relationship keeps, signed ones included.
+/// The most proposals that one relationship keeps, signed ones included.
 pub const KEPT_MAX: usize = 128;
-/// The verb that lists proposals, for refusals.
+/// The command that lists proposals, which refusals mention.
 const VERB: &str = "terms";
 
 id!(
-    /// One proposal of terms. It is the salt of the first text, so the signatures cover it.
+    /// The id of a proposal. It is the salt of the first text, so the signatures cover it.
     ProposalId, "t-");
 id!(
-    /// A signed agreement: the first half of its hash.
+    /// The id of a signed agreement, which is the first half of its hash.
     AgreementId, "s-");
 
 impl AgreementId {
@@ -68,10 +66,10 @@ impl AgreementId {
 pub struct Proposal {
     relationship: RelationshipId,
     pub shown: ProposalId,
-    /// Our side is the person.
+    /// Whether our side is the person.
     pub is_ours: bool,
     pub body: Negotiation,
-    /// The agreement's hash.
+    /// The agreement's hash, once the proposal is accepted.
     pub agreement: Option<Hash>,
     /// The earliest time at which it can be deleted.
     kept_until: Timestamp,
@@ -87,7 +85,6 @@ impl Proposal {
         Ok(new)
     }
 
-    /// The agreement with this hash.
     fn agreed(tx: &Tx<'_>, peer: RelationshipId, hash: Hash) -> Result<Option<Self>, StoreFault> {
         Ok(Self::with(tx, peer)?.into_iter().find(|one| one.agreement == Some(hash)))
     }
@@ -123,7 +120,8 @@ impl Proposal {
         self.save(tx);
     }
 
-    /// Whether the company has said yes in advance: the text is a set that it accepts, or came with its own open ask.
+    /// Whether the company has accepted the text in advance, either as one of its accepted sets or as the terms of its
+    /// own open ask.
     fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let ask = self.body.ask.map(|ask| Ask::find(tx, self.relationship, ask)).transpose()?.flatten();
         let asked = ask.filter(|ask| ask.is_ours() && !ask.is_over()).and_then(|ask| ask.terms);
@@ -132,7 +130,7 @@ impl Proposal {
     }
 }
 
-/// Terms go from a person to a company.
+/// Checks that we are a person and the peer is a company.
 fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     if about::is_companys(tx)? {
         return Err(Refusal::OnlyPeoplePropose {}.into());
@@ -143,7 +141,7 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
     Ok(())
 }
 
-/// A peer with whom something may be signed now.
+/// Finds a peer by name, and refuses unless we may sign with it now.
 fn signer(tx: &Tx<'_>, name: &str) -> Result<Relationship, StepError> {
     let peer = Relationship::paired(tx, name)?;
     if peer.gets_values() { Ok(peer) } else { Err(Refusal::PeerPaused { peer: peer.petname }.into()) }
@@ -178,13 +176,13 @@ fn propose(
     Ok(proposal)
 }
 
-/// When a relationship was closed: by our own `Closed` entry, or else when we last heard from the peer.
+/// When a relationship was closed. It is the time of our own `Closed` entry, or else when we last heard from the peer.
 fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
     if peer.state != PeerState::Closed {
         return Ok(None);
     }
     let (own, theirs) = (log::own(tx, peer)?, log::theirs(tx, peer)?);
-    // Few entries follow the end. The peer's own date is not believed, or it could have our proof deleted early.
+    // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof deleted early.
     for sequence in (1..own.next).rev().take(256) {
         if let Some(entry) = log::kept(tx, peer, own.log, sequence)?.filter(|entry| entry.kind == Closed::KIND) {
             return Ok(Some(entry.at));
@@ -223,7 +221,7 @@ impl Case for Proposal {
         Some(self.kept_until)
     }
 
-    /// Deletes it, unless the agreement or a loan under it ended less than five years ago.
+    /// Deletes it, unless the agreement or a loan under it is active or ended less than five years ago.
     fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let (now, mut loans) = (tx.wall(), Grant::with(tx, peer.id)?);
         loans.retain(|loan| Some(loan.agreement) == self.agreement);

@@ -1,7 +1,8 @@
-//! Use: counted where a value is handed out and nowhere else, and reported to whoever lent it.
+//! Counts reads of lent values and reports them to the lender (docs/PROTOCOL.md §14).
 //!
-//! A read must cost microseconds, so counts gather in memory for a moment, then in the store, and travel as one `Used` entry when the
-//! other side is connected. A count that a crash takes with it was never reported: reports are what an honest node says, not a proof.
+//! A use is counted only where a value is handed out. A read must take microseconds, so counts collect briefly in
+//! memory and then in the store, and are sent as one `Used` entry when the peer is connected. Counts that a crash loses
+//! are never reported. A report is an honest node's statement, not a proof.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -37,7 +38,7 @@ use crate::{
     },
 };
 
-/// A count that waits for its report.
+/// A count that has not been reported yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Count {
     count: u64,
@@ -48,7 +49,6 @@ struct Count {
 
 impl Coded for Count {}
 
-/// A report as both sides keep it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Report {
     at: Timestamp,
@@ -59,10 +59,11 @@ struct Report {
 
 impl Coded for Report {}
 
-/// How many counts gather in memory before they are written: a bound, not a goal.
+/// With this many counts in memory, they are written without further delay.
 const COUNTS_MAX: usize = 4_096;
 
-/// With so many counts waiting for one peer, further reads are counted without their reason, so that one report still holds all.
+/// Once this many counts wait for one peer, further reads are counted without their reason, so that all still fit in
+/// one report.
 const REASONS_MAX: usize = SELECTORS_MAX / 2;
 
 /// Counts in memory.
@@ -73,7 +74,7 @@ pub struct Uses {
 }
 
 impl Uses {
-    /// A value was handed out. The reason is empty if the reader gave none.
+    /// Counts one read. The reason is empty if the reader gave none.
     pub fn count(&mut self, relationship: RelationshipId, grant: GrantId, selector: u16, reason: &str, now: Now) {
         let fresh = Count { count: 0, from: now.wall, to: now.wall, reason: reason.to_owned() };
         let count = self.counts.entry((relationship, grant, selector, reason.to_owned())).or_insert(fresh);
@@ -91,7 +92,7 @@ impl Uses {
         self.since.map(|since| since + USED_REPORT_EVERY)
     }
 
-    /// Writes what gathered in memory. Returns the relationships concerned.
+    /// Moves the counts from memory to the store. Returns the relationships concerned.
     pub fn write(&mut self, tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StoreFault> {
         let mut concerned = Vec::new();
         // The counts are sorted, so that the writes do not depend on the hash map's random order.
@@ -173,7 +174,7 @@ fn keep(
     }
 }
 
-/// A live read was answered with a value, in this entry of ours: nobody has to report it.
+/// Records a live read that we answered with a value in the entry `sequence`. The holder need not report it.
 pub(crate) fn answered(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -191,7 +192,8 @@ pub(crate) fn answered(
     Ok(())
 }
 
-/// Judges a month, from the third after the first use on.
+/// Flags a month with more than three times the median use of earlier months. This starts three months after the first
+/// use.
 fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
     months.keys().next().filter(|first| month - **first >= 3)?;
     let mut earlier: Vec<u64> = months.range(..month).map(|(_, count)| *count).collect();
@@ -200,11 +202,11 @@ fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
     (count > usual.saturating_mul(3)).then_some(Unusual { count, usual })
 }
 
-/// Reports with a peer, of one grant or of all, oldest first.
+/// Lists the use reports exchanged with a peer, for one grant or for all, oldest first.
 pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Result<Vec<UsedView>, StoreFault> {
     let mut views = Vec::new();
     let reports = tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)?;
-    // The peer dates its own reports, and must not invent a past or a future for itself.
+    // The peer dates its own reports, so each date is clamped to the lifetime of the relationship.
     let month = |report: &Report| month_of(report.at.max(relationship.since).min(tx.wall()).day());
     let mut months = BTreeMap::<i32, u64>::new();
     for (_, report) in

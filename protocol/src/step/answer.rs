@@ -1,4 +1,7 @@
-//! What the engine answers and reports. It lies below the step, which commands may use; callers find it all in [`crate::step::command`].
+//! Answers to commands, and events for watchers.
+//!
+//! They are apart from the commands because a transaction needs them, and commands need a transaction.
+//! [`crate::step::command`] re-exports them.
 
 mod grants;
 mod peers;
@@ -10,7 +13,7 @@ pub use self::{grants::*, peers::*, records::*};
 use crate::model::{refusal::Refusal, time::Timestamp};
 pub use crate::wire::body::{Mode, NodeKind};
 
-/// Which answer belongs to which command.
+/// The number that matches an answer to its command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ticket(pub u64);
 
@@ -41,7 +44,7 @@ pub struct StatusView {
     pub due: u64,
     /// Peers that know more of this home than it does itself: it is an older copy.
     pub older_than: Vec<String>,
-    /// Where peers are told that this node is.
+    /// The addresses that this node announces to peers.
     pub addresses: Vec<String>,
 }
 
@@ -51,10 +54,10 @@ pub struct EntryView {
     pub peer: String,
     /// `sent` or `received`.
     pub direction: &'static str,
-    /// The whole id: a peer chooses how those of its logs begin.
+    /// The log's full id, since a peer could make its short form ambiguous.
     pub log: String,
     pub seq: u64,
-    /// `Granted`, or `unknown kind N`.
+    /// The kind's name, such as `Granted`, or `unknown kind N`.
     pub kind: String,
     /// The message id of its one line, and the facts for it.
     pub summary: (&'static str, Vec<(&'static str, String)>),
@@ -76,8 +79,9 @@ pub struct VerifiedView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchEvent {
     pub at: Timestamp,
-    /// `field_changed`, `granted`, `revoked`, `gave_back`, `asked`, `answered`, `declined`, `withdrawn`, `purged`, `used`, `peer_online`,
-    /// `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`, `resumed`, `notice`, `peer_unreached`.
+    /// `field_changed`, `granted`, `revoked`, `gave_back`, `asked`, `answered`, `declined`, `withdrawn`, `purged`,
+    /// `used`, `peer_online`, `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`,
+    /// `resumed`, `notice`, `peer_unreached`.
     pub event: &'static str,
     pub peer: Option<String>,
     pub grant: Option<String>,

@@ -3,9 +3,9 @@
 //! A [`Command`] is a struct that names the type of its output. Those of the engine stand in the table below. Those of
 //! an exchange are [`Task`]s, and stand in its module. All are given in the same way.
 //!
-//! A command comes with a ticket; its answer carries the same ticket, and comes after all that it depends on is durable. Peers are named
-//! by petname, ids by any unambiguous beginning: the engine resolves them, since it alone knows what exists. Values cross this door only
-//! where a person asked for them.
+//! A command comes with a ticket; its answer carries the same ticket, and comes after all that it depends on is
+//! durable. Peers are named by petname, ids by any unambiguous beginning: the engine resolves them, since it alone
+//! knows what exists. Values cross this door only where a person asked for them.
 
 use std::{fmt::Debug, time::Duration};
 
@@ -32,7 +32,7 @@ impl Page {
     /// One page with every item.
     pub(crate) const ALL: Self = Self { limit: usize::MAX - 1, after: None };
 
-    /// A page of what is in memory already.
+    /// Returns this page of an in-memory list. An unknown cursor starts from the first item.
     pub fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
         let start = match &self.after {
             Some(after) => items.iter().position(|item| cursor(item) == *after).map_or(0, |place| place + 1),
@@ -51,7 +51,7 @@ impl Page {
     }
 }
 
-/// How a field is written.
+/// One field to write.
 #[derive(Clone, Debug)]
 pub struct SetItem {
     pub path: FieldPath,
@@ -65,13 +65,13 @@ pub struct SetItem {
 /// A value as it comes in.
 #[derive(Clone)]
 pub enum Input {
-    /// Text, read as the field's type. `readings` are its values in those types whose written form is read outside of the engine.
+    /// Text to parse as the field's type. `readings` are its values in the types that the caller parses itself.
     Written { text: String, readings: Vec<Value> },
     /// A value that has its type already (lists, maps, bytes, importers).
     Typed(Value),
 }
 
-/// Input may hold a value: it prints nothing of it.
+/// Prints no content, since it may be a value.
 impl std::fmt::Debug for Input {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Input(..)")
@@ -81,7 +81,7 @@ impl std::fmt::Debug for Input {
 /// One record as an importer read it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportItem {
-    /// Where it goes if nothing like it is known yet.
+    /// Its path if it matches no existing record.
     pub record: RecordPath,
     pub fields: Vec<(FieldName, Value)>,
     pub identity: Identity,
@@ -100,17 +100,18 @@ impl ImportItem {
 /// What identifies a record across changes and wherever it appears in its file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// The source's own identifier with a prefix for its sort: `uid:…`, `fitid:ACCOUNT:…`. Different identifiers mean different records.
+    /// The source's own identifier with a prefix for its sort: `uid:…`, `fitid:ACCOUNT:…`. Different identifiers mean
+    /// different records.
     pub given: Option<String>,
-    /// Natural keys, best first, used when the identifier is missing or new: a name with an e-mail address, or a payment's day, amount and text
-    /// with a counter. One match is enough.
+    /// Natural keys, best first, used when the identifier is missing or new: a name with an e-mail address, or a
+    /// payment's day, amount and text with a counter. One match is enough.
     pub likely: Vec<String>,
 }
 
 impl Identity {
     /// The prefix of a natural key that older programs stored. The key behind it is looked up, and not stored again.
     pub const FORMER: &str = "former:";
-    /// The prefix of a natural key that stands for all cells of a row. It is the same row, however it is read.
+    /// The prefix of a natural key made of all cells of a row, which stays the same however the row is parsed.
     pub const EXACT: &str = "cells:";
 }
 
@@ -126,11 +127,11 @@ pub struct ImportPage {
     pub consent: Consent,
     /// The file's single record is the person's own. Only such a record goes to `contact/me`.
     pub is_me: bool,
-    /// What the page before it handed back.
+    /// The state that the previous page returned.
     pub so_far: ImportSoFar,
 }
 
-/// Whether our person said yes to changing what others hold.
+/// Whether our person agreed to change values that others hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Consent {
     #[default]
@@ -235,13 +236,12 @@ commands! {
     Status {} -> StatusView;
 
     // Records.
-    /// Writes fields, and says whom records are about, as [`crate::peer::about::read`] takes it. All of it or nothing.
+    /// Writes fields and sets whom records are about, atomically. [`crate::peer::about::read`] resolves the names.
     Set { items: Vec<SetItem>, about: Vec<(RecordPath, String)> } -> Vec<WrittenView>;
     Import { page: ImportPage } -> ImportedView;
     /// What each import brought, newest first.
     Imports { page: Page } -> Listing<ImportView>;
-    /// Takes back one page of an import, the newest first; `after` is the one that came before. What was changed by
-    /// hand since stays.
+    /// Undoes one page of an import, newest first. `after` is the page undone last. Later manual changes stay.
     UndoImport { import: String, consent: Consent, after: Option<u32> } -> UndoneView;
     Get { paths: Vec<Path>, from: Option<String>, why: Why } -> Vec<FieldView>;
     List { kind: Option<Kind>, record: Option<RecordPath>, from: Option<String>, page: Page } -> Listing<RecordView>;
@@ -270,7 +270,7 @@ commands! {
     Forget { peer: String } -> Vec<String>;
     /// Resumes the suspended grants to this peer.
     Resume { peer: String } -> Vec<GrantView>;
-    /// Lets in the restored backup of a peer that waits for our person's yes.
+    /// Accepts a peer's restored backup that waits for our person's approval.
     AcceptBackup { peer: String } -> ();
 
     // Lending.
@@ -284,9 +284,9 @@ commands! {
         ask: String,
         only: Vec<Selector>,
         until: Option<Timestamp>,
-        /// As asked unless given.
+        /// Defaults to the mode of the ask.
         mode: Option<Mode>,
-        /// The person's default unless given.
+        /// Defaults to the person's default terms.
         terms: Option<String>,
     } -> GrantedView;
     DeclineAsk { ask: String, reason: Option<String> } -> ();
@@ -312,7 +312,7 @@ commands! {
     Verify { peer: Option<String> } -> VerifiedView;
 }
 
-/// What two people say after comparing.
+/// A person's verdict after comparing the pairing words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WordsAre {
     TheSame,
@@ -335,7 +335,7 @@ impl Import {
     }
 }
 
-/// What a preview does with a field that is not there.
+/// What a preview does with a field that does not exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
     Refused,

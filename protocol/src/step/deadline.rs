@@ -18,7 +18,7 @@ pub(crate) const PAIRING: u16 = 0;
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Deadline {
     pub(crate) relationship: RelationshipId,
-    /// How often a pairing's deadline was put off because the other side was not heard.
+    /// How often a pairing's deadline was postponed because the other side was not heard.
     pub(crate) tries: u8,
     /// The type of its case, or [`PAIRING`].
     pub(crate) case: u16,
@@ -33,7 +33,7 @@ impl Deadline {
 
     pub(crate) fn set(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
         let key = Key::end(at, self.relationship, id);
-        // A peer chooses ids, and must not be able to put one case's deadline in the place of another's.
+        // Peers choose ids, so the key includes the type, or one case's deadline could overwrite another's.
         let key = if self.case > GRANT { key.and(&self.case.to_be_bytes()) } else { key };
         tx.put(&key, &self);
         tx.note(Note::Deadline(at));

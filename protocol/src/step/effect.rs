@@ -1,4 +1,4 @@
-//! What the engine wants done in the world, once what it depends on is durable.
+//! The engine's output: effects that the driver performs once the writes that they depend on are durable.
 
 use crate::{
     model::id::{Exchange, Link, OutboundId},
@@ -6,7 +6,7 @@ use crate::{
     wire::session::SessionId,
 };
 
-/// Which of the two request-response protocols.
+/// One of the two request-response protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Channel {
     /// `/allod/pair/1`
@@ -15,18 +15,19 @@ pub enum Channel {
     Session,
 }
 
-/// A message, or the name of one that is put together from the store when it is sent.
+/// An outgoing message, either ready or built from the store when it is sent.
 #[derive(Debug)]
 pub enum Message {
-    /// Bytes that no log holds: handshakes.
+    /// Bytes that are in no log, such as a handshake.
     Bytes(Vec<u8>),
-    /// What this session's peer does not have yet, as the request of this errand.
+    /// A request with what this session's peer does not have yet.
     Sync { session: SessionRef, outbound_id: OutboundId },
     /// The same, as the answer to the request with this counter.
     SyncAnswer { session: SessionRef, counter: u64 },
 }
 
-/// One live session. Its id counts on its own link only, so that two peers who choose the same id learn nothing of each other.
+/// One live session. Its id is valid only on its link, so that two peers who choose the same id learn nothing of each
+/// other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SessionRef {
     pub id: SessionId,
@@ -38,24 +39,24 @@ pub struct SessionRef {
 pub enum Effect {
     /// Answer a command.
     Reply { ticket: Ticket, outcome: Outcome },
-    /// Tell whoever watches.
+    /// Notify watchers.
     Happened(WatchEvent),
     /// Try these addresses once.
     Dial { outbound_id: OutboundId, addresses: Vec<String> },
-    /// Cut a link.
+    /// Close a link.
     Close { link: Link },
-    /// The peer at this link proved a relationship: keep the link.
+    /// Keep this link open, since its peer has proved a relationship.
     Protect { link: Link },
-    /// Send a request; its answer or failure names the errand.
+    /// Send a request. Its answer or failure carries the same `outbound_id`.
     Send { outbound_id: OutboundId, link: Link, channel: Channel, message: Message },
     /// Answer a request.
     Answer { exchange: Exchange, message: Message },
-    /// Refuse a request without a word.
+    /// Refuse a request without an answer.
     Refuse { exchange: Exchange },
     /// Gossip to one of the mailbox topics.
     Publish { topic: u8, bytes: Vec<u8> },
     /// Listen to these mailbox topics, and no others.
     Subscribe { topics: Vec<u8> },
-    /// Replace the vault file, durably; [`crate::step::event::Event::VaultReplaced`] reports it.
+    /// Replace the vault file durably, then report [`crate::step::event::Event::VaultReplaced`].
     ReplaceVault,
 }

@@ -11,15 +11,15 @@ use crate::{
 /// One thing that happened to the node.
 #[derive(Debug)]
 pub enum Event {
-    /// Our side wants something.
+    /// A command from our own side.
     Command { ticket: Ticket, command: AnyCommand },
-    /// The time that the engine asked to be woken at has come, or something else passed.
+    /// The engine's wake-up time has come. A tick may also come at other times.
     Tick,
     /// All addresses that this node listens on, or those that it announces in their place.
     Listening { addresses: Vec<String> },
     /// This machine's addresses or routes changed, so peers that were not reached may be now.
     NetworkChanged,
-    /// A node is connected; `errand` is the dial that led to it.
+    /// A node is connected. `outbound_id` names our dial, if one led to it.
     LinkUp { link: Link, outbound_id: Option<OutboundId> },
     /// A link was closed.
     LinkDown { link: Link },
@@ -29,16 +29,16 @@ pub enum Event {
     Request { link: Link, exchange: Exchange, channel: Channel, bytes: Vec<u8> },
     /// The answer to a request of ours.
     Answered { outbound_id: OutboundId, bytes: Vec<u8> },
-    /// No answer to a request of ours: whether the other side acted is not known.
+    /// A request of ours got no answer. The other side may or may not have acted on it.
     Failed { outbound_id: OutboundId },
     /// A gossip message of a mailbox topic.
     Hint { topic: u8, bytes: Vec<u8> },
-    /// Whether the disk is nearly full: while it is, each peer is held to a small quota. It begins with room.
+    /// Whether the disk is nearly full, which holds each peer to a small quota. At the start it is not.
     Room { is_short: bool },
-    /// Whether the disk is full: while it is, our side's commands that add something are refused. It begins with room.
+    /// Whether the disk is full, which refuses our commands that add data. At the start it is not.
     Full { is_full: bool },
-    /// The vault file on the disk is the newest.
+    /// The vault file on disk is up to date.
     VaultReplaced,
-    /// The node is about to stop: what is only in memory and worth keeping is written.
+    /// The node is about to stop, so the engine saves what it needs from memory.
     Closing,
 }

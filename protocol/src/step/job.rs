@@ -1,6 +1,7 @@
-//! Long work with a cursor: done in steps, resumed at start, and what is stored is true after every step.
+//! Background jobs, which run over several steps and resume after a restart.
 //!
-//! A job is one row. Each step takes up to its share of writes and either finishes (the row goes) or stores how far it came.
+//! A job is one row. Each step makes a limited number of writes, and then deletes the row or stores its cursor. The
+//! store is consistent after every step.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,29 +17,29 @@ use crate::{
     },
 };
 
-/// Work that one step cannot hold.
+/// Work that is too large for one step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Job {
-    /// Forget what was due under a grant that ended.
+    /// Delete the pending deliveries of an ended grant.
     DropDue { grant: GrantId },
-    /// Drop the cells of taken-back selectors, then say so.
+    /// Drop the cells of revoked selectors, then confirm that to the lender.
     Purge { relationship: RelationshipId, grant: GrantId, selectors: Vec<u16>, announce: Announce },
     /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no longer open.
     Reseal { bucket: u8, stage: ResealStage, again: bool },
-    /// Drop the cells and keys of these selectors that are of an epoch below the one named: after a restore their owner sends all of it again.
+    /// Drop these selectors' cells and keys below the given epochs. After a restore, their owner resends everything.
     DropOlder { grant: Scoped<GrantId>, below: Vec<(u16, u32)>, after: Option<Vec<u8>> },
-    /// After a start, act on the entries that waited for an update, one relationship a step.
+    /// After a start, apply the entries that waited for an update, one relationship per step.
     Reread { after: Option<RelationshipId> },
 }
 
-/// How far the change of a bucket's key is. One bucket has one such job; what is removed meanwhile starts it over (`again`).
+/// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile makes it run `again`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ResealStage {
     /// The new key is not in the vault file yet.
     Waiting,
-    /// Rows are being sealed under the new key, from this one on.
+    /// Rows are being resealed under the new key, from this cursor on.
     Rows { table: u8, after: Option<Vec<u8>> },
-    /// No row needs the old key; it is still in the vault file.
+    /// No row needs the old key, but it is still in the vault file.
     Finished,
 }
 
@@ -53,7 +54,7 @@ pub enum Announce {
 impl Coded for Job {}
 
 impl Job {
-    /// Notes work to be done.
+    /// Stores the job, so that later steps run it.
     pub fn start(self, tx: &mut Tx<'_>) {
         let mut id = [0; 16];
         tx.rng.fill_bytes(&mut id);

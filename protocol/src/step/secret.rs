@@ -1,4 +1,4 @@
-//! A key inside a row: wiped on drop, never printed, written only into a sealed row.
+//! A secret key inside a sealed row, which is wiped on drop and never printed.
 
 use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
@@ -9,13 +9,13 @@ use zeroize::Zeroize;
 pub struct StoredKey(#[serde(deserialize_with = "crate::model::codec::array")] Box<[u8; 32]>);
 
 impl StoredKey {
-    /// Keeps a key for a row.
+    /// Copies a key for storing in a row.
     #[must_use]
     pub fn keep(key: &SecretKey) -> Self {
         Self(Box::new(*key.expose()))
     }
 
-    /// Keeps bytes that are a key.
+    /// Copies secret bytes for storing in a row.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; 32]) -> Self {
         Self(Box::new(*bytes))
@@ -27,13 +27,13 @@ impl StoredKey {
         SecretKey::from_bytes(*self.0)
     }
 
-    /// Its bytes, for what is no symmetric key: seeds and chain values.
+    /// The raw bytes, for seeds and chain values.
     #[must_use]
     pub fn bytes(&self) -> &[u8; 32] {
         &self.0
     }
 
-    /// Another copy, where a row is written again.
+    /// An explicit copy, for writing a row again.
     #[must_use]
     pub fn duplicate(&self) -> Self {
         Self(Box::new(*self.0))

@@ -1,7 +1,7 @@
-//! The ids that people see and type, and the rows that they lead to.
+//! Index from the ids that people see and type to the rows of their cases.
 //!
-//! A grant or request is shown under the id that it has on the wire, so that both sides can talk about it. If a peer chooses an id that looks
-//! like one in use here, it is shown under a random one instead. Nothing that the peer can observe depends on that.
+//! A grant or request is shown under its wire id, so that both sides can talk about it. If a peer chooses an id whose
+//! short form is in use here, it is shown under a random one instead. The peer cannot observe the difference.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
-//! What the engine asks of a store, and no more: get, ordered scan of a prefix, one atomic batch made durable.
+//! The storage interface that the engine needs: get, ordered prefix scan, and atomic durable commit.
 //!
-//! Keys sort as bytes. A batch is all or nothing, and when `commit` returns it is on the disk. Values longer than an engine likes are
-//! sliced by the engine's adapter; callers never see it. Everything below this trait is already sealed: a store holds no secret.
+//! Keys sort as bytes. A batch is on disk when `commit` returns. An adapter splits values that are too long for its
+//! database, unseen by callers. Rows arrive sealed, so a store holds no secret.
 
 use std::collections::BTreeMap;
 
@@ -11,13 +11,13 @@ pub const KEY_MAX_BYTES: usize = 128;
 /// One key and its value.
 pub type Row = (Vec<u8>, Vec<u8>);
 
-/// The store cannot be relied on: the process stops and says so.
+/// A storage failure, after which the process reports it and stops.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StoreFault {
-    /// What is stored does not hold together.
+    /// The stored data is inconsistent.
     #[error("the store is damaged: {detail}")]
     Damaged { detail: String },
-    /// The disk has no room; nothing of the batch was kept.
+    /// The disk is full, and nothing of the batch was written.
     #[error("the disk is full")]
     Full,
     /// The operating system refused to read, write or sync.
@@ -31,25 +31,25 @@ impl StoreFault {
     }
 }
 
-/// The read half, over the last commit.
+/// Read access to the last commit.
 pub trait View {
     /// The value under `key`.
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault>;
 
-    /// Rows whose key begins with `prefix`, in key order, strictly after `after` where given, `limit` at most.
+    /// Up to `limit` rows whose key begins with `prefix`, in key order, strictly after `after` if it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault>;
 }
 
-/// How much of a store was counted since it was opened.
+/// How far the store's check has come since it was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
-    /// A part.
+    /// It is not finished.
     SoFar,
-    /// As much as the last shutdown requires.
+    /// It has covered all that the last shutdown requires.
     All,
 }
 
-/// A store: its view, and the one way to change it.
+/// A store that can be read and written.
 pub trait Store: View + Send {
     /// Applies the batch, all or nothing, and returns when it is durable.
     ///
@@ -57,16 +57,17 @@ pub trait Store: View + Send {
     /// [`StoreFault`]: nothing of the batch may be taken as written, and the store is not used again.
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault>;
 
-    /// Reads everything once and says whether it holds together.
+    /// Reads all rows and checks their consistency.
     ///
     /// # Errors
     /// [`StoreFault::Damaged`] with what was found.
     fn check(&self) -> Result<(), StoreFault>;
 
-    /// Continues the check after an unclean shutdown for a few milliseconds, so that reads and commits can run in between.
+    /// Continues the check after an unclean shutdown for a few milliseconds, so that reads and commits can run in
+    /// between.
     ///
     /// # Errors
-    /// As [`Store::check`], once all is counted or as soon as something is seen.
+    /// As [`Store::check`], at the end of the check or as soon as it finds damage.
     fn count_on(&mut self) -> Result<Counted, StoreFault> {
         Ok(Counted::All)
     }
@@ -78,7 +79,7 @@ pub trait Store: View + Send {
     fn engine(&self) -> &'static str;
 }
 
-/// Writes that become true together. A key written twice keeps the later value.
+/// Writes that are committed atomically. A key written twice keeps the later value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Batch {
     writes: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
@@ -129,7 +130,7 @@ impl Batch {
         self.size_bytes
     }
 
-    /// What this batch says of `key`: `Some(None)` is a deletion.
+    /// This batch's write to `key`, if any. `Some(None)` is a deletion.
     #[must_use]
     pub fn written(&self, key: &[u8]) -> Option<Option<&[u8]>> {
         self.writes.get(key).map(Option::as_deref)
@@ -170,13 +171,13 @@ impl View for Overlay<'_> {
         if above.is_empty() {
             return self.below.scan(prefix, after, limit);
         }
-        // Deleted rows below make room for rows further on, hence the larger read.
+        // The batch may delete rows that are read here, so more than `limit` are read.
         let mut rows: BTreeMap<Vec<u8>, Vec<u8>> =
             self.below.scan(prefix, after, limit.saturating_add(above.len()))?.into_iter().collect();
         let complete = rows.len() < limit.saturating_add(above.len());
         let last = rows.keys().next_back().cloned();
         for (key, value) in above {
-            // Beyond what was read below, rows in between are not known: the next page brings them.
+            // Stored rows after the last one read are unknown, so later keys are left to the next page.
             if !complete && last.as_ref().is_some_and(|last| key > last) {
                 break;
             }

@@ -1,8 +1,8 @@
-//! The tables of the store: how keys are laid out, and what a row of each holds.
+//! The tables of the store, and the layout of their keys.
 //!
-//! A key is `table ‖ sixteen bytes ‖ …`; the first of the sixteen is the row's bucket, so that one bucket of one table is a prefix and can
-//! be resealed by itself. Names are blinded, ids are random. An id that a peer chose is
-//! [`Scoped`], or stands beside that of its relationship.
+//! A key is `table ‖ sixteen bytes ‖ …`. The first of the sixteen is the row's bucket, so that one bucket of one table
+//! is a prefix and can be resealed by itself. Names are blinded, and ids are random. An id that a peer chose is
+//! [`Scoped`], or comes with the id of its relationship.
 
 use crate::model::{
     id::{AskId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
@@ -12,11 +12,11 @@ use crate::model::{
 /// How a table's rows are stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sealing {
-    /// Sealed at a Padmé size: rows that hold values.
+    /// Sealed and padded to a Padmé size, for rows that hold values.
     Padded,
-    /// Sealed at their own length.
+    /// Sealed without padding.
     Tight,
-    /// Stored as they are: sealed already, for someone else or by someone else.
+    /// Stored as given, since the content is sealed already.
     Raw,
 }
 
@@ -52,37 +52,38 @@ macro_rules! tables {
 }
 
 tables! {
-    /// One row a record: its present fields.
+    /// Each record with its current fields.
     Records = b'R', Padded;
     /// Superseded versions, one row each.
     Versions = b'V', Padded;
     /// Values too long for the record's row.
     LongValues = b'B', Padded;
-    /// The last version of a record that was removed, so that a version is never given twice. Also that of a record when it stopped being about a peer.
+    /// The last version of a removed record, so that no version is reused. Also a record's version when it stopped
+    /// being about a peer.
     Tombstones = b'X', Tight;
     /// Counts and the node's own state.
     Meta = b'M', Tight;
     /// Relationships: keys, names, addresses.
     Relationships = b'P', Tight;
-    /// The keys of gossip hints, apart from the relationships' own rows: all of them are read at each start.
+    /// The keys of gossip hints. They have their own table because all of them are read at each start.
     HintKeys = b'h', Tight;
-    /// What a relationship keeps of its beginnings: its first routes, the logs that ended, and where a new one begins.
+    /// A relationship's state across restores: its first routes, the logs that ended, and where a new one begins.
     Incarnations = b'i', Tight;
     /// Petname to relationship.
     Petnames = b'Y', Tight;
-    /// The account and the name that our side chose for a relationship, and the way back from each of these words.
+    /// The account and the name that our side chose for a relationship, with a reverse index for each.
     Chosen = b'=', Tight;
     /// Route to relationship.
     Routes = b'N', Tight;
-    /// Where our own log to a peer stands.
+    /// The position of our log to a peer.
     OwnLogs = b'O', Tight;
-    /// Where a peer's log to us stands.
+    /// The position of a peer's log to us.
     TheirLogs = b'T', Tight;
     /// Entries: header and signature (0), sealed body (1), sealed payload (2).
     Entries = b'L', Raw;
     /// The keys of entries: body (1), payload (2).
     EntryKeys = b'K', Tight;
-    /// Two entries that cannot both be.
+    /// Pairs of conflicting entries that prove a fork.
     ForkProofs = b'Z', Raw;
     /// Open grants, both ways.
     Grants = b'G', Tight;
@@ -92,7 +93,7 @@ tables! {
     GrantIds = b'g', Tight;
     /// Field keys, ours and those lent to us.
     FieldKeys = b'F', Tight;
-    /// Who follows a selector of ours.
+    /// The grants that follow each selector of ours.
     Followers = b'I', Tight;
     /// Which grants let us read a selector.
     Readable = b'E', Tight;
@@ -100,11 +101,11 @@ tables! {
     Cells = b'C', Raw;
     /// Fields whose newest version a follower does not have.
     Due = b'D', Tight;
-    /// Entries with a payload of a grant that the peer does not have yet.
+    /// Entries with a grant's payload that the peer has not received yet.
     Flights = b'q', Tight;
     /// The deadlines of cases and of unconfirmed pairings, in order of time.
     Ends = b'e', Tight;
-    /// Asks that are open, both ways. Rows of earlier versions stand here also when they ended.
+    /// Open asks, both ways. Older releases also left ended asks here.
     Asks = b'A', Tight;
     /// Ended asks, kept apart so that counting the open ones stays cheap.
     EndedAsks = b'S', Tight;
@@ -114,7 +115,7 @@ tables! {
     Uses = b'U', Tight;
     /// Uses that were reported, both ways.
     UseReports = b'u', Tight;
-    /// Long work with a cursor.
+    /// Background jobs.
     Jobs = b'J', Tight;
     /// Open and used invitations.
     Invitations = b'v', Tight;
@@ -122,37 +123,37 @@ tables! {
     Waiting = b'W', Tight;
     /// Log id to relationship, in a home from before ids were scoped. [`crate::operations::migrate_ids`] empties it.
     LogIds = b'l', Tight;
-    /// Grants held whose end came by our clock alone, by peer and in order of time, until a head of the peer's confirms it.
+    /// Held grants that have ended by our clock alone, by peer and time, until the peer's head confirms the end.
     Overdue = b'o', Tight;
-    /// What imports brought last of fields that were typed over or removed since, as digests.
+    /// Digests of the last imported values of fields that were edited or removed since.
     ImportDigests = b'b', Tight;
-    /// Which records an identifier from a file, or what identifies somebody in life, stands for.
+    /// Index from a file's identifier or a natural key to its records.
     Identities = b'd', Tight;
-    /// Imports: when, of which files, and how much they brought.
+    /// The time, files and counts of each import.
     Imports = b'm', Tight;
-    /// What each page of an import wrote, to be undone.
+    /// What each page of an import wrote, for undoing it.
     ImportPages = b'p', Tight;
     /// Where our log names the versions that a grant lent once.
     LentOnce = b'n', Tight;
     /// Whom a company's record is about.
     About = b'w', Tight;
-    /// The same from the other side: the records about a peer, or about everybody, by kind.
+    /// The reverse index: the records about a peer, or about everybody, by kind.
     Among = b'r', Tight;
     /// Suspended grants.
     Suspended = b's', Tight;
-    /// By relationship, the accepted terms that we announced; and by relationship and grant, the peer's signature of the loan.
+    /// The accepted terms that we announced to each peer, and the peer's signature for each grant.
     Terms = b't', Tight;
-    /// What each side of a relationship has said that it reads.
+    /// The kinds of entry that each side of a relationship has announced that it reads.
     Vocabularies = b'0', Tight;
     /// Entries of a peer that wait for an update of this program.
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
-    /// What is wrong with a peer although the relationship continues.
+    /// Warnings about a peer that do not end the relationship.
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;
-    /// Which of our own versions a grant lent once, one row for each entry that was cut.
+    /// The versions of ours that a grant lent once, with one row for each entry.
     OnceVersions = b'c', Tight;
     /// The fields of our records that a company gave.
     Gifts = b'y', Tight;
@@ -188,7 +189,7 @@ impl Table {
     }
 }
 
-/// A key, or the beginning of one.
+/// A store key, or a prefix of one.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Key(Vec<u8>);
 
@@ -261,7 +262,7 @@ impl Key {
         bytes
     }
 
-    /// The selector's place in the key of a field key or of a due field.
+    /// The selector's index, in a key of the tables of field keys or due fields.
     pub(crate) fn selector(&self) -> u16 {
         u16::from_be_bytes([self.0[17], self.0[18]])
     }
@@ -290,7 +291,7 @@ macro_rules! keys {
 
 keys! {
     // Records.
-    /// A record's row. The bucket stands before the kind, so that a removal touches a 256th of a kind.
+    /// A record's row. The bucket comes before the kind, so that a removal reseals only a 256th of a kind.
     record(kind: [u8; 8], record: [u8; 16]) = Records[&record[..1], &kind, &record];
     /// All records of a kind in one bucket.
     records_of(bucket: u8, kind: [u8; 8]) = Records[&[bucket], &kind];
@@ -298,7 +299,7 @@ keys! {
     versions_of(record: [u8; 16], field: [u8; 8]) = Versions[&record, &field];
     long_value(record: [u8; 16], field: [u8; 8], version: u64) = LongValues[&record, &field, &version.to_be_bytes()];
     long_values_of(record: [u8; 16], field: [u8; 8]) = LongValues[&record, &field];
-    /// Superseded versions of all fields of a record, also of those that it has no more.
+    /// Superseded versions of all fields of a record, including removed fields.
     all_versions_of(record: [u8; 16]) = Versions[&record];
     /// Long values of all fields of a record.
     all_long_values_of(record: [u8; 16]) = LongValues[&record];
@@ -309,20 +310,20 @@ keys! {
     gifts_of(record: [u8; 16]) = Gifts[&record];
     giver(grant: Scoped<GrantId>) = Acceptance[grant.as_bytes()];
     answered(record: [u8; 16], field: [u8; 8]) = Acceptance[&record, &field];
-    /// All decisions stand together, so that they can be listed.
+    /// The prefix of all decisions, so that they can be listed.
     decisions() = Acceptance[&[0; 16]];
     decision(giver: RelationshipId, kind: [u8; 8]) = Acceptance[&[0; 16], giver.as_bytes(), &kind];
     identity(tag: [u8; 16]) = Identities[&tag];
     import(id: ImportId) = Imports[id.as_bytes()];
-    /// All imports whose ids begin so.
+    /// All imports whose ids start with these bytes.
     imports(beginning: &[u8]) = Imports[beginning];
-    /// The newest page of an import comes first: what was written last is undone first.
+    /// Pages sort newest first, which is the order in which they are undone.
     import_page(id: ImportId, page: u32) = ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
     import_pages_of(id: ImportId) = ImportPages[id.as_bytes()];
     about(record: [u8; 16]) = About[&record];
     /// All records about a peer.
     all_among(peer: RelationshipId) = Among[peer.as_bytes()];
-    /// The records of a kind about a peer; about everybody where none is named.
+    /// The records of a kind about a peer, or about everybody if `peer` is `None`.
     kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) =
         Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
     among(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
@@ -331,10 +332,10 @@ keys! {
 
     // Relationships and logs.
     relationship(id: RelationshipId) = Relationships[id.as_bytes()];
-    /// All relationships whose ids begin so.
+    /// All relationships whose ids start with these bytes.
     relationships(beginning: &[u8]) = Relationships[beginning];
     hint_key(id: RelationshipId) = HintKeys[id.as_bytes()];
-    /// Behind the newest one.
+    /// It sorts directly after the current hint key.
     former_hint_key(id: RelationshipId) = HintKeys[id.as_bytes(), &[0]];
     former_keys(id: RelationshipId) = FormerKeys[id.as_bytes()];
     incarnation(id: RelationshipId) = Incarnations[id.as_bytes()];
@@ -381,7 +382,7 @@ keys! {
     once_versions_of(grant: GrantId) = OnceVersions[grant.as_bytes()];
     flight(log: LogId, sequence: u64) = Flights[log.as_bytes(), &sequence.to_be_bytes()];
     flights_of(log: LogId) = Flights[log.as_bytes()];
-    /// All ends stand in one bucket, so that they are in order.
+    /// All deadlines share one bucket, so that they sort by time.
     end(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) =
         Ends[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()];
     overdue(relationship: RelationshipId, at: Timestamp, grant: GrantId) =

@@ -11,17 +11,17 @@ use crate::step::{
     tx::{StepError, Tx},
 };
 
-/// Something that our side wants. A task that is refused writes nothing.
+/// A command that runs in one transaction. A refused task writes nothing.
 pub trait Task: Debug + Send + Sync + 'static {
     type Output: Output;
 
-    /// Whether it may write on a full disk, because taking back depends on it.
+    /// Whether it may write on a full disk, because revoking depends on it.
     const MAY_USE_RESERVE: bool = false;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError>;
 }
 
-/// A task of any type, on its way to the engine.
+/// A type-erased [`Task`].
 pub trait AnyTask: Debug + Send + Sync {
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, StepError>;
 

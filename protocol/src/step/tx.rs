@@ -1,7 +1,7 @@
-//! One step under way: what it read, what it will write, what it wants done afterwards.
+//! The transaction of one step, with its reads, pending writes and effects.
 //!
-//! Rows are sealed here and nowhere else, one seal a row, under the key of the row's bucket and with the row's own key as AAD, so that no
-//! row opens in another's place. A step that is refused is dropped whole: nothing of it was written.
+//! Rows are sealed only here, each under the key of its bucket. The row's store key is the AAD, so that no row opens in
+//! another's place. A refused step is dropped whole and writes nothing.
 
 use std::{
     cell::{OnceCell, RefCell},
@@ -30,7 +30,7 @@ use crate::{
     wire::body::Served,
 };
 
-/// Why a step did not go through.
+/// Why a step failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepError {
     /// Our caller asked for something that cannot be done.
@@ -42,7 +42,7 @@ pub enum StepError {
 }
 
 impl StepError {
-    /// Converts a stop that no caller caused. A refusal then means that the store is damaged.
+    /// Converts the error of a step that no caller caused. A refusal then means that the store is damaged.
     #[must_use]
     pub fn into_fault(self) -> StoreFault {
         match self {
@@ -52,14 +52,14 @@ impl StepError {
     }
 }
 
-/// What another node did that an honest one does not.
+/// A protocol violation by another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Misbehaviour {
-    /// Bytes that are no message, or not in their one canonical form.
+    /// A message is malformed or not canonical.
     Malformed,
-    /// A signature, seal or hash that does not hold.
+    /// A signature, seal or hash does not verify.
     Forged,
-    /// Something that its side may not do.
+    /// The sender is not allowed to do this.
     NotAllowed,
 }
 
@@ -81,7 +81,7 @@ impl From<Misbehaviour> for StepError {
     }
 }
 
-/// What the engine has to learn from a step, since it concerns something that the engine keeps in memory.
+/// A change that a step reports to the engine, because it affects the engine's state in memory.
 #[derive(Debug)]
 pub enum Note {
     /// Something is due at this time.
@@ -96,7 +96,7 @@ pub enum Note {
     ProfileChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
     Ended(RelationshipId),
-    /// It answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
+    /// The peer answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
     Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, StepError>>> },
 }
 
@@ -109,7 +109,7 @@ pub enum RecordChange {
     Gift(RelationshipId, Kind),
 }
 
-/// A step under way.
+/// The transaction of one step. Reads see its own pending writes.
 pub struct Tx<'a> {
     view: &'a dyn View,
     vault: &'a Vault,
@@ -129,22 +129,22 @@ pub struct Tx<'a> {
     pub(crate) removed: Vec<Gone>,
     /// What it changed of our records, for the search index.
     pub(crate) changed: Vec<RecordChange>,
-    /// Rows as they stand that were read.
+    /// Plaintext of committed rows that this step read.
     stood: InClear,
-    /// Rows as they were put.
+    /// Plaintext of rows that this step wrote.
     wrote: InClear,
     /// Caches whether this is a company's home, which is checked for every record that is sent.
     pub(crate) companys: OnceCell<bool>,
 }
 
-/// Rows that a step read or wrote, opened: it looks at the same few again and again. They are wiped with the step.
+/// A cache of decrypted rows, since a step reads the same few repeatedly. It is wiped when the step ends.
 #[derive(Default)]
 struct InClear(RefCell<BTreeMap<Vec<u8>, Plain>>);
 
 type Plain = Rc<Zeroizing<Vec<u8>>>;
 
 impl InClear {
-    /// Of long steps the first ones are kept.
+    /// A long step caches only its first rows.
     const ROWS_MAX: usize = 32;
 
     fn read(&self, key: &Key) -> Option<Plain> {
@@ -188,7 +188,7 @@ impl<'a> Tx<'a> {
         }
     }
 
-    /// What it wrote and what it wants done.
+    /// Returns the writes to commit, and the effects to perform afterwards.
     #[must_use]
     pub fn finish(self) -> (Batch, Vec<Effect>) {
         (self.batch, self.effects)
@@ -205,7 +205,7 @@ impl<'a> Tx<'a> {
         })
     }
 
-    /// Which relationships have something new to say, since this was last asked.
+    /// Takes the relationships that have something new to send since the last call.
     pub fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
         std::mem::take(&mut self.touched)
     }
@@ -225,18 +225,18 @@ impl<'a> Tx<'a> {
         self.changed.push(RecordChange::Record(record.clone()));
     }
 
-    /// Notes that there is long work to be done.
+    /// Notes that this step stored a job.
     pub fn note_job(&mut self) {
         self.started_job = true;
     }
 
-    /// Whether this step left long work to be done.
+    /// Whether this step stored a job.
     #[must_use]
     pub fn started_job(&self) -> bool {
         self.started_job
     }
 
-    /// How much it wrote so far.
+    /// The number of keys and the approximate number of bytes written so far.
     #[must_use]
     pub fn written(&self) -> (usize, usize) {
         (self.batch.len(), self.batch.size_bytes())
@@ -248,7 +248,7 @@ impl<'a> Tx<'a> {
         self.now.wall
     }
 
-    /// Wants this done after the commit.
+    /// Queues an effect for after the commit.
     pub fn effect(&mut self, effect: Effect) {
         self.effects.push(effect);
     }
@@ -258,7 +258,7 @@ impl<'a> Tx<'a> {
         self.effect(Effect::Reply { ticket, outcome: output.map(|output| (output, Vec::new())) });
     }
 
-    /// Tells whoever watches, after the commit.
+    /// Notifies watchers after the commit.
     pub fn happened(&mut self, happening: WatchEvent) {
         self.effect(Effect::Happened(happening));
     }
@@ -294,7 +294,7 @@ impl<'a> Tx<'a> {
         }
     }
 
-    /// A row as it stands, whatever this step writes.
+    /// Reads a row as it was before this step.
     ///
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
@@ -312,7 +312,7 @@ impl<'a> Tx<'a> {
         Ok(Some(plain))
     }
 
-    /// The keys that this step writes, each with whether a row is put there.
+    /// The keys that this step writes, each with `true` for a put and `false` for a deletion.
     pub fn written_keys(&self) -> impl Iterator<Item = (Key, bool)> {
         self.batch.writes().map(|(key, value)| (Key::from_stored(key.to_vec()), value.is_some()))
     }
@@ -377,7 +377,7 @@ impl<'a> Tx<'a> {
         open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
 
-    /// Seals a row again under its bucket's newest key, whatever it holds; `false` if it is under it already.
+    /// Reseals a row of any type under its bucket's newest key. Returns `false` if it already uses that key.
     pub fn reseal(&mut self, key: &Key, stored: &[u8]) -> Result<bool, StoreFault> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, plain) = open_row(self.vault, key.as_bytes(), stored)?;
@@ -456,7 +456,7 @@ impl<'a> Tx<'a> {
         first_half(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
     }
 
-    /// The blinded form of what identifies a record of a kind. `within` keeps apart what may be equal: rows about different people.
+    /// The blinded form of a record's identifier. `within` separates equal identifiers in rows about different people.
     #[must_use]
     pub fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
         let kind = kind.as_str().as_bytes();

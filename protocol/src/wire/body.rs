@@ -1,7 +1,8 @@
-//! What entries say: the kept body, and the payload that is dropped once it arrived.
+//! Bodies and payloads of log entries (`docs/PROTOCOL.md` §9.3).
 //!
-//! On the wire a body is `{kind, time, acknowledgement, bytes}` and the bytes are decoded by kind, so that an unknown kind can be kept and
-//! shown. No body holds a value or a key; those travel in payloads.
+//! A body is kept, and a payload is dropped once it has arrived. Values and field keys are only in payloads. On the
+//! wire a body is `{kind, time, acknowledgement, bytes}`. The bytes are decoded by kind, so that an unknown kind can be
+//! kept and shown.
 
 use allod_crypto::{
     Aad,
@@ -27,7 +28,7 @@ use crate::{
     wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
 };
 
-/// An acknowledgement that cannot be denied later: how far the writer had verified the other side's log.
+/// How far the writer had verified the other side's log. In a signed entry, this cannot be denied later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Acknowledged {
     pub log: LogId,
@@ -58,7 +59,7 @@ impl WireBody {
 }
 
 words! {
-    /// A person's node or a company's: a label that the node gives itself.
+    /// Who runs a node. The node declares this itself.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
     pub enum NodeKind {
         Person = "person",
@@ -76,7 +77,7 @@ words! {
         Follow = "follow",
         /// The version at the time of lending.
         Once = "once",
-        /// Nothing is kept by the other side; each read is live.
+        /// The other side keeps nothing, and each read is live.
         Reference = "reference",
         /// This version and later ones become the other side's own records. Only a company gives.
         Give = "give",
@@ -91,14 +92,14 @@ impl Mode {
     }
 }
 
-/// What a node says of itself.
+/// What a node announces about itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Profile {
     pub name: String,
     pub kind: NodeKind,
-    /// Where it can be dialled; none if it can't.
+    /// Multiaddrs at which it can be dialled, or none.
     pub addresses: Vec<String>,
-    /// The gossip topic that it listens to for this relationship.
+    /// The gossip topic, from 0 to 63, on which it listens for this relationship's hints.
     pub mailbox: u8,
 }
 
@@ -136,7 +137,7 @@ pub struct Answered {
     pub reason: String,
 }
 
-/// Fields lent.
+/// A grant of fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Granted {
     pub grant: GrantId,
@@ -147,10 +148,11 @@ pub struct Granted {
     pub mode: Mode,
     pub not_before: Timestamp,
     pub not_after: Option<Timestamp>,
-    /// Milliseconds after a head for which it may be read; none if it needs no head or allows no copy.
+    /// For how many milliseconds after a head it may be read. `None` if it needs no head or allows no copy.
     pub lease_ms: Option<u64>,
-    /// Live reads an hour, in reference mode.
+    /// The most live reads per hour, in reference mode.
     pub reads_per_hour: u32,
+    /// The hash of the agreement that the grant is made under.
     pub agreement: Hash,
 }
 
@@ -165,8 +167,9 @@ pub struct KeysChanged {
 /// One cell of a `Cells` entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellRef {
+    /// The index in the grant's selectors.
     pub selector: u16,
-    /// None under a literal selector.
+    /// The record's pseudonym under a column selector, and `None` under a single field.
     pub record: Option<Pseudonym>,
     /// Which of the selector's keys seals it.
     pub epoch: u32,
@@ -189,7 +192,7 @@ pub struct Revoked {
     pub selectors: Vec<u16>,
 }
 
-/// What was dropped.
+/// What a holder has deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Purged {
     /// Keys and cells of these selectors.
@@ -213,11 +216,11 @@ pub struct Read {
 pub enum ServedOutcome {
     /// The payload holds the one-time key and the cell of this version.
     Value { version: u64 },
-    /// The field is not there.
+    /// The field has no value.
     Nothing,
     /// The grant does not allow it.
     Refused,
-    /// More reads than the grant allows; so many were refused since the last such answer.
+    /// The rate limit is exceeded. `refused` counts the reads refused since the last such answer.
     TooMany { refused: u32 },
 }
 
@@ -248,7 +251,7 @@ pub struct Used {
     pub lines: Vec<UseLine>,
 }
 
-/// A step of the change of keys to a generation. The inviter starts it and ends it; nobody else may.
+/// One step of the key rotation to a generation (`docs/PROTOCOL.md` §7.1). Only the inviter starts and finishes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rekey {
     pub generation: u32,
@@ -257,13 +260,13 @@ pub struct Rekey {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RekeyStep {
-    /// The inviter's fresh X-Wing key, and by which route it is to be found in the new generation.
+    /// The inviter's fresh X-Wing public key, and its route in the new generation.
     Start {
         #[serde(with = "serde_bytes")]
         public: Vec<u8>,
         route: RouteId,
     },
-    /// A secret for that key, and the scanner's own.
+    /// A secret encapsulated to that key, and the scanner's own public key and route.
     Reply {
         #[serde(with = "serde_bytes")]
         ciphertext: Vec<u8>,
@@ -271,7 +274,7 @@ pub enum RekeyStep {
         public: Vec<u8>,
         route: RouteId,
     },
-    /// A secret for the scanner's key. The inviter's entries after this one take their keys from the new chain.
+    /// A secret encapsulated to the scanner's key. The inviter's later entries take their keys from the new chain.
     Finish {
         #[serde(with = "serde_bytes")]
         ciphertext: Vec<u8>,
@@ -280,11 +283,11 @@ pub enum RekeyStep {
     Done,
 }
 
-/// The end of the relationship; the writer destroyed all keys that it lent, and all that it held.
+/// The end of the relationship. The writer has destroyed all keys that it lent or held.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Closed {}
 
-/// Field keys, as a payload. Their places stand in the body.
+/// Field keys, as a payload. The body names the selector and epoch of each.
 #[derive(Serialize, Deserialize)]
 pub struct KeysPayload {
     pub keys: Vec<[u8; 32]>,
@@ -307,7 +310,8 @@ pub struct ServedPayload {
 /// What a cell holds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellContent {
-    /// The start of the UTC day on which the owner wrote it, or the time of lending if that is later, in seconds since 1970.
+    /// The start of the UTC day on which the owner wrote it, or the time of lending if that is later, in seconds since
+    /// 1970.
     pub at_s: u64,
     pub value: Value,
 }
@@ -453,12 +457,12 @@ impl WithinLimits for Closed {
     }
 }
 
-/// Where a cell belongs: all that its seal binds it to. The receiver builds it from what it was granted.
+/// Everything that a cell's seal binds it to. The receiver builds it from its own copy of the grant.
 #[derive(Clone, Debug)]
 pub struct CellPlace<'a> {
-    /// The hash of the pairing handshake: both sides have it, and nobody else does.
+    /// The hash of the pairing handshake, which only the two sides know.
     pub relationship: &'a Hash,
-    /// The log of whoever lends.
+    /// The lender's log.
     pub log: LogId,
     pub grant: GrantId,
     pub selector: &'a Selector,
@@ -492,7 +496,7 @@ impl CellPlace<'_> {
     }
 }
 
-/// Where a body or a payload belongs.
+/// The AAD that binds a body or a payload to its position in a log.
 #[must_use]
 pub fn entry_aad(part: &'static [u8], relationship: &Hash, log: LogId, sequence: u64, previous: &Hash) -> Vec<u8> {
     Aad::new(part).hash(relationship).id(log.as_bytes()).u64(sequence).hash(previous).finish()

@@ -1,28 +1,28 @@
-//! What a node says when it doubts who the other side is, because somebody restored a backup of that side.
+//! Messages of a node that doubts its peer's identity after a restore (`docs/PROTOCOL.md` §7.3).
 
 use serde::{Deserialize, Serialize};
 
 use crate::model::time::Timestamp;
 
-/// An entry that tells the reader how the writer sees it. The newest one counts, and it is only shown.
+/// An entry that tells the reader whether the writer doubts it. The newest one counts, and it is only displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Doubt {
     /// The writer lends again.
     Lifted,
-    /// A second node claimed to be the reader, and was turned away.
+    /// A second node claimed to be the reader, and was refused.
     Rival,
-    /// The reader began anew, and gets no values for now.
+    /// The reader was restored, and gets no values for now.
     Paused { until: Timestamp },
     /// Two nodes claim to be the reader, and the writer has frozen the relationship.
     Contested,
 }
 
-/// Why a session carries nothing. It is sealed in place of a message, since its two sides share no log to write it in.
+/// Why a session is refused. It is sealed in place of a message, since the two sides share no log to write it in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Objection {
-    /// The offer is passed over, because another node is connected under the present keys.
+    /// The offer is ignored, because another node is connected under the current keys.
     InUse = 0,
-    /// The offer waits for a person's yes.
+    /// The offer waits for a person's approval.
     NeedsYes = 1,
     /// A restore has replaced the keys of this session.
     Replaced = 2,

@@ -1,7 +1,7 @@
-//! Extras: the numbered parts at the end of a body, through which a kind grows without a new version.
+//! Extras, the numbered parts that extend a body without a new version (`docs/PROTOCOL.md` §9.6).
 //!
-//! A reader skips an unknown odd number. An unknown even number makes the body unreadable, so a part that must not be ignored takes an even
-//! one. The list runs to the end of the body, and an empty list takes no bytes.
+//! A reader skips an unknown odd number. An unknown even number makes the body unreadable, so a part that must not be
+//! ignored takes an even one. The list runs to the end of the body, and an empty list takes no bytes.
 
 use std::collections::BTreeMap;
 
@@ -11,8 +11,7 @@ use serde_bytes::ByteBuf;
 
 use crate::{
     model::{
-        codec,
-        codec::DecodeError,
+        codec::{self, DecodeError},
         limits::{
             CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, PARTS_MAX,
             SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
@@ -23,7 +22,7 @@ use crate::{
     wire::header::Hash,
 };
 
-/// The form of a body or an extra on the wire.
+/// A body or an extra, with the limits and version that its reader checks.
 pub trait WithinLimits: Serialize + DeserializeOwned {
     /// Whether a reader accepts it.
     fn is_within_limits(&self) -> bool;
@@ -79,7 +78,7 @@ extras! {
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
 
-/// The extras of one body, known or not, as they travel.
+/// The extras of one body, known or not, in encoded form.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Extras(BTreeMap<u16, ByteBuf>);
 
@@ -152,7 +151,8 @@ fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
     codec::take::<T>(&mut bytes).ok().filter(|extra| bytes.is_empty() && extra.is_within_limits())
 }
 
-/// What a node reads: an extra on the first entry of its log, and an entry of its own after an update.
+/// The kinds that a node reads (`docs/PROTOCOL.md` §9.8). It is an extra on a log's first entry, and an entry of its
+/// own after an update.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Speaks {
     /// In ascending order of kind.
@@ -177,7 +177,8 @@ impl WithinLimits for Speaks {
     }
 }
 
-/// A domain's key vouches for one side of one relationship. It proves the domain only once the domain's own file names the key.
+/// A domain's key vouches for one side of one relationship. It proves the domain only once the domain's own file names
+/// the key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainProof {
     pub domain: String,
@@ -188,7 +189,7 @@ pub struct DomainProof {
 }
 
 impl DomainProof {
-    /// The signature's domain.
+    /// The domain-separation string of the signature.
     pub const SIGNED_AS: &'static str = "allod/domain/1";
 
     /// What the domain's key signs.
@@ -214,7 +215,7 @@ impl WithinLimits for DomainProof {
     }
 }
 
-/// The codes of the ready sets of terms that a company accepts, such as `SD-BASE-DP`.
+/// The codes of the standard sets of terms that a company accepts, such as `SD-BASE-DP`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AcceptedTerms(pub Vec<String>);
 
@@ -224,7 +225,8 @@ impl WithinLimits for AcceptedTerms {
     }
 }
 
-/// The customer's account that an invitation was made for. A person who was handed somebody else's code sees a stranger's account.
+/// The customer's account that an invitation was made for. A person who was handed somebody else's code sees a
+/// stranger's account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account(pub String);
 
@@ -245,7 +247,7 @@ pub struct AskTerms {
 /// One clause of some terms.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clause {
-    /// Its machine line, which is compared and shown but never evaluated.
+    /// Its machine-readable form, which is compared and shown but never evaluated.
     pub machine: String,
     /// (language, sentence), in ascending order of language.
     pub sentences: Vec<(String, String)>,
@@ -302,7 +304,8 @@ impl WithinLimits for AnswerKey {
     }
 }
 
-/// What the company's node did for an answer to a rights request. It is signed and stays as proof, so it holds no value and no record id.
+/// What the company's node did for an answer to a rights request. It is signed and stays as proof, so it holds no value
+/// and no record id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
     /// How many parts the person can fetch.
@@ -334,7 +337,7 @@ impl WithinLimits for Outcome {
     }
 }
 
-/// The extra of a made-up release of this program.
+/// An extra of a fictional later release, for tests.
 #[cfg(test)]
 pub(crate) mod made_up {
     use std::cell::Cell;

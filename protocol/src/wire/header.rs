@@ -1,18 +1,18 @@
-//! The signed part of an entry, and heads.
+//! Signed entry headers and log heads (`docs/PROTOCOL.md` §9.1 and §9.5).
 //!
-//! Both have a fixed layout, little-endian, so that what is hashed and signed is what was received, byte for byte.
+//! Both have a fixed little-endian layout, so that what is hashed and signed is what was received, byte for byte.
 //!
-//! A header signs the body, which says what is lent, and not the payload, which holds the values. The payload's seal convinces the receiver
-//! alone, because the receiver has the same key. So a holder can't prove a value to anybody else.
+//! A header signs the body, which says what is lent, but not the payload, which holds the values. The payload's seal
+//! convinces only the receiver, who has the same key. So a holder can't prove a value to anybody else.
 
 use allod_crypto::{SigningIdentity, VerifyKey, sha256};
 use serde::{Deserialize, Serialize};
 
 use crate::model::{codec::Coded, id::LogId, limits::ENTRY_MAX_BYTES, time::Timestamp};
 
-/// What an entry's signature covers, besides the header.
+/// The domain-separation string of an entry's signature.
 pub const ENTRY_DOMAIN: &str = "allod/entry/1";
-/// What a head's signature covers, besides the head.
+/// The domain-separation string of a head's signature.
 pub const HEAD_DOMAIN: &str = "allod/head/1";
 
 /// A hash of a header, of a sealed body or of a sealed payload.
@@ -28,7 +28,7 @@ pub struct Header {
     pub previous: Hash,
     pub body_hash: Hash,
     pub body_bytes: u32,
-    /// Version 1 had this hash in place of the zeros. Such headers still stand in older logs; none is written.
+    /// Only in version 1, which had it in place of the zeros. Older logs still hold such headers, but none is written.
     pub payload_hash: Option<Hash>,
     /// 0 if the entry never had a payload.
     pub payload_bytes: u32,
@@ -55,7 +55,7 @@ impl Header {
         bytes
     }
 
-    /// Reads a header; `None` if it is of another version or names lengths that no entry has.
+    /// Parses a header. Returns `None` for an unknown version, a sequence of zero, or lengths over the limit.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; Self::BYTES]) -> Option<Self> {
         let part = |from: usize| -> Hash { bytes[from..from + 32].try_into().expect("32 bytes of a fixed layout") };
@@ -77,7 +77,7 @@ impl Header {
         (header.is_within_limits() && header.sequence > 0).then_some(header)
     }
 
-    /// Whether the entry is no longer than one may be.
+    /// Whether body and payload together fit in [`ENTRY_MAX_BYTES`].
     #[must_use]
     pub fn is_within_limits(&self) -> bool {
         u64::from(self.body_bytes) + u64::from(self.payload_bytes) <= ENTRY_MAX_BYTES as u64
@@ -90,7 +90,7 @@ impl Header {
     }
 }
 
-/// An entry as it travels and as it is kept.
+/// An entry as it is sent and stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WireEntry {
     #[serde(with = "serde_bytes")]
@@ -111,7 +111,7 @@ impl WireEntry {
         self.header.len() + self.signature.len() + self.body.len() + self.payload.len() + 16
     }
 
-    /// The header, once its signature and the hashes hold. A payload that was dropped is no fault.
+    /// Returns the header if its signature and hashes verify. The payload may be missing.
     #[must_use]
     pub fn verified(&self, key: &VerifyKey) -> Option<Header> {
         let bytes: &[u8; Header::BYTES] = self.header.as_slice().try_into().ok()?;
@@ -126,7 +126,7 @@ impl WireEntry {
     }
 }
 
-/// "This log stands here, and you may rely on it until then."
+/// The position of a log's newest entry, on which the reader may rely until a given time.
 ///
 /// `version:2 ‖ log:16 ‖ sequence:8 ‖ hash:32 ‖ at:8 ‖ until:8`, times in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -159,7 +159,7 @@ impl Head {
         self.signed_by(|domain, bytes| identity.sign(domain, bytes))
     }
 
-    /// Has it signed.
+    /// Signs it with the given function.
     pub(crate) fn signed_by(self, sign: impl FnOnce(&'static str, &[u8]) -> [u8; 64]) -> SignedHead {
         SignedHead { head: self, signature: sign(HEAD_DOMAIN, &self.to_bytes()).to_vec() }
     }
@@ -178,26 +178,26 @@ impl Coded for SignedHead {
 }
 
 impl SignedHead {
-    /// The head, once its signature holds.
+    /// Returns the head if its signature verifies.
     #[must_use]
     pub fn verified(&self, key: &VerifyKey) -> Option<Head> {
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
         key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature).ok().map(|()| self.head)
     }
 
-    /// What its writer's clock showed, before anything is verified.
+    /// The writer's time, unverified.
     #[must_use]
     pub fn at(&self) -> Timestamp {
         self.head.at
     }
 
-    /// How long it says that the log is, before anything is verified.
+    /// The length of the log, unverified.
     #[must_use]
     pub fn sequence(&self) -> u64 {
         self.head.sequence
     }
 
-    /// Which log it speaks of, before anything is verified.
+    /// The id of the log, unverified.
     #[must_use]
     pub fn log(&self) -> LogId {
         self.head.log

@@ -1,7 +1,8 @@
-//! Hints: "sync with me", in 512 bytes that tell nobody else anything.
+//! Hints, the 512-byte gossip messages that privately ask a peer to sync (`docs/PROTOCOL.md` §17).
 //!
-//! `version:2 ‖ tag:16 ‖ expires:8 ‖ proof:16 ‖ zeros`. The tag lets the receiver find the relationship; it changes every hour, and only the two
-//! sides can tell whose it is. The proof covers tag and expiry, so that somebody who saw a hint can't make another.
+//! The layout is `version:2 ‖ tag:16 ‖ expires:8 ‖ proof:16 ‖ zeros`. The tag lets the receiver find the relationship.
+//! It changes every hour, and only the two sides can tell whose it is. The proof covers tag and expiry, so that
+//! somebody who saw a hint can't forge another.
 
 use allod_crypto::{SecretKey, ct_eq, hmac16};
 
@@ -14,7 +15,7 @@ pub const MAILBOXES: u8 = 64;
 const VERSION: u16 = 1;
 const LIFETIME: std::time::Duration = std::time::Duration::from_secs(300);
 
-/// Who hints: the inviter of the pairing or the scanner. Their tags differ.
+/// Whether the sender is the pairing's inviter or its scanner. Their tags differ.
 pub type FromInviter = bool;
 
 /// A hint that is well formed and has not expired.
@@ -61,7 +62,7 @@ pub fn encode(hint_key: &SecretKey, from_inviter: FromInviter, now: Timestamp) -
     bytes
 }
 
-/// Reads a hint. Its proof is not checked yet.
+/// Parses a hint without checking its proof. Returns `None` if it is malformed or not fresh.
 #[must_use]
 pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
     let sized =

@@ -1,11 +1,11 @@
-//! How the body of any kind of entry is written and read: version, parts, extras.
+//! Encoding and decoding of entry bodies, which consist of a version, the fields and the extras.
 
 use crate::{
-    model::{codec, codec::DecodeError},
+    model::codec::{self, DecodeError},
     wire::extras::{Extras, WithinLimits},
 };
 
-/// A body with a number. The table in [`crate::dispatch::kinds`] implements it.
+/// A type of body that has a kind number. The table in [`crate::dispatch::kinds`] implements it.
 pub trait EntryKind: WithinLimits {
     /// The number of its kind.
     const KIND: u16;
@@ -28,13 +28,13 @@ pub trait EntryKind: WithinLimits {
     }
 }
 
-/// A body as a log takes it.
+/// An encoded body, ready to be appended to a log.
 pub struct Draft {
     pub kind: u16,
     /// None for bytes that this program cannot read itself.
     pub version: Option<u16>,
     pub is_within_limits: bool,
-    /// Without extras.
+    /// The version and the fields, without extras.
     pub bytes: Vec<u8>,
 }
 

@@ -1,4 +1,4 @@
-//! Notices: what one side tells the other's person. None changes what is lent, and none is answered.
+//! Notices to the person on the other side, which change no grant and get no answer (`docs/PROTOCOL.md` §9.9).
 
 use serde::{Deserialize, Serialize};
 

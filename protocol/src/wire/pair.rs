@@ -1,4 +1,6 @@
-//! `/allod/pair/1`: the five handshake messages, carried by three requests, and a way to say no.
+//! Messages of `/allod/pair/1` (`docs/PROTOCOL.md` §6.3).
+//!
+//! Three requests and their answers carry the five handshake messages. A fourth request declines.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +9,7 @@ use crate::model::codec::Coded;
 /// Bytes of the largest message on this channel.
 pub const PAIR_MAX_BYTES: usize = 16 * 1024;
 
-/// Which attempt a later message belongs to; drawn by the inviter.
+/// The id that ties later messages to one pairing attempt. The inviter draws it.
 pub type Attempt = [u8; 16];
 
 /// A request on the pairing channel, always from the scanner, except `Declined`.
@@ -22,7 +24,7 @@ pub enum PairRequest {
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
-    /// The last message, with the scanner's profile sealed under what both now share.
+    /// The last message, with the scanner's profile sealed under the new shared secret.
     Fifth {
         attempt: Attempt,
         #[serde(with = "serde_bytes")]
@@ -46,16 +48,16 @@ pub enum PairAnswer {
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
-    /// Both sides can show the words; the inviter's profile, sealed.
+    /// Both sides can show the words. It carries the inviter's sealed profile.
     Done {
         #[serde(with = "serde_bytes")]
         profile: Vec<u8>,
     },
-    /// The secret was used before.
+    /// The invitation was already used.
     Used,
-    /// The secret's time is over.
+    /// The invitation has expired.
     Expired,
-    /// The handshake broke, or nobody here knows of it.
+    /// The handshake failed, or the attempt is unknown.
     Failed,
 }
 

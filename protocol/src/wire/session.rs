@@ -1,4 +1,4 @@
-//! `/allod/session/1`: one handshake, then sealed messages.
+//! Messages of `/allod/session/1`, a handshake followed by sealed messages (`docs/PROTOCOL.md` §8).
 
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
@@ -16,10 +16,10 @@ use crate::{
     },
 };
 
-/// The name that stands in every prologue.
+/// The protocol name in every Noise prologue.
 pub const PROTOCOL: &[u8] = b"/allod/session/1";
 
-/// The id of a session on the wire, chosen by whoever says hello.
+/// The id of a session on the wire, chosen by its initiator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SessionId(pub [u8; 16]);
 
@@ -62,21 +62,22 @@ pub enum SessionAnswer {
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
-    /// No such session: say hello again.
+    /// The session is unknown, and the sender has to start a new one.
     Unknown,
 }
 
 impl Coded for SessionRequest {}
 impl Coded for SessionAnswer {}
 
-/// What two sides say in a session: where my logs stand, how far I have yours, and entries that you do not have.
+/// A session message: the sender's heads, how far it has the receiver's logs, and entries that the receiver lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sync {
     pub heads: Vec<SignedHead>,
     /// How far each log of the other side was verified here, durably.
     pub have: Vec<Acknowledged>,
     pub entries: Vec<WireEntry>,
-    /// Header and signature of the entry that `have` names. Without them nobody can make a home believe that it is an older copy.
+    /// Header and signature of the entry that `have` names. A home believes that it is an older copy only if it is
+    /// shown these.
     #[serde(with = "serde_bytes")]
     pub proof: Vec<u8>,
 }
@@ -104,7 +105,7 @@ impl std::fmt::Debug for Offer {
     }
 }
 
-/// What is said in a session after a restore, in the place of [`Sync`].
+/// The session message that replaces [`Sync`] after a restore.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Resumption {
     pub offer: Option<Offer>,
@@ -122,13 +123,13 @@ impl Coded for Resumption {
 pub const RESTORE_GENERATION: u32 = u32::MAX;
 
 impl Sync {
-    /// A message that says nothing.
+    /// An empty message.
     #[must_use]
     pub fn nothing() -> Self {
         Self { heads: Vec::new(), have: Vec::new(), entries: Vec::new(), proof: Vec::new() }
     }
 
-    /// Whether it says nothing.
+    /// Whether it has no heads, acknowledgements or entries.
     #[must_use]
     pub fn is_nothing(&self) -> bool {
         self.heads.is_empty() && self.have.is_empty() && self.entries.is_empty()

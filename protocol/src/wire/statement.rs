@@ -1,4 +1,4 @@
-//! The statement after a restore: one list of all that its writer knows to be open, of whatever type.
+//! The statement after a restore, which lists all cases that its writer knows to be open (`docs/PROTOCOL.md` §7.2).
 
 use std::collections::BTreeMap;
 
@@ -28,9 +28,9 @@ pub struct Resumed {
 pub struct Open {
     pub case: u16,
     pub id: [u8; 16],
-    /// The writer began it: it lends, or it asked.
+    /// Whether the writer began it, as the lender or the asker.
     pub mine: bool,
-    /// How far it has come, as pairs of numbers whose meaning belongs to the type.
+    /// Its state, as pairs of numbers whose meaning depends on the type.
     pub state: Vec<(u16, u32)>,
 }
 
@@ -43,13 +43,13 @@ pub struct Stated {
 }
 
 impl Resumed {
-    /// States as many of these cases as one entry may hold.
+    /// Lists as many of these cases as fit in one entry.
     pub fn of(cases: impl IntoIterator<Item = Open>) -> Self {
         let mut room = Room::default();
         Self { open: cases.into_iter().filter(|open| room.takes(open)).collect() }
     }
 
-    /// States just these grants, within the limits or not.
+    /// Lists exactly these grants, without checking the limits.
     #[must_use]
     pub fn of_grants(given: Vec<Stated>, held: Vec<Stated>) -> Self {
         let open = |mine| move |one: Stated| Open { case: GRANT, id: *one.grant.as_bytes(), mine, state: one.live };

@@ -1,4 +1,4 @@
-//! The body of every kind of entry, every payload, and bodies beyond their limits.
+//! Vectors for the body of every kind of entry, for every payload, and for bodies beyond their limits.
 
 use allod_protocol::{
     dispatch::kinds::Body,
@@ -235,7 +235,7 @@ fn part<T: Coded>(name: &str, part: &T) -> Json {
     json!({ "type": name, "value": shown(part), "bytes": hex(&part.encode()) })
 }
 
-/// What goes on: so many grants with so many selectors each, under keys of this epoch, and so many asks.
+/// A statement with this many grants and asks. Each grant has `selectors` selectors at this epoch.
 fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> {
     let live = (0..u16::try_from(selectors).unwrap()).map(|place| (place, epoch)).collect();
     let held = vec![Stated { grant: grant(), live }; grants];

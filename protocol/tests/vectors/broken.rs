@@ -1,4 +1,4 @@
-//! Entries that must not pass, or must not be acted upon: what a forger, a rolled-back home or a careless program might send.
+//! Vectors for entries that must be rejected or ignored, as a forger, a rolled-back home or a buggy program might send.
 
 use allod_crypto::{Domain, Padding};
 use allod_protocol::{
@@ -26,7 +26,7 @@ use crate::{
 
 pub type Case = (&'static str, usize, u64, WireEntry, &'static str);
 
-/// Entries whose form, signature, place or seal does not hold.
+/// Entries with an invalid form, signature, position or seal.
 pub fn broken(log: &Log) -> Vec<Case> {
     const AFTER: usize = 2;
     let now = T0 + 3_000;
@@ -147,7 +147,7 @@ pub fn broken(log: &Log) -> Vec<Case> {
         log.instead(AFTER, "120 s", said_at(now + 120_000)),
         "taken",
     ));
-    // When an entry was written is what its writer says, and binds nothing: only heads do.
+    // An entry's time is only its writer's claim. Only the times in heads bind.
     cases.push((
         "written an hour ahead of our clock",
         AFTER,
@@ -176,7 +176,7 @@ fn add_group_order(scalar: &mut [u8]) {
     }
 }
 
-/// Entries that hold, and say what they may not say, or bring what does not fit.
+/// Entries that verify, but are not allowed or carry a payload that does not fit.
 pub fn odd(log: &Log) -> Vec<Case> {
     let mut cases: Vec<Case> = Vec::new();
     let mut says = |name: &'static str, count: usize, body: Body, payload: Option<Vec<u8>>, outcome: &'static str| {

@@ -1,4 +1,4 @@
-//! What binds a cell to its place, what a record is called under a column, what a hint is, and the built-in agreement.
+//! Vectors for cells and their AAD, pseudonyms, hints, and the built-in agreement.
 
 use allod_crypto::{Domain, open};
 use allod_protocol::{

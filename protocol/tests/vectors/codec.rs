@@ -1,4 +1,4 @@
-//! The codec: every width of integer, every type of value, and bytes that look right and are not.
+//! Vectors for the codec: every width of integer, every type of value, and non-canonical encodings.
 
 use allod_crypto::sha256;
 use allod_protocol::{
@@ -145,7 +145,7 @@ fn hazards() -> Vec<Hazard> {
         bytes.extend([9; 32]);
         bytes
     };
-    // The same shape with a selector that is one decodes: what is refused below is the selector.
+    // The same bytes with a valid selector decode, so the cases below fail because of their selector.
     let good = [0, 1, b'a', 1, b'b', 1, b'c'];
     assert!(Granted::decode(&granted(&good)).is_ok());
     vec![

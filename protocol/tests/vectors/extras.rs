@@ -1,4 +1,4 @@
-//! Every extra on a body that can carry it, and which bodies are read, unreadable or malformed.
+//! Vectors for every extra, and for bodies that are readable, unreadable or malformed.
 
 use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{

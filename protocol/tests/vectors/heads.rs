@@ -1,8 +1,8 @@
-//! Heads: what is relied on, what is refused, and until when a grant may be read on the strength of one.
+//! Vectors for accepted and refused heads, and for the leases that follow from them.
 
 use allod_protocol::{
     model::refusal::Refusal,
-    peer::{log, log::HeadReceived},
+    peer::log::{self, HeadReceived},
     step::tx::StepError,
     wire::header::{ENTRY_DOMAIN, Head, SignedHead},
 };

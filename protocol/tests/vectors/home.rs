@@ -1,4 +1,6 @@
-//! Two homes that paired: the lender invited, the holder scanned. What is random between two nodes is fixed here by names.
+//! Fixtures of two paired homes, with the lender as inviter and the holder as scanner.
+//!
+//! Their keys and ids are derived from fixed names.
 
 use allod_crypto::{
     AgreementIdentity, KeySchedule, Protection, RelationshipSecret, SigningIdentity, Vault, pairing::BundleSecrets,

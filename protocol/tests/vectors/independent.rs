@@ -1,4 +1,4 @@
-//! `tests/vectors/check.py`: the same vectors, computed by another program from the document alone.
+//! Runs `tests/vectors/check.py`, which computes the same vectors from the protocol document alone.
 
 use std::{
     fs,
@@ -10,8 +10,8 @@ fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
 }
 
-/// Runs the checker over folders of vectors: whether it agreed, and what it said. None where there is no Python, or where the other tests
-/// are writing the files.
+/// Runs the checker over folders of vectors: whether it agreed, and what it said. None where there is no Python, or
+/// where the other tests are writing the files.
 fn run(folders: &[PathBuf], only: Option<&str>) -> Option<(bool, String)> {
     if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
         println!("skipped: the vectors are being written");
@@ -46,7 +46,8 @@ fn another_program_computes_every_vector_from_the_document() {
     assert!(agrees, "{said}");
 }
 
-/// A digit in the first longer run of hexadecimal, which is never part of what is broken on purpose: that comes last in each file.
+/// A digit in the first longer run of hexadecimal, which is never part of what is broken on purpose: that comes last in
+/// each file.
 fn with_one_digit_changed(text: &str) -> String {
     let is_long =
         |part: &&str| part.len() >= 64 && part.bytes().all(|b| b.is_ascii_digit() || (b'a'..=b'f').contains(&b));

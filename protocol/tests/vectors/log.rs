@@ -1,4 +1,4 @@
-//! One log from `Paired` to what comes after `Closed`, received entry by entry by the code that receives, and entries that must not pass.
+//! Vectors for one log from `Paired` until after `Closed`, received entry by entry, and for entries that must fail.
 
 use allod_crypto::{ChainValue, Domain, Padding, SecretKey, SigningIdentity, seal, sha256};
 use allod_protocol::{
@@ -9,11 +9,14 @@ use allod_protocol::{
         time::Timestamp,
         value::{Decimal, Scalar, Value},
     },
-    peer::{entry_handler::Verdict, log, log::Received, relationship::Side},
+    peer::{
+        entry_handler::Verdict,
+        log::{self, Received},
+        relationship::Side,
+    },
     sharing::{
         cell::{padding, record_key},
-        reading,
-        reading::ReadOutcome,
+        reading::{self, ReadOutcome},
     },
     step::{
         command::Mode,
@@ -127,7 +130,7 @@ impl Cell {
     }
 }
 
-/// What the lender says next, and the cells that stand in it.
+/// The lender's next entry, and its cells.
 #[derive(Clone)]
 struct Said {
     name: &'static str,
@@ -240,7 +243,7 @@ fn story() -> Vec<Said> {
     ]
 }
 
-/// An entry under way: all that is hashed, sealed and signed, each part of which can be made wrong.
+/// An entry being built, with everything that is hashed, sealed and signed. A test can corrupt each part.
 #[derive(Clone)]
 pub struct Making {
     pub name: String,
@@ -344,7 +347,7 @@ impl Log {
         home
     }
 
-    /// What stands after `count` entries with a change of ours.
+    /// The entry that follows `count` entries, with a change applied.
     pub fn instead(&self, count: usize, name: &str, change: impl FnOnce(&mut Making)) -> WireEntry {
         let mut making = self.making[count].clone();
         making.name = name.to_owned();
@@ -352,7 +355,7 @@ impl Log {
         making.entry()
     }
 
-    /// What stands after `count` entries with another body and payload.
+    /// The entry that follows `count` entries, with another body and payload.
     pub fn saying(&self, count: usize, name: &str, body: &Body, payload: Option<Vec<u8>>) -> WireEntry {
         self.instead(count, name, |making| {
             making.plain = wire(body, T0 + making.sequence * 1_000).encode();
@@ -370,7 +373,7 @@ pub fn hash_of(entry: &WireEntry) -> [u8; 32] {
     Header::from_bytes(entry.header.as_slice().try_into().unwrap()).unwrap().hash()
 }
 
-/// Receives an entry as a session does, and acts on it. The word for what became of it, and what a live read yielded.
+/// Receives and applies an entry as a session does. Returns the verdict's name, and the value of a live read.
 pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static str, Option<String>), StepError> {
     let mut relationship = home.relationship();
     home.step(now, &mut Stuck(STUCK), |tx| match log::receive(tx, &relationship, entry)? {

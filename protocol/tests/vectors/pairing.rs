@@ -1,5 +1,6 @@
-//! Pairing as the channel carries it: the handshake of `crypto/vectors/pairing.json` in its requests and answers, and the profiles beside
-//! it. What is refused is sent to an engine that invited.
+//! Vectors for the pairing channel: the handshake of `crypto/vectors/pairing.json` in its messages, and the profiles.
+//!
+//! The invalid cases are sent to an inviting engine.
 
 use std::time::Duration;
 
@@ -157,7 +158,7 @@ impl Invited {
         (scanner, PairRequest::First { noise })
     }
 
-    /// Goes on until the scanner has all but said its profile: the request that would end it, without a profile.
+    /// Runs the handshake up to the fifth message, which still lacks the scanner's profile.
     fn up_to_fifth(&mut self) -> (Paired, [u8; 16], Vec<u8>) {
         let (scanner, first) = self.first();
         let Some(PairAnswer::Second { attempt, noise }) = self.ask(T0, LINK, first) else { panic!("no second") };

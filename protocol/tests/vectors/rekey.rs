@@ -1,4 +1,4 @@
-//! A change of keys: four bodies, the secret that they lead to, and where each log goes on.
+//! Vectors for a key rotation: its four bodies, the resulting secret, and each log's new chain.
 
 use allod_crypto::{RelationshipSecret, Role, XWingSecret, sha256, xwing};
 use allod_protocol::{

@@ -1,4 +1,4 @@
-//! One part of an answer sealed to the key of its request, and a request for each right.
+//! Vectors for a request for each right, and for one part of an answer sealed to its request's key.
 
 use allod_crypto::XWingSecret;
 use allod_protocol::{

@@ -1,5 +1,6 @@
-//! Sessions: a hello each way, requests and answers, and what is refused. One side is always the engine's own code; the other is built
-//! here from the layouts of `docs/PROTOCOL.md`.
+//! Vectors for sessions: a hello each way, requests and answers, and what is refused.
+//!
+//! One side is always the engine's own code. The other is built here from the layouts of `docs/PROTOCOL.md`.
 
 use allod_crypto::{MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, session};
 use allod_protocol::{
@@ -165,7 +166,7 @@ fn rng(name: &str) -> [u8; 32] {
     allod_crypto::sha256(&[b"vector dice ", name.as_bytes()])
 }
 
-/// Its hello under the first keys, and a message that offers a log of which it says nothing yet.
+/// A restored lender's hello under the restore keys, and a message that offers a new log without entries.
 fn lender_was_put_back() -> Value {
     let (lender, holder) = (Identity::of("lender"), Identity::of("holder"));
     let hello = Hello {

@@ -1,11 +1,11 @@
-//! The three ways to an agreement, and the answer to the terms of an ask.
+//! Vectors for the three ways to an agreement, and for the answer to the terms of an ask.
 
 use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
     model::codec::Coded,
     sharing::terms::{
-        DomainSignature, Negotiation, Parties, Party, SIGNED_AS, Text, Verb,
-        Verb::{Accept, Counter, Decline, Proffer},
+        DomainSignature, Negotiation, Parties, Party, SIGNED_AS, Text,
+        Verb::{self, Accept, Counter, Decline, Proffer},
         clauses::Ready,
         text_hash,
     },

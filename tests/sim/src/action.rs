@@ -1,4 +1,4 @@
-//! What people and vendors do in a life: each action is a command or a few, and the model is told what came of it.
+//! The random actions of people and vendors in a run, whose results update the model.
 
 mod at_once;
 mod giving;
@@ -50,12 +50,12 @@ const FIELDS: [&str; 8] = [
 const COLUMNS: [&str; 3] = ["transaction/*/amount", "transaction/*/payee", "consumption/*/amount"];
 /// How many records of a kind a node has at most.
 const RECORDS: u64 = 40;
-/// A live read past this long after its grant was taken back is a fault.
+/// A live read that succeeds this long after its grant was revoked is a fault.
 const LIVE_READ_US: u64 = 60_000_000;
-/// How far clocks that are right may be apart, with the time that an answer takes.
+/// Allowance for the skew between correct clocks, plus the time that an answer takes.
 const SLACK_US: u64 = 180_000_000;
 
-/// What can be done, each with how often.
+/// An action, drawn according to its weight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
     Set,
@@ -90,7 +90,7 @@ impl Action {
         (Self::Forget, 2),
     ];
 
-    /// One of them.
+    /// Draws a weighted random action.
     pub fn draw(rng: &mut TestRng) -> Self {
         let whole: u64 = Self::WEIGHTS.iter().map(|(_, weight)| weight).sum();
         let mut left = rng.below(whole);
@@ -104,7 +104,7 @@ impl Action {
     }
 }
 
-/// The name of an action's random stream, after one in how many ordinary actions it is taken, and what it does.
+/// The name of an action's random stream, the `n` in its chance of 1 in `n` per ordinary action, and its function.
 type SideAction = (&'static str, u64, fn(&mut Actors<'_>));
 
 /// Actions with a random stream of their own, so that adding one leaves the other draws of a seed as they are.
@@ -118,20 +118,20 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("moving", 20, moving::act),
 ];
 
-/// Those who act.
+/// The context in which actions run.
 pub struct Actors<'a> {
     pub world: &'a mut World,
     pub model: &'a mut Model,
     pub rng: &'a mut TestRng,
-    /// The number of the next text: no two are alike.
+    /// A counter that makes every written text unique.
     pub next_text: &'a mut u64,
-    /// How much longer than in a run of a day leases and grants last.
+    /// The factor by which leases and grants last longer than in a one-day run.
     pub pace: u32,
     /// How often a long job is cut off, out of a million.
     pub cut_off: u32,
 }
 
-/// What came of a command, and from when to when.
+/// A command's result and time span.
 struct Done<T> {
     answer: Option<Outcome<T>>,
     span: Span,
@@ -150,7 +150,7 @@ impl<T> Done<T> {
 }
 
 impl Actors<'_> {
-    /// Does one thing.
+    /// Runs one action on a random node.
     pub fn act(&mut self, action: Action) {
         let Some(actor) = self.someone() else { return };
         match action {
@@ -176,7 +176,7 @@ impl Actors<'_> {
         self.rng.pick(&running).copied()
     }
 
-    /// Something long is begun, and the node may lose power in the middle of it.
+    /// Starts a long job, during which the node may lose power.
     fn long_job<C: Command>(&mut self, kind: &'static str, node: NodeId, command: C) -> Done<C::Output> {
         if !self.rng.happens(self.cut_off) {
             return self.command(node, command);
@@ -196,7 +196,7 @@ impl Actors<'_> {
         done.of::<C>()
     }
 
-    /// Gives commands one after the other without waiting: a node may take all of them in one turn, and commit once.
+    /// Submits commands without waiting, so that a node may handle all of them in one commit.
     fn commands<const N: usize>(&mut self, node: NodeId, commands: [AnyCommand; N]) -> [Done<AnyOutput>; N] {
         let begun_us = self.world.now_us;
         let given =
@@ -243,7 +243,7 @@ impl Actors<'_> {
         chosen.into_iter().map(|selector| selector.parse().expect("a selector")).collect()
     }
 
-    /// Those selectors under which something can be lent now.
+    /// Keeps the selectors under which something can be lent now.
     fn there(&self, owner: NodeId, mut selectors: Vec<Selector>) -> Vec<Selector> {
         selectors.retain(|selector| match selector {
             Selector::Field(path) => self.world.stored_value(owner, path).is_some(),
@@ -252,14 +252,14 @@ impl Actors<'_> {
         selectors
     }
 
-    /// Somebody whom a node knows, and what it calls them.
+    /// A random peer of a node, with its petname.
     fn peer(&mut self, node: NodeId) -> Option<(NodeId, String)> {
         let known = self.world.known_peers(node);
         let known = self.rng.pick(&known)?;
         Some((self.world.named(&known.calls_itself)?, known.petname.clone()))
     }
 
-    /// All that a node ever gave to a peer of this name.
+    /// All grants that a node ever made to the peer of this name.
     fn given_to(&self, owner: NodeId, petname: &str) -> Vec<GrantFacts> {
         let known = self.world.known_peers(owner).into_iter().find(|known| known.petname == petname);
         let Some(tag) = known.map(|known| known.tag) else { return Vec::new() };
@@ -331,7 +331,7 @@ impl Actors<'_> {
             })
             .collect();
         self.say(|world| format!("{} imports {count} records", world.name(node)));
-        // Now and then nobody said yes: what others have stays as it was.
+        // Some imports lack consent, so values that others hold stay unchanged.
         let consent = if count.is_multiple_of(3) { Consent::Missing } else { Consent::Given };
         let source = "bank.csv".to_owned();
         let command = command::Import { page: ImportPage { items, source, consent, ..ImportPage::default() } };
@@ -454,7 +454,7 @@ impl Actors<'_> {
         let asked: Vec<Selector> = ask.selectors.into_iter().map(|(selector, _)| selector).collect();
         let mut only = Vec::new();
         if self.rng.below(2) == 0 {
-            // All of it is refused where something is not there.
+            // The whole answer is refused if one field does not exist.
             only.extend(self.there(person, asked.clone()).into_iter().filter(|_| self.rng.below(2) == 0));
         }
         let until = (self.rng.below(3) == 0)
@@ -504,7 +504,7 @@ impl Actors<'_> {
         }
     }
 
-    /// What was read is what its owner wrote, and the grant that it names lent it to this reader when it was read, but for a lease.
+    /// Checks that the owner wrote the value, and that the named grant allowed this read, within its lease.
     fn check_read(
         &self,
         (reader, owner): (NodeId, NodeId),
@@ -534,7 +534,7 @@ impl Actors<'_> {
         let right_time = [reader, owner].iter().all(|node| self.model.had_the_right_time(*node));
         let still = match facts.mode {
             Mode::Follow => facts.lease_us.filter(|_| right_time).map(|lease| lease + SLACK_US),
-            // Lent to its end: a reader that hears nothing reads on.
+            // A reader that is cut off can read until the grant's end.
             Mode::Once => None,
             Mode::Reference => Some(LIVE_READ_US),
             Mode::Give => panic!("{name} reads the gift {path} as a loan"),
@@ -547,19 +547,19 @@ impl Actors<'_> {
         assert!(lent, "I1: {name} reads {path} under {}, from which it was taken back long ago", facts.id);
         let put_back = [reader, owner].iter().any(|node| self.model.restored_us.contains_key(node));
         if self.model.had_the_right_time(reader) {
-            // Its clock said this, or later, when it looked whether it may.
+            // The reader's clock showed at least this time when it checked the grant.
             let begun = Timestamp::from_millis(BEGINNING_MS + span.begun_us / 1_000);
             let in_time = facts.not_after.is_none_or(|end| begun < end);
             assert!(in_time, "I1: {name} reads {path} after the end of {}", facts.id);
             if let Some(lease_us) = facts.lease_us.filter(|_| !put_back) {
-                // Heads never go back: the one that it relied on is no newer than this.
+                // Heads never go back, so the one that it relied on is no newer than this.
                 let heard = self.world.heard_at(reader, petname);
                 let in_time = heard.is_some_and(|heard| begun <= heard.after(Duration::from_micros(lease_us)));
                 assert!(in_time, "I1: {name} reads {path} when the lease of {} is over", facts.id);
             }
         }
         if facts.mode == Mode::Reference && !put_back {
-            // A live read is answered after it was asked for, with what is there then.
+            // A live read returns the value at the time of the answer, which is after the request.
             let replaced = versions.iter().any(|one| one.version > known.version && one.done_us < span.begun_us);
             let removed = known.removed_us.is_some_and(|removed| removed < span.begun_us);
             assert!(!replaced && !removed, "I1: {name} reads {path} live, as it was before");
@@ -568,7 +568,7 @@ impl Actors<'_> {
 
     // Pairing.
 
-    /// Those who never met, or know of each other that it is over: meeting again makes another relationship.
+    /// Pairs two nodes that never met, or whose relationship is closed. Meeting again creates a new relationship.
     fn pair_strangers(&mut self, node: NodeId) {
         let strangers: Vec<NodeId> = self
             .world
@@ -583,13 +583,13 @@ impl Actors<'_> {
         }
     }
 
-    /// Whether a node never met another, or knows that it is over.
+    /// Whether a node has no relationship with another, or only a closed or pending one.
     fn are_apart(&self, node: NodeId, other: NodeId) -> bool {
         let known = self.world.known(node, other);
         known.is_none_or(|known| matches!(known.state, PeerState::Closed | PeerState::Pending))
     }
 
-    /// Two people pair their nodes, as far as it goes.
+    /// Tries to pair two nodes.
     pub fn pair(&mut self, one: NodeId, other: NodeId) {
         let reachable = |node: NodeId, world: &World| !world.nodes[node.0].addresses().is_empty();
         let (inviter, scanner) = if reachable(one, self.world) { (one, other) } else { (other, one) };

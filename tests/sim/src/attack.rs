@@ -1,4 +1,4 @@
-//! What somebody finds who has a node's disk and its present vault, and the program's own code to open rows with.
+//! An attacker who has a node's disk and current vault, and opens rows with the program's own code.
 
 use allod_crypto::{Domain, Padding, Vault, open};
 use allod_protocol::step::table::{Key, Sealing, Table};

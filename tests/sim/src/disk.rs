@@ -1,8 +1,8 @@
-//! A disk that can be crashed, filled, broken and lied with.
+//! A simulated disk that can crash, fill up, fail, or lie about syncing.
 //!
-//! It holds what the daemon's home holds: the rows of the store and the vault file. A commit is atomic, as the store trait promises; what
-//! can be lost is decided here: an honest disk has synced every commit, a lying one has synced none since it was told to lie. Every byte that
-//! was ever written stays in [`SimDisk::wreckage`], as it does in the segments of a store that only appends.
+//! Like the daemon's home, it holds the store's rows and the vault file. Commits are atomic. An honest disk syncs every
+//! commit, and a lying one syncs none. [`SimDisk::wreckage`] can keep every byte ever written, as an append-only store
+//! does.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,18 +17,18 @@ pub enum Mood {
     /// Commits are kept.
     #[default]
     Honest,
-    /// Commits are acknowledged and not synced: a crash takes them all.
+    /// Commits are acknowledged but not synced, so a crash loses them all.
     Lying,
 }
 
 /// How a commit, or a vault file, is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refused {
-    /// There is no room: nothing of it was kept.
+    /// The disk is full, and nothing was kept.
     Full,
     /// The sync failed, and nothing of it was kept.
     FailedAndLost,
-    /// The sync failed, and all of it was kept all the same: nobody can tell before the next start.
+    /// The sync failed but the data was kept, which nobody can tell before the next start.
     FailedAndKept,
 }
 
@@ -125,12 +125,12 @@ impl SimDisk {
         self.refuse_vault = Some(how);
     }
 
-    /// Nothing is refused any more.
+    /// Clears pending failures.
     pub fn forgive(&mut self) {
         (self.refuse_next, self.refuse_vault) = (None, None);
     }
 
-    /// From here on it lies, or stops lying (and syncs all that it had not).
+    /// Starts or stops lying. Stopping syncs all unsynced commits.
     pub fn set_mood(&mut self, mood: Mood) {
         if mood != self.mood {
             self.mood = mood;
@@ -141,7 +141,7 @@ impl SimDisk {
         }
     }
 
-    /// The machine lost power.
+    /// Simulates a power loss.
     pub fn crash(&mut self) {
         self.forgive();
         if let Some(synced) = &self.synced {
@@ -149,7 +149,7 @@ impl SimDisk {
         }
     }
 
-    /// From here on all that is written stays to be found.
+    /// Starts recording every write, including those that are later overwritten.
     pub fn keep_wreckage(&mut self) {
         self.keeps_wreckage = true;
         self.wreckage.extend(self.rows.iter().map(|(key, value)| (key.clone(), value.clone())));
@@ -161,7 +161,7 @@ impl SimDisk {
         &self.wreckage
     }
 
-    /// The rows as they stand.
+    /// The current rows.
     #[must_use]
     pub fn rows(&self) -> &BTreeMap<Vec<u8>, Vec<u8>> {
         &self.rows

@@ -1,7 +1,7 @@
-//! A peer that holds a relationship's real keys and says whatever it likes.
+//! A malicious peer that holds a relationship's real keys.
 //!
-//! It takes over the home of a node that is stopped: it signs what an honest node would not, names heads that do not stand, speaks for
-//! others, and sends what it recorded. Whoever it talks to is a node like any other.
+//! It takes over the home of a stopped node. It signs what an honest node would not, sends false heads, speaks for
+//! others, and replays messages. Its victim is an ordinary node.
 
 use std::collections::BTreeMap;
 
@@ -40,21 +40,21 @@ pub struct Evil {
     keys: SessionKeys,
     counter: u64,
     rng: TestRng,
-    /// It says hello as one that was put back, and what it offers then.
+    /// Whether it connects as a restored node, with the log in `offer`.
     restored: bool,
     pub offer: Option<(LogId, [u8; 32])>,
 }
 
-/// What came of a message.
+/// The victim's reaction to a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Met {
     /// The session carries nothing, for this reason.
     Objection(Objection),
-    /// It was taken, and this came back.
+    /// The message was accepted, with this answer.
     Answer(Box<Sync>),
     /// The victim has no such session any more.
     Unknown,
-    /// Not a word.
+    /// No answer came.
     Silence,
 }
 
@@ -69,7 +69,7 @@ impl Evil {
         greeted.unwrap_or_else(|| panic!("seed {seed}: {} does not answer real keys", world.name(victim)))
     }
 
-    /// The same where the victim may be down or cut off: then there is no session.
+    /// Like [`Self::takes_over`], but returns `None` if the victim is down or cut off.
     ///
     /// # Panics
     /// If the two never met.
@@ -77,7 +77,7 @@ impl Evil {
         Self::calls(world, node, victim, false)
     }
 
-    /// Stops a node, puts its home back as it stands, and says hello under the keys of a restore.
+    /// Stops a node, restores its home from its current state, and says hello under the restore keys.
     ///
     /// # Panics
     /// If the two never met.
@@ -140,10 +140,10 @@ impl Evil {
         self.link
     }
 
-    /// Begins another log for the victim, in which nothing stands yet, under an id that it may choose.
+    /// Starts a new, empty log to the victim, optionally under a chosen id.
     ///
     /// # Panics
-    /// If its own home does not read.
+    /// If its own home cannot be read.
     pub fn begins(&mut self, world: &mut World, under: Option<LogId>) {
         let petname = called(world, self.node, self.victim);
         let (vault, now) = (world.nodes[self.node.0].vault(), world.nodes[self.node.0].now(world.now_us));
@@ -159,10 +159,10 @@ impl Evil {
         world.nodes[self.node.0].disk.commit(&batch).expect("its disk is honest");
     }
 
-    /// Makes its home like one of before: what its victim lent and took back is held, as if nobody had said so.
+    /// Edits its home so that it still holds the grants that its victim revoked.
     ///
     /// # Panics
-    /// If its own home does not read.
+    /// If its own home cannot be read.
     pub fn forgets_ends(&mut self, world: &mut World) {
         self.changes(world, |tx, relationship| {
             for mut grant in Grant::with(tx, relationship.id).expect("its own home reads") {
@@ -175,12 +175,12 @@ impl Evil {
         });
     }
 
-    /// Writes into the log that it keeps for the victim whatever it likes. Returns the entry's sequence.
+    /// Appends any entry to its log to the victim, and returns the sequence.
     ///
     /// # Panics
-    /// If its own home does not read.
+    /// If its own home cannot be read.
     pub fn writes(&mut self, world: &mut World, body: &Body, payload: Option<&[u8]>) -> u64 {
-        // What an honest node would not write, since nobody could read it, goes as bytes.
+        // The body goes as raw bytes, to bypass the checks that stop an honest node from writing it.
         let body = Body::Unknown { kind: body.kind(), bytes: body.encode() };
         self.changes(world, |tx, relationship| {
             log::append(tx, relationship, &body, payload).expect("its own home reads")
@@ -230,7 +230,7 @@ impl Evil {
         self.read(world, |tx, relationship| Ok(log::own(tx, relationship)?.next - 1))
     }
 
-    /// The head of its own log as it stands, to be changed and signed.
+    /// The current head of its own log, for the caller to change and sign.
     #[must_use]
     pub fn head(&self, world: &World) -> Head {
         let at = world.nodes[self.node.0].now(world.now_us).wall;
@@ -259,7 +259,7 @@ impl Evil {
         self.read(world, |_, relationship| Ok(head.sign(&relationship.signing())))
     }
 
-    /// How far it has the victim's log, in truth.
+    /// How far it really has the victim's log.
     #[must_use]
     pub fn have(&self, world: &World) -> Acknowledged {
         self.read(world, |tx, relationship| {
@@ -268,7 +268,7 @@ impl Evil {
         })
     }
 
-    /// A message with nothing wrong in it, to be changed.
+    /// A valid message, for the caller to change.
     #[must_use]
     pub fn message(&self, world: &World, entries: Vec<WireEntry>) -> Sync {
         let head = self.head(world);
@@ -277,7 +277,8 @@ impl Evil {
         Sync { heads: vec![self.signs(world, Head { until, ..head })], have: vec![self.have(world)], entries, proof }
     }
 
-    /// A message that shows an entry which the victim's key signed and its home does not have, as if that home were an older copy.
+    /// A message that shows an entry which the victim's key signed and its home does not have, as if that home were an
+    /// older copy.
     ///
     /// # Panics
     /// If it has no entry of the victim.
@@ -293,7 +294,7 @@ impl Evil {
         Sync { have: vec![Acknowledged { log: header.log, sequence, hash: header.hash() }], proof, ..message }
     }
 
-    /// A message as it would be sent, under the next number.
+    /// Seals a message under the next counter.
     pub fn sealed(&mut self, sync: &Sync) -> Vec<u8> {
         let counter = self.counter;
         self.counter += 1;
@@ -312,7 +313,7 @@ impl Evil {
         world.requests(self.victim, self.link, Channel::Session, request)
     }
 
-    /// Says something.
+    /// Seals and sends a message.
     pub fn says(&mut self, world: &mut World, sync: &Sync) -> Met {
         let counter = self.counter;
         let request = self.sealed(sync);
@@ -339,7 +340,7 @@ impl Evil {
         let sequence = self.writes(world, body, payload);
         let entries = self.entries(world, sequence..=sequence);
         if payload.is_some() {
-            // Its own engine goes on later, and hands nothing over under no grant.
+            // The payload is dropped, because its own engine runs again later and must not send one without a grant.
             self.changes(world, |tx, relationship| {
                 let own = log::own(tx, relationship).expect("its log is there").log;
                 log::drop_payload(tx, relationship.id.scope(own), sequence);

@@ -1,4 +1,4 @@
-//! The weather of a run: which faults it has, and how often.
+//! The fault profile of a run, called its weather: which faults it has, and how often.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ pub struct Weather {
     pub refused_commit: u32,
     /// Some line is cut, for a while.
     pub cut: u32,
-    /// Some wall clock jumps: by three hours at most, or by nine days in a life of weeks.
+    /// Some wall clock jumps, by up to three hours, or nine days in a run of weeks.
     pub clock: u32,
     /// A recorded frame is played back, whole or with a flipped bit.
     pub replay: u32,
@@ -22,7 +22,7 @@ pub struct Weather {
     pub stop: u32,
     /// Some node gets other addresses.
     pub moves: u32,
-    /// Some home is put back to an earlier state.
+    /// Some home is rolled back to an earlier state.
     pub rollback: u32,
     /// A node that turned evil does something to another.
     pub evil: u32,
@@ -30,7 +30,7 @@ pub struct Weather {
     pub cut_off: u32,
     /// Some disk is nearly full, for a while.
     pub short_of_room: u32,
-    /// Some home is backed up, or put back from a backup as its person would do it.
+    /// Some home is backed up, or properly restored from a backup.
     pub backup: u32,
 }
 
@@ -51,7 +51,7 @@ impl Weather {
         backup: 0,
     };
 
-    /// The weather of a seed: calm, or with one kind of trouble, or with all of them. In one of five, homes are lost and put back.
+    /// The faults of a seed: none, one kind, or all kinds. One seed in five also loses and restores homes.
     #[must_use]
     pub fn of(seed: u64) -> Self {
         let calm = Self::CALM;

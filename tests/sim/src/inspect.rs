@@ -1,7 +1,7 @@
-//! Looking into a node's home as it stands, without a command, an event or a draw of its random source.
+//! Reads a node's home without sending it an event or advancing its random source.
 
 use allod_protocol::{
-    dispatch::{kinds, kinds::Body},
+    dispatch::kinds::{self, Body},
     link::{dialler::Dialler, session::Sessions},
     model::{
         id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
@@ -11,7 +11,11 @@ use allod_protocol::{
     operations::view,
     peer::{about, case::Case, incarnation::Incarnation, log, relationship::Relationship},
     record,
-    sharing::{ask::Ask, grant::Grant, reading, reading::ReadOutcome},
+    sharing::{
+        ask::Ask,
+        grant::Grant,
+        reading::{self, ReadOutcome},
+    },
     step::{
         command::{AskDirection, AskState, Direction, PeerState, PeerView, Whose},
         short_id::ShownRow,
@@ -33,9 +37,9 @@ pub struct Known {
     /// What the peer calls itself: the name of its node in this world.
     pub calls_itself: String,
     pub state: PeerState,
-    /// It was put back, and has not heard the peer since.
+    /// This side was restored, and has not heard the peer since.
     pub waits: bool,
-    /// The peer began anew, and gets no values for now.
+    /// The peer was restored, and gets no values for now.
     pub paused: bool,
     /// Entries of ours that it has not acknowledged.
     pub queued: u64,
@@ -43,16 +47,17 @@ pub struct Known {
     pub addresses: Vec<String>,
 }
 
-/// What one side of a relationship has of it.
+/// One side's state of a relationship.
 #[derive(Clone, Debug)]
 pub struct Side {
     pub state: PeerState,
-    /// Its own log, and the other side's as far as it has it: each with its next sequence and the hash of its last entry.
+    /// Its own log, and the other side's as far as it has it: each with its next sequence and the hash of its last
+    /// entry.
     pub own: (LogId, u64, Hash),
     pub theirs: (LogId, u64, Hash),
     pub grants: Vec<Grant>,
     pub asks: Vec<Ask>,
-    /// What its person is shown of the peer, but for who is there now.
+    /// What its person is shown of the peer, except whether it is connected.
     pub shown: PeerView,
 }
 
@@ -68,13 +73,13 @@ fn carried(body: Body) -> Option<(GrantId, Vec<u16>)> {
 }
 
 impl World {
-    /// What somebody with this node's disk and vault reads.
+    /// Reads a node's disk with its vault.
     ///
     /// # Panics
-    /// If its vault does not open: nobody but the node itself writes it.
+    /// If its vault does not open, although only the node itself writes it.
     pub fn inspect<T>(&self, id: NodeId, look: impl FnOnce(&Tx<'_>) -> T) -> T {
         let node = &self.nodes[id.0];
-        // Looking draws nothing; the random source is only what a step has to be given.
+        // Reading draws nothing, but a transaction needs a random source.
         let mut rng = node.rng.clone();
         node.with_vault(|vault| look(&Tx::new(&node.disk, vault, &mut rng, node.now(self.now_us))))
     }
@@ -101,7 +106,7 @@ impl World {
         })
     }
 
-    /// What a node knows of another, in whatever state. Of several relationships it is the one that goes on.
+    /// A node's relationship with another, in any state. Of several, it picks the one that is still open.
     #[must_use]
     pub fn known(&self, id: NodeId, other: NodeId) -> Option<Known> {
         let other = self.name(other);
@@ -168,7 +173,7 @@ impl World {
         })
     }
 
-    /// What a node could read of another at this moment, without anybody being told: nothing is counted.
+    /// What a node could read of another now. The read is neither counted nor reported.
     #[must_use]
     pub fn peek(&self, reader: NodeId, owner: NodeId, path: &str) -> Option<String> {
         self.peek_named(reader, &self.petname(reader, owner)?, path)
@@ -185,7 +190,7 @@ impl World {
         })
     }
 
-    /// The id of the peer with this petname, which a company may always say a record is about. Other words stay.
+    /// The id of the peer with this petname, which `about` always accepts. Other words are returned unchanged.
     #[must_use]
     pub fn id_of(&self, id: NodeId, petname: &str) -> String {
         self.inspect(id, |tx| {
@@ -193,7 +198,7 @@ impl World {
         })
     }
 
-    /// What a row must say to write to this record.
+    /// The `about` that an imported row needs in order to write to this record.
     #[must_use]
     pub fn about(&self, id: NodeId, record: &RecordPath) -> Option<String> {
         self.inspect(id, |tx| intact(about::named(tx, record)))
@@ -209,7 +214,7 @@ impl World {
         })
     }
 
-    /// Whether a peer may have a field that is lent to it by this selector: in a company's home it can be another's.
+    /// Whether a peer may have a field under this selector. In a company's home, the record may be about another peer.
     #[must_use]
     pub fn may_have(&self, id: NodeId, peer: &Hash, selector: &Selector, path: &FieldPath) -> bool {
         self.whom(id, &path.record).goes_to(peer, selector)
@@ -224,7 +229,7 @@ impl World {
         })
     }
 
-    /// Payloads in a node's logs that carry something of a grant that lends it no more.
+    /// Payloads in a node's logs that still carry data of an ended or revoked grant.
     #[must_use]
     pub fn payloads_without_grant(&self, id: NodeId) -> Vec<String> {
         self.inspect(id, |tx| {
@@ -254,13 +259,13 @@ impl World {
         })
     }
 
-    /// Whether a node has a key of one selector of a grant, whichever side of it it is.
+    /// Whether a node has a key for one selector of a grant, as lender or holder.
     #[must_use]
     pub fn has_key(&self, id: NodeId, grant: GrantId, place: u16) -> bool {
         self.copy_of(id, grant, place).1
     }
 
-    /// Under which grant an entry of a node's log to another carries something, if it is one that does.
+    /// The grant whose data an entry in a node's log to another carries, if any.
     #[must_use]
     pub fn grant_carried(&self, id: NodeId, to: NodeId, sequence: u64) -> Option<GrantId> {
         let relationship = self.relationship_with(id, to)?;
@@ -288,7 +293,7 @@ impl World {
         self.side_of(id, &self.known(id, other)?.tag)
     }
 
-    /// The same of one relationship.
+    /// Like [`Self::side`], for the relationship with this tag.
     #[must_use]
     pub fn side_of(&self, id: NodeId, tag: &Hash) -> Option<Side> {
         self.inspect(id, |tx| {
@@ -319,7 +324,7 @@ impl World {
         })
     }
 
-    /// When the newest head of a peer was signed that a node relies on, by its name there.
+    /// When the head that a node relies on from this peer was signed.
     #[must_use]
     pub fn heard_at(&self, id: NodeId, petname: &str) -> Option<Timestamp> {
         self.inspect(id, |tx| {

@@ -1,9 +1,12 @@
-//! What must hold after every step, whatever fails.
+//! The invariants that must hold after every step, whatever fails.
 //!
-//! I1 no plaintext leaves without a grant valid at that moment · I2 an acknowledged revocation is never forgotten · I3 a grant serves its
-//! audience only · I4 heads never go backwards · I5 every acknowledged record reads back identical, or the node reports damage.
+//! - I1: no plaintext leaves without a grant valid at that moment.
+//! - I2: an acknowledged revocation is never forgotten.
+//! - I3: a grant serves only its audience.
+//! - I4: heads never go backwards.
+//! - I5: every acknowledged record reads back identical, or the node reports damage.
 //!
-//! Commits are watched as they happen ([`Seen`]); what needs the whole home is looked at between the actions of a run.
+//! Commits are watched as they happen ([`Seen`]). Checks that need the whole home run between the actions of a run.
 
 use std::collections::BTreeMap;
 
@@ -29,10 +32,10 @@ use crate::{
     world::World,
 };
 
-/// How long after an acknowledged revocation or removal bytes that had left before can still arrive: a request's patience, twice.
+/// How long bytes in flight can still arrive after an acknowledged revocation or removal: twice a request's timeout.
 pub const UNDER_WAY_US: u64 = 60_000_000;
 
-/// Something that a commit made true.
+/// A change observed in a commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Seen {
     Own {
@@ -94,7 +97,7 @@ fn grant_of(writes: &Batch, scoped: [u8; 16]) -> GrantId {
     found.expect("I3: a cell is stored under no grant")
 }
 
-/// How high heads stood.
+/// The highest positions that logs and heads have reached.
 #[derive(Default)]
 pub struct Heights {
     own: BTreeMap<(NodeId, LogId), u64>,
@@ -102,7 +105,7 @@ pub struct Heights {
 }
 
 impl Heights {
-    /// This node's home was put back to an earlier state: what it says starts over, and its peers are to notice.
+    /// Forgets a node whose home was rolled back. Its logs start over, and its peers should notice.
     pub fn forget(&mut self, node: NodeId) {
         self.own.retain(|(of, _), _| *of != node);
         self.their.retain(|(of, _), _| *of != node);
@@ -204,7 +207,7 @@ fn wrong_with(
         hold(at_us <= taken.done_us + UNDER_WAY_US, "long after it was taken back")?;
     }
     if let Some(end) = facts.not_after {
-        // What was there when it was lent may bear a later time, from before a clock was set back.
+        // A value that existed at lending time may have a later timestamp, from before a clock was set back.
         let was_there = found.done_us <= facts.given.begun_us;
         hold(was_there || found.wall <= end, "at a version written after the end of the grant")?;
     }
@@ -268,7 +271,7 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
             let gone = row.lent(place).is_some_and(|lent| lent.taken_back.is_some());
             assert!(gone, "I2: {name} forgot that it took back selector {place} of {}", facts.id);
         }
-        // Whoever was put back may have what it had dropped, until it hears of it again.
+        // A restored node may hold what it had dropped, until it hears of the revocation again.
         let as_it_was = |node: &NodeId| !model.is_tampered(*node) && !model.restored_us.contains_key(node);
         if [node, facts.peer].iter().all(as_it_was) {
             for (place, lent) in (0..).zip(&row.selectors).filter(|(_, lent)| lent.purged) {

@@ -1,4 +1,31 @@
-//! The simulator.
+//! A deterministic simulator that runs whole networks of Allod nodes in one thread.
+//!
+//! Each node is the daemon's real engine. Its clocks, random source, disk and network are simulated and fixed by one
+//! seed, so every failure replays exactly. `docs/SIMULATOR.md` is the guide.
+//!
+//! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`] and the time.
+//! - [`story`] adds the methods that scenarios are written in, and [`inspect`] reads a node's home.
+//! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`mischief`] by an [`evil`] peer.
+//! - [`invariant`], [`listing`] and [`marks`] check the nodes, with [`model`] as the reference.
+//!
+//! A scenario in which Alice lends her city to a shop, and takes it back:
+//!
+//! ```
+//! use allod_protocol::model::refusal::Code;
+//! use allod_sim::World;
+//!
+//! let mut world = World::seeded(1);
+//! let (alice, shop) = world.paired("alice", "shop");
+//! world.set(alice, "contact/me/city", "Paris");
+//!
+//! let grant = world.grant(alice, shop, ["contact/me/city"]);
+//! world.settle();
+//! assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+//!
+//! world.revoke(alice, &grant);
+//! world.settle();
+//! assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
+//! ```
 
 pub mod action;
 pub mod attack;

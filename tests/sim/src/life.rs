@@ -1,7 +1,7 @@
-//! One run: some people and vendors live for a day or for weeks, in the weather of their seed, and in the end all lines are whole.
+//! One random run, in which people and vendors act for a day or for weeks under the faults of their seed.
 //!
-//! The invariants hold all the time. At the end more must: both sides of each pair agree, what is lent is read as it is now, what was taken
-//! back is gone at the other side, which said so, and then nobody says anything any more.
+//! The invariants hold throughout. At the end all faults stop, and more is checked: both sides of each pair agree, lent
+//! values are current, revoked ones are confirmed as deleted, and the nodes go quiet.
 
 mod alike;
 mod gifts;
@@ -40,17 +40,17 @@ const FRAMES_KEPT: usize = 400;
 /// Steps of one node in ten quiet minutes.
 const QUIET_STEPS_MAX: u64 = 400;
 
-/// Two nodes, and which of their relationships: who forgets another may meet it again.
+/// Two nodes and the tag of one relationship, since they may have paired more than once.
 type Both<'a> = ((NodeId, NodeId), &'a Hash);
 
-/// What a run came to.
+/// The statistics of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     pub simulated: Duration,
     pub steps: u64,
     pub actions: u64,
     pub faults: BTreeMap<&'static str, u64>,
-    /// What watchers were told, by kind, and how often keys were changed.
+    /// Watch events by kind, and how often keys were rotated.
     pub events: BTreeMap<&'static str, u64>,
     pub digest: [u8; 32],
 }
@@ -65,7 +65,7 @@ pub struct Life {
     next_text: u64,
     pace: u32,
     villain: Option<NodeId>,
-    /// The widest jump of a clock: what was signed then is true when its time has come.
+    /// The widest jump of a clock. Heads signed during it become valid only after this long.
     wrong_by_ms: u64,
     snapshots: BTreeMap<NodeId, SimDisk>,
     backups: BTreeMap<NodeId, Vec<Backup>>,
@@ -113,10 +113,10 @@ impl Life {
         }
     }
 
-    /// Lives the whole run.
+    /// Executes the whole run.
     ///
     /// # Panics
-    /// If something does not hold that must.
+    /// If an invariant or a final check fails.
     pub fn live(&mut self) -> Report {
         self.meet();
         let actions = 140;
@@ -166,7 +166,7 @@ impl Life {
         }
     }
 
-    /// Persons pair with most vendors before the weather sets in.
+    /// Pairs people with most vendors before the faults begin.
     fn meet(&mut self) {
         let of_kind = |world: &World, kind| -> Vec<NodeId> {
             world.nodes.iter().filter(|node| node.kind == kind).map(|node| node.id).collect()
@@ -194,7 +194,7 @@ impl Life {
                 check_commits(&mut self.world, &mut self.model);
             }
         }
-        // Who crashed comes back some time later.
+        // A crashed node restarts some time later.
         for node in 0..self.world.nodes.len() {
             let id = NodeId(node);
             if !self.world.runs(id) && !self.world.starts_later(id) {
@@ -209,7 +209,7 @@ impl Life {
         NodeId(usize::try_from(self.rng.below(count)).expect("a small world"))
     }
 
-    /// What the weather brings before an action.
+    /// Injects faults before an action.
     fn trouble(&mut self) {
         let weather = self.weather.clone();
         let victim = self.anyone();
@@ -243,7 +243,7 @@ impl Life {
             self.world.move_away(victim);
         }
         if self.rng.happens(weather.clock) {
-            // By hours in a life of a day, by days in one of weeks.
+            // The jump is hours in a one-day run, and days in a run of weeks.
             let most = i64::from(self.pace) * 10_800_000;
             let jump = i64::try_from(self.rng.below(2 * most.unsigned_abs())).expect("some days") - most;
             self.model.clock_was_set(victim);
@@ -275,7 +275,7 @@ impl Life {
         }
     }
 
-    /// Some disk becomes nearly full, others get room again. It has a random source of its own: lives that were kept stay what they were.
+    /// Nearly fills some disk, and frees others. It has its own random stream, so that saved seeds replay unchanged.
     fn fill_and_empty_disks(&mut self, chance: u32) {
         for id in self.ids() {
             if self.world.is_short_of_room(id) && self.room_rng.below(8) == 0 {
@@ -289,7 +289,7 @@ impl Life {
         }
     }
 
-    /// A home is backed up, or lost and put back from one of its backups.
+    /// Backs up a home, or loses it and restores one of its backups.
     fn back_up_or_restore(&mut self, victim: NodeId) {
         check_commits(&mut self.world, &mut self.model);
         let backups = self.backups.entry(victim).or_default();
@@ -301,12 +301,12 @@ impl Life {
             self.world.note_fault("backup");
             return;
         };
-        // Who is cut off, or not sure that it was done, does it again: the peers may have heard of the first time.
+        // A person who is interrupted or unsure restores again, although peers may have heard of the first restore.
         let times = if self.rng.below(4) == 0 { 2 } else { 1 };
         for _ in 0..times {
             let restores = self.restores.entry(victim).or_default();
             if *restores == RESTORES_AHEAD_MAX {
-                // Whoever begins anew more often is refused by its peers.
+                // Peers refuse a node that is restored more often.
                 return;
             }
             *restores += 1;
@@ -319,7 +319,7 @@ impl Life {
         }
     }
 
-    /// A person says of each peer that what is lent to it goes on.
+    /// Resumes the suspended grants to each peer.
     fn resume(&mut self, node: NodeId) {
         if !self.world.runs(node) {
             return;
@@ -373,7 +373,7 @@ impl Life {
         }
     }
 
-    /// A home is kept aside, or put back as it was then.
+    /// Takes a snapshot of a home, or rolls it back to its snapshot.
     fn put_back(&mut self, victim: NodeId) {
         match self.snapshots.remove(&victim) {
             None => {
@@ -417,7 +417,7 @@ impl Life {
             self.world.recover(id);
         }
         self.have_vendors_meet();
-        // What was signed ahead of time is taken in when its time has come.
+        // Heads signed in the future are accepted only when their time has come.
         self.world.run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
         if self.weather.backup > 0 {
             for id in self.ids() {
@@ -425,7 +425,7 @@ impl Life {
             }
             self.world.run_for(Duration::from_secs(2_700));
         }
-        // What ends in these seconds is under way.
+        // The end of a grant that expires about now may still be in flight.
         while self.model.is_an_end_near(self.world.now_us) {
             self.world.run_for(Duration::from_secs(60));
         }
@@ -435,7 +435,7 @@ impl Life {
         }
     }
 
-    /// Of two vendors neither calls the other without a reason: each asks for news, and from then on they stay in touch.
+    /// Makes vendors sync with each other, since neither dials without a reason. They stay connected afterwards.
     fn have_vendors_meet(&mut self) {
         let is_vendor = |world: &World, id: NodeId| world.nodes[id.0].kind == NodeKind::Vendor;
         for id in self.ids() {
@@ -483,8 +483,8 @@ impl Life {
         }
     }
 
-    /// Whether one of two nodes can be dialled where the other believes it to be. If both moved before one could tell, they have lost each
-    /// other until somebody tells one of them.
+    /// Whether one of two nodes can be dialled where the other believes it to be. If both moved before one could tell,
+    /// they have lost each other until somebody tells one of them.
     fn find_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
         self.finds(one, other, tag) || self.finds(other, one, tag)
     }
@@ -496,8 +496,8 @@ impl Life {
         known.is_some_and(|known| known.addresses.iter().any(|address| now.contains(address)))
     }
 
-    /// Whether one of two nodes was put back and has not met the other since, with good reason: it knows only where the other was, and the other
-    /// ended it, or is a vendor with nothing to say.
+    /// Whether a restored node is rightly still waiting for its peer. It has only an outdated address, and the peer has
+    /// closed the relationship or is a vendor with nothing to send.
     fn wait_for_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
         let mut waits = false;
         for (back, away) in [(one, other), (other, one)] {
@@ -580,7 +580,7 @@ impl Life {
             Selector::Field(path) => {
                 let own = value(path).map(|(text, _)| text);
                 assert_eq!(cells, usize::from(own.is_some()), "{reader} does not have {path} of {name} as it is");
-                // What was lent once stays readable when it is there no more.
+                // A value that was lent once stays readable after its owner removes it.
                 if own.is_some() {
                     let read = self.world.peek_named(peer, petname, &path.to_string());
                     assert_eq!(read, own, "{reader} does not read {path} of {name} as it is");
@@ -597,14 +597,14 @@ impl Life {
         }
     }
 
-    /// Nobody says anything any more, or only what keeps a lease alive.
+    /// Checks that the nodes send nothing except lease renewals.
     fn check_quiet(&mut self) {
         let before = self.world.steps;
         self.world.run_for(Duration::from_secs(600));
         let steps = self.world.steps - before;
         let nodes = u64::try_from(self.world.nodes.len()).expect("a small world");
         assert!(steps <= QUIET_STEPS_MAX * nodes, "{steps} steps in ten minutes in which nothing happened");
-        // What ends by its time begins a job at any moment, and each has an end soon.
+        // An expiring grant can start a job at any moment, but each job ends soon.
         let rests = (0..5).any(|_| {
             self.world.run_for(Duration::from_secs(10));
             self.at_work().is_none()

@@ -1,5 +1,6 @@
-//! What a node tells its own person is what there is: records page by page, versions, who has a field. And no two peers are shown anything
-//! that is the same.
+//! Checks a node's listings of records, versions and access against the model.
+//!
+//! It also checks that no two peers see the same identifier.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,10 +21,10 @@ use crate::{model::Model, network::NodeId, story::text_of, world::World};
 /// Texts and versions by field.
 type Values = BTreeMap<FieldPath, (String, u64)>;
 
-/// Checks all of it for one node whose home nobody touched.
+/// Runs all these checks on a node whose home was not tampered with.
 ///
 /// # Panics
-/// If it shows something else.
+/// If a listing is wrong.
 pub fn check_listings(world: &World, model: &Model, node: NodeId) {
     let name = world.name(node);
     let there = |path: &FieldPath, text: &str, version| (path.clone(), (text.to_owned(), version));
@@ -80,7 +81,7 @@ fn versions(tx: &Tx<'_>, path: &FieldPath) -> Vec<(String, u64)> {
     }
 }
 
-/// Who has a field is told: whoever it is lent to now, and of those who had it and said to have dropped it the last time.
+/// Checks the list of who has a field: its current holders, and former ones with their last confirmed deletion.
 fn check_access(world: &World, node: NodeId, present: &Values) {
     let (name, now) = (world.name(node), world.wall(node));
     for grant in world.stored_grants(node, Direction::Given) {
@@ -105,7 +106,7 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
     }
 }
 
-/// Two peers who compare what they see of a node find nothing that is the same.
+/// Checks that two peers who compare what they see of a node find nothing in common.
 fn check_in_common(tx: &Tx<'_>, name: &str) {
     let record: RecordPath = "contact/me".parse().expect("a record");
     let mut seen = BTreeSet::new();

@@ -1,12 +1,12 @@
-//! Rows that lead from one thing to another: keys, who follows a field, when a grant ends, what is due, what is on its way, whom to call.
+//! Checks a home's index rows: keys, followers, deadlines, due and in-flight deliveries, and peers to dial.
 //!
-//! One that is missing leaves a peer with an old value, or a grant without an end; one too many is work for nobody, for good. Each comes and
-//! goes in the very step that makes it so: all of it holds whenever a home is looked at.
+//! A missing row leaves a peer with an old value, or a grant without an end. A stray one is useless work for ever. Each
+//! is written in the same step as its cause, so these checks hold at any time.
 
 use std::collections::BTreeSet;
 
 use allod_protocol::{
-    dispatch::{kinds, kinds::Body},
+    dispatch::kinds::{self, Body},
     model::id::GrantId,
     peer::{case::Case, incarnation, log, relationship::Relationship},
     sharing::grant::Grant,
@@ -20,7 +20,7 @@ use allod_protocol::{
 use crate::{inspect::intact, network::NodeId, world::World};
 
 impl World {
-    /// What is wrong with them in a node's home, in words.
+    /// Describes each missing or stray index row in a node's home.
     #[must_use]
     pub fn stray_marks(&self, id: NodeId) -> Vec<String> {
         let is_vendor = self.nodes[id.0].kind == NodeKind::Vendor;
@@ -47,7 +47,7 @@ fn keys(tx: &Tx<'_>, table: Table) -> BTreeSet<Key> {
     intact(tx.scan_raw(&Key::table(table), None, usize::MAX)).into_iter().map(|(key, _)| key).collect()
 }
 
-/// Of what is lent no more, to this node or by it, there is no key.
+/// Checks that no key is left of an ended loan, on either side.
 fn keys_of_what_is_over(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let mut found = Vec::new();
     for grant in grants {
@@ -61,7 +61,7 @@ fn keys_of_what_is_over(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     found
 }
 
-/// Whatever is lent to be followed has its follower, and nothing else has one.
+/// Checks that each followed selector has its follower row, and nothing else has one.
 fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let follows = |grant: &&Grant| grant.direction == Direction::Given && grant.mode.follows();
     let mut wanted = BTreeSet::new();
@@ -76,7 +76,8 @@ fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     stray.map(|key| format!("a stray follower under {}", GrantId::from_bytes(key.sixteen(16)))).collect()
 }
 
-/// A grant that goes on until some time is noted among the ends, or where its owner's word is waited for. One that ended is in neither place.
+/// Checks that an open grant with an end time is among the deadlines or the overdue grants, and an ended one is in
+/// neither.
 fn ends(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let noted: BTreeSet<Key> = keys(tx, Table::Ends).into_iter().chain(keys(tx, Table::Overdue)).collect();
     let mut stray = Vec::new();
@@ -91,7 +92,7 @@ fn ends(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     stray
 }
 
-/// Nothing is due under a grant that ended, unless there is a job that may be at it.
+/// Checks that nothing is due under an ended grant, unless a job may still be deleting it.
 fn due(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     if !keys(tx, Table::Jobs).is_empty() {
         return Vec::new();
@@ -101,7 +102,7 @@ fn due(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     due.intersection(&over).map(|grant| format!("something due under {grant}, which is over")).collect()
 }
 
-/// Where the versions are named is noted of each grant that lends once, and of no other.
+/// Checks that exactly the open grants in mode once have a `LentOnce` row.
 fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let lends =
         |grant: &&Grant| (grant.direction, grant.mode, grant.ended.is_none()) == (Direction::Given, Mode::Once, true);
@@ -111,7 +112,7 @@ fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     stray.map(|key| format!("a stray note of {}, which lends once", GrantId::from_bytes(key.sixteen(0)))).collect()
 }
 
-/// A company finds a record that is about somebody among theirs, and no other.
+/// Checks that the table `About` and its reverse index agree.
 fn among(tx: &Tx<'_>) -> Option<String> {
     let about: BTreeSet<[u8; 16]> = keys(tx, Table::About).iter().map(|key| key.sixteen(0)).collect();
     let among = keys(tx, Table::Among);
@@ -120,7 +121,7 @@ fn among(tx: &Tx<'_>) -> Option<String> {
     (!is_level).then(|| format!("{} records are about somebody, and {} are found so", about.len(), among.len()))
 }
 
-/// What carries something lent is noted in the order of the log and at its grant, until the peer has it.
+/// Checks that each entry with lent data is indexed by log and by grant until the peer has it.
 fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> Option<String> {
     let own = intact(log::own(tx, relationship));
     let flights = intact(tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX));
@@ -134,9 +135,10 @@ fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> O
     Some(format!("{noted:?} on their way to {peer}, which has {}, and waits for {waited_for:?}", own.acknowledged))
 }
 
-/// A vendor dials whom it has to tell that something was taken back, also after its next start: that is noted until the peer has all of its log.
+/// Checks that a vendor with an undelivered revocation has stored that it must dial the peer, until the peer has all of
+/// its log.
 fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
-    // After a restore both sides state what goes on: nothing is taken back by an entry alone.
+    // After a restore, the two statements decide which grants continue, and no entry revokes by itself.
     let began_anew = intact(incarnation::logs(tx, relationship)).len() > 2;
     let can_be_called = relationship.can_be_dialled();
     if began_anew || !can_be_called || intact(tx.has(&Key::waiting(relationship.id))) {

@@ -1,7 +1,7 @@
-//! What peers with real keys do to others in random runs: one kind of mischief at a time, against somebody who is honest.
+//! Attacks on an honest node by a peer with real keys, one kind at a time in random runs.
 //!
-//! Whoever turned evil is expected to keep nothing from then on; everything that is expected of its victim still is, and each kind says
-//! here what the victim must not have fallen for.
+//! Nothing more is expected of the attacker. All invariants still hold for its victim, and each attack adds checks of
+//! its own.
 
 mod beyond;
 
@@ -44,21 +44,21 @@ pub enum Mischief {
     RollBack,
     /// Grants of other relationships, named in this one.
     MixAndMatch,
-    /// A head from before, with a longer promise.
+    /// An old head with a longer validity.
     ExpiredLease,
-    /// Heads that do not stand.
+    /// Heads that do not match the log.
     FalseHeads,
     /// More asks and entries than anybody reads.
     Flood,
     /// Live reads of what was taken back, and more than an hour allows.
     LateReads,
-    /// Purges of what is lent still.
+    /// Purges of what is still lent.
     FalsePurges,
-    /// Epochs and versions that never were, of what it lends.
+    /// Invented epochs and versions of what it lends.
     FalseEpochs,
-    /// A restore that brings back what was taken from it.
+    /// A restore that brings back what was revoked from it.
     OldHome,
-    /// Junk where strangers pair.
+    /// Junk on the pairing channel.
     JunkPairings,
 }
 
@@ -78,7 +78,7 @@ impl Mischief {
         Self::JunkPairings,
     ];
 
-    /// One of them.
+    /// Draws a random attack.
     pub fn draw(rng: &mut TestRng) -> Self {
         *rng.pick(&Self::ALL).expect("there are some")
     }
@@ -102,7 +102,7 @@ impl Mischief {
         }
     }
 
-    /// Does it, if the two have met and the victim is there. Whether it was done.
+    /// Runs the attack if the two have met and the victim is reachable. Returns whether it ran.
     ///
     /// # Panics
     /// If the victim falls for it.
@@ -146,7 +146,7 @@ fn foreign(world: &World, node: NodeId, not_with: NodeId) -> Vec<Grant> {
     both.into_iter().flatten().filter(|grant| grant.relationship != relationship).collect()
 }
 
-/// Under which grants of its victim's an answer brings something.
+/// The victim's grants of which an answer carries data.
 fn handed_over(world: &World, peer: &Evil, met: &Met) -> Vec<GrantId> {
     let Met::Answer(answer) = met else { return Vec::new() };
     let carrying = answer.entries.iter().filter(|entry| !entry.payload.is_empty());
@@ -194,7 +194,7 @@ fn fork(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     world.nodes[peer.node.0].disk = before;
     let heard = peer.tells(world, &other, None);
     let same_run = world.runs(peer.victim) && world.nodes[peer.victim.0].boot == boot;
-    // Whoever heard both says so; whoever was down for one of them did not hear both.
+    // A victim that received both histories freezes. One that was down for either did not receive both.
     if same_run && arrived.0 > peer.written(world) && heard != Met::Unknown {
         let frozen = world.known(peer.victim, peer.node).is_none_or(|known| known.state != PeerState::Paired);
         assert!(frozen, "{} took in two histories of {}", world.name(peer.victim), world.name(peer.node));

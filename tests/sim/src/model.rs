@@ -1,7 +1,8 @@
-//! What should hold: a small model of who wrote what, who lent it to whom, and who took it back.
+//! The reference model of who wrote what, who lent it to whom, and who revoked it.
 //!
-//! The model is told by those who act, and looks at the actor's own home where an answer did not come: what was acknowledged must stand
-//! there, what was not may. Times are the world's, which no node knows: a span from when a command was given to when its answer came.
+//! Actions report to the model. If a command got no answer, the model looks at the node's home, since only acknowledged
+//! commands must have taken effect. Times are the world's, which no node knows. A span runs from a command to its
+//! answer.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -28,7 +29,7 @@ use crate::{
     world::World,
 };
 
-/// How long it takes at most until both sides have heard that something ended, where all is calm.
+/// The longest time until both sides know of an end, without faults.
 const TOLD_WITHIN: Duration = Duration::from_secs(20);
 
 /// From when something was begun to when it was known to be done.
@@ -38,11 +39,11 @@ pub struct Span {
     pub done_us: u64,
 }
 
-/// Whether a command was answered, so that what it did must stand.
+/// Whether a command was answered, so that its effect must be durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Acknowledged {
     Yes,
-    /// The node stopped in the middle: either may be.
+    /// The node stopped meanwhile, so the command may or may not have taken effect.
     Perhaps,
 }
 
@@ -53,7 +54,7 @@ pub struct Version {
     pub text: String,
     pub begun_us: u64,
     pub done_us: u64,
-    /// What the owner's clock said before.
+    /// The owner's wall clock before the write.
     pub wall: Timestamp,
     /// When it was known to be removed.
     pub removed_us: Option<u64>,
@@ -64,7 +65,7 @@ pub struct Version {
 struct Field {
     versions: Vec<Version>,
     removed: bool,
-    /// Versions that its owner lost with a home: others may have got them, and their numbers are given again.
+    /// Versions that its owner lost in a restore. Peers may hold them, and their numbers are reused.
     lost: Vec<Version>,
 }
 
@@ -74,7 +75,7 @@ pub struct GrantFacts {
     pub id: GrantId,
     pub owner: NodeId,
     pub peer: NodeId,
-    /// Of the relationship in which it was given.
+    /// The tag of the relationship in which it was given.
     pub tag: Hash,
     pub selectors: Vec<Selector>,
     pub mode: Mode,
@@ -82,7 +83,7 @@ pub struct GrantFacts {
     pub lease_us: Option<u64>,
     pub given: Span,
     pub taken: Vec<Option<Span>>,
-    /// Its owner lost it with a home.
+    /// Its owner lost it in a restore.
     pub lost: bool,
 }
 
@@ -103,12 +104,13 @@ pub struct Model {
     /// Records by the pseudonym under which a peer sees them.
     pub pseudonyms: BTreeMap<(NodeId, String), RecordPath>,
     tampered: BTreeSet<NodeId>,
-    /// When a node was last put back from a backup.
+    /// When a node was last restored from a backup.
     pub restored_us: BTreeMap<NodeId, u64>,
-    /// Selectors whose end a peer had confirmed when their owner was put back to a time before: no restore brings them back.
+    /// Selectors whose end a peer had confirmed before their owner was restored to an earlier time. No restore revives
+    /// them.
     pub gone_for_good: BTreeSet<(GrantId, u16)>,
     clock_set: BTreeSet<NodeId>,
-    /// How many values a node was handed under a grant, by the name that its answers give to that.
+    /// How many values a node has read under a grant, by the grant's id as its answers show it.
     handed: BTreeMap<(NodeId, String), u64>,
     /// Whom the records of companies are about.
     pub abouts: Abouts,
@@ -121,7 +123,7 @@ pub struct Model {
 }
 
 impl Model {
-    /// This node's home was put back to an earlier state: nothing is expected of it any more.
+    /// Marks a node whose home was rolled back, of which nothing is expected any more.
     pub fn tampered(&mut self, node: NodeId) {
         self.tampered.insert(node);
         self.heights.forget(node);
@@ -144,7 +146,7 @@ impl Model {
         !self.clock_set.contains(&node)
     }
 
-    /// A node answered its own side: values of others are used by that.
+    /// Counts the lent values in a command's answer as uses.
     pub fn answered(&mut self, node: NodeId, fields: &[FieldView]) {
         for grant in fields.iter().filter_map(|field| field.grant.clone()) {
             *self.handed.entry((node, grant)).or_default() += 1;
@@ -181,7 +183,7 @@ impl Model {
         }
     }
 
-    /// A node was put back from a backup: what it wrote, lent and took back since is lost to it.
+    /// Records a restore, in which a node loses what it wrote, lent and revoked since the backup.
     pub fn restored(&mut self, world: &World, node: NodeId, backup: &Backup) {
         self.heights.forget(node);
         if self.is_tampered(node) {
@@ -218,7 +220,7 @@ impl Model {
         }
     }
 
-    /// Whether nothing may come from a node to a peer, because its person has not said since a restore that it goes on.
+    /// Whether a grant must deliver nothing, because its owner has not resumed it since a restore.
     #[must_use]
     pub fn is_suspended(&self, world: &World, facts: &GrantFacts, at_us: u64) -> bool {
         let since = self.restored_us.get(&facts.owner).filter(|since| facts.given.done_us <= **since);
@@ -227,7 +229,7 @@ impl Model {
         known.is_some_and(|known| known.state == PeerState::Restored) && *since > 0
     }
 
-    /// Every text that a field ever had.
+    /// Whether a field ever had this text.
     #[must_use]
     pub fn ever_had(&self, owner: NodeId, path: &FieldPath, text: &str) -> bool {
         if path.field.is_id() {
@@ -237,7 +239,7 @@ impl Model {
         field.is_some_and(|field| field.versions.iter().chain(&field.lost).any(|version| version.text == text))
     }
 
-    /// What was lost of a field with a home.
+    /// The versions of a field that were lost in restores.
     #[must_use]
     pub fn lost(&self, owner: NodeId, path: &FieldPath) -> &[Version] {
         self.fields.get(&(owner, path.clone())).map(|field| field.lost.as_slice()).unwrap_or_default()
@@ -318,7 +320,7 @@ impl Model {
         }
     }
 
-    /// Takes in what a node has given and taken back since.
+    /// Updates the model with the grants and revocations in a node's home.
     pub fn look_at_grants(&mut self, world: &World, owner: NodeId, span: Span) {
         let peers: BTreeMap<_, _> = world.inspect(owner, |tx| {
             let all = Relationship::all(tx).unwrap_or_default();

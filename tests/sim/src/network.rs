@@ -1,7 +1,8 @@
-//! The simulated network: who is linked to whom, which requests wait for an answer, and how the lines behave.
+//! The simulated network, with its links, pending requests, delays and losses.
 //!
-//! It promises what the daemon's network driver promises, and no more: one link for each pair of running processes; to each request exactly
-//! one answer or failure; a link that is gone is reported to both ends, sooner or later. Messages overtake each other.
+//! It guarantees only what the daemon's network driver does. Each pair of running processes has one link. Each request
+//! gets exactly one answer or failure. A lost link is eventually reported to both ends. Messages can overtake each
+//! other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +24,7 @@ pub struct Process {
 /// How lines behave. Chances are out of a million.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lines {
-    /// The shortest way of a message, in microseconds.
+    /// The shortest delay of a message, in microseconds.
     pub least_us: u64,
     /// The longest.
     pub most_us: u64,
@@ -33,7 +34,7 @@ pub struct Lines {
     pub doubled: u32,
     /// Messages after which the link breaks.
     pub broken: u32,
-    /// Crashes of which the peers hear nothing: they find out by themselves, up to two probes later.
+    /// Crashes that peers are not told of, and notice up to two probes later.
     pub silent: u32,
 }
 
@@ -50,7 +51,7 @@ impl Lines {
     }
 }
 
-/// A connection between two processes. It is there as long as it is up.
+/// A live connection between two processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Connection {
     pub ends: [Process; 2],
@@ -76,7 +77,7 @@ pub struct OpenRequest {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waiting {
     pub link: Link,
-    /// The place in the world's queue of the moment when it is given up.
+    /// The position of its timeout in the world's queue.
     pub given_up: (u64, u64),
 }
 
@@ -137,7 +138,7 @@ impl Network {
         self.cut.insert((one.min(other), one.max(other)));
     }
 
-    /// All lines are whole again.
+    /// Ends all partitions.
     pub fn heal(&mut self) {
         self.cut.clear();
     }
@@ -148,7 +149,7 @@ impl Network {
         self.cut.contains(&(one.min(other), one.max(other)))
     }
 
-    /// Whether any line is cut.
+    /// Whether no line is cut.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.cut.is_empty()

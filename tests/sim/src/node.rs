@@ -1,4 +1,4 @@
-//! One node of a world: what the daemon's process and its machine are, without an operating system.
+//! A simulated node, which stands in for the daemon's process and its machine.
 
 use std::{cell::RefCell, collections::VecDeque};
 
@@ -23,7 +23,7 @@ pub const BEGINNING_MS: u64 = 1_795_507_200_000;
 pub enum Reach {
     /// At an address of its own.
     Anyone,
-    /// Nowhere: it dials others.
+    /// It cannot be dialled, and only dials others.
     Nobody,
 }
 
@@ -54,11 +54,11 @@ pub struct SimNode {
     pub crashes_after: Option<u64>,
     /// How many boundaries it passed.
     pub boundaries: u64,
-    /// Ticks since time last went on: an engine that never sleeps is a fault.
+    /// Ticks since time last advanced. An engine that never sleeps is a fault.
     pub restless: u32,
     /// How often it was woken in a row and found nothing to do.
     pub woken_idly: u32,
-    /// The vault file that was opened last to look into this home, and what is in it: opening it takes longer than most looks.
+    /// The last vault file that was inspected, and its content. It is cached because opening it is slow.
     opened: RefCell<Option<(Vec<u8>, Vault)>>,
 }
 
@@ -94,7 +94,7 @@ impl SimNode {
         }
     }
 
-    /// The same node with no process: what its machine keeps.
+    /// A copy of the node without its process.
     #[must_use]
     pub fn stopped_copy(&self) -> Self {
         Self {
@@ -119,7 +119,7 @@ impl SimNode {
         Process { node: self.id, boot: self.boot }
     }
 
-    /// What the daemon would be told to be.
+    /// The settings that the daemon would get.
     #[must_use]
     pub fn settings(&self) -> Settings {
         Settings { name: self.name.clone(), kind: self.kind, carrier: self.reach == Reach::Anyone }

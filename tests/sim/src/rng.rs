@@ -1,19 +1,20 @@
-//! A random source that one seed fixes: block `n` of a stream is SHA-256(seed ‖ stream ‖ n).
+//! A seeded random source, made of SHA-256 in counter mode over the seed and a stream's name.
 //!
-//! Each part of a world draws from a stream of its own, so that one more message on the network does not change which keys a node draws.
+//! Each part of a world draws from a stream of its own, so that one more message on the network does not change which
+//! keys a node draws.
 
 use std::convert::Infallible;
 
 use allod_crypto::sha256;
 use rand_core::{TryCryptoRng, TryRng, utils};
 
-/// One stream of chance.
+/// One random stream.
 #[derive(Clone)]
 pub struct TestRng {
     key: [u8; 32],
     block: u64,
     left: Vec<u8>,
-    /// What was drawn in one piece, if somebody keeps it.
+    /// Each draw, if draws are being recorded.
     kept: Option<Vec<Vec<u8>>>,
 }
 
@@ -36,7 +37,7 @@ impl TestRng {
         least + self.below(most - least + 1)
     }
 
-    /// Whether something happens that happens so often in a million.
+    /// Returns true with this chance out of a million.
     pub fn happens(&mut self, in_a_million: u32) -> bool {
         in_a_million > 0 && self.below(1_000_000) < u64::from(in_a_million)
     }
@@ -47,7 +48,7 @@ impl TestRng {
         among.get(usize::try_from(self.below(count)).ok()?)
     }
 
-    /// From here on, keeps what it gives: for whoever is to know every secret that a node ever drew.
+    /// Starts recording draws, for an attacker who is to know every secret that a node drew.
     pub fn keep_draws(&mut self) {
         self.kept.get_or_insert_with(Vec::new);
     }

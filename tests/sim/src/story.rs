@@ -1,7 +1,7 @@
-//! What people do in a world, in whole sentences.
+//! Methods of [`World`] for writing scenarios: pair, set, grant, read, revoke and so on.
 //!
-//! Each sentence waits for its answer and fails the test with plain words if it is not the one that was to be expected; the `_refused` ones
-//! return why something was not done.
+//! Each waits for its answer, and panics with a plain message if the answer is unexpected. [`World::outcome`] and
+//! [`World::refused`] return refusals instead.
 
 use std::time::Duration;
 
@@ -28,7 +28,7 @@ use crate::{
     world::{Came, World},
 };
 
-/// How something is lent, where a test cares.
+/// The mode, duration and lease of a grant.
 #[derive(Clone, Debug)]
 pub struct Terms {
     pub mode: Mode,
@@ -144,13 +144,13 @@ impl World {
         self.done(node, command::Forget { peer });
     }
 
-    /// Says after a restore that what is lent to a peer goes on. Returns the grants.
+    /// Resumes the grants to a peer after a restore, and returns them.
     pub fn resume(&mut self, node: NodeId, other: NodeId) -> Vec<GrantView> {
         let peer = self.name(other).to_owned();
         self.done(node, command::Resume { peer })
     }
 
-    /// Stops a node, and starts it as the backup has it.
+    /// Stops a node, and restores it from a backup.
     pub fn put_back(&mut self, node: NodeId, backup: SimDisk) {
         self.stop(node);
         self.restore(node, backup);
@@ -171,7 +171,7 @@ impl World {
         self.done(node, command::Set { items, about });
     }
 
-    /// Types a peer's present name, so that records can be about that name.
+    /// Confirms a peer's current name as typed, so that records can be about that name.
     pub fn confirm_name(&mut self, node: NodeId, name: &str) {
         self.done(node, command::Rename { old: name.to_owned(), new: name.to_owned() });
     }
@@ -196,7 +196,7 @@ impl World {
 
     // Lending.
 
-    /// Lends for good, and returns the grant's id.
+    /// Lends without an end, and returns the grant's id.
     pub fn grant<const N: usize>(&mut self, owner: NodeId, vendor: NodeId, selectors: [&str; N]) -> String {
         self.grant_on(owner, vendor, selectors, Terms::default())
     }
@@ -364,10 +364,10 @@ impl World {
         self.done(node, command::Asks { direction: None, page: all() }).items
     }
 
-    /// Checks that the logs of a node hold together.
+    /// Verifies the logs of a node.
     ///
     /// # Panics
-    /// If they do not.
+    /// If they do not verify.
     pub fn verify(&mut self, node: NodeId) {
         let view = self.done(node, command::Verify { peer: None });
         assert!(view.ok, "{}: {:?}", self.name(node), view.gaps);
@@ -396,7 +396,7 @@ fn parsed(path: &str) -> Path {
     path.parse().expect("a path")
 }
 
-/// A value as people write it; bytes, which nobody writes, in hexadecimal.
+/// A value's written form, with bytes in hexadecimal.
 #[must_use]
 pub fn text_of(value: &Value) -> String {
     match value {

@@ -1,4 +1,4 @@
-//! What a run leaves to be compared and read: a digest over all that happened, and, if wanted, lines in words.
+//! The trace of a run: a digest of all events, and optionally a readable log.
 
 use allod_crypto::sha256;
 
@@ -6,7 +6,7 @@ use allod_crypto::sha256;
 #[derive(Default)]
 pub struct Trace {
     digest: [u8; 32],
-    /// Nobody asks for the digest.
+    /// The digest is switched off.
     is_unasked: bool,
     lines: Option<Vec<String>>,
     shown: bool,
@@ -24,24 +24,24 @@ impl Trace {
         self.keep_lines();
     }
 
-    /// From here on, hashes nothing: of many runs nobody reads a digest.
+    /// Stops hashing, for runs whose digest nobody reads.
     pub fn drop_digest(&mut self) {
         self.is_unasked = true;
     }
 
-    /// Whether anybody asks for the digest: whoever makes its parts at some cost asks first.
+    /// Whether the digest is on. Callers check this before building costly input.
     #[must_use]
     pub fn is_hashed(&self) -> bool {
         !self.is_unasked
     }
 
-    /// Whether anybody reads lines: whoever makes them at some cost asks first.
+    /// Whether lines are kept. Callers check this before building costly text.
     #[must_use]
     pub fn is_read(&self) -> bool {
         self.lines.is_some()
     }
 
-    /// Something happened: `parts` are all its bytes.
+    /// Adds an event's bytes to the digest.
     pub fn note(&mut self, at_us: u64, parts: &[&[u8]]) {
         if self.is_unasked {
             return;
@@ -52,7 +52,7 @@ impl Trace {
         self.digest = sha256(&all);
     }
 
-    /// The same in words.
+    /// Adds a line to the readable log.
     pub fn say(&mut self, at_us: u64, words: impl FnOnce() -> String) {
         if let Some(lines) = &mut self.lines {
             let line = format!("{} {}", clock(at_us), words());

@@ -1,4 +1,4 @@
-//! Whom the records of companies are about, and since when: what a `*` lends to a customer is about that customer, or about everybody.
+//! A model of whom each company record is about over time, to check that no customer gets another's.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use crate::{
     world::World,
 };
 
-/// Whom a record is about; a peer by the pairing that both sides know.
+/// Whom a record is about. A peer is identified by the pairing's hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whom {
     Nobody,
@@ -43,12 +43,12 @@ struct Spell {
     until_us: u64,
 }
 
-/// All of it, by company and record. A record that is not here was never about anybody.
+/// The history of each record, by company. A record that is missing was never about anybody.
 #[derive(Default)]
 pub struct Abouts(BTreeMap<(NodeId, RecordPath), Vec<Spell>>);
 
 impl Abouts {
-    /// Takes in whom a record is about now, after something was done that may have changed it.
+    /// Records whom a record is about now, after an action that may have changed it.
     pub fn look(&mut self, world: &World, node: NodeId, record: &RecordPath, span: Span) {
         let whom = world.whom(node, record);
         let first = Spell { whom: Whom::Nobody, from_us: 0, until_us: u64::MAX };
@@ -60,7 +60,7 @@ impl Abouts {
         }
     }
 
-    /// A company was put back from a backup: its records are about whom they were about then.
+    /// Updates a company's records after it was restored from a backup.
     pub fn restored(&mut self, world: &World, node: NodeId) {
         let now = Span { begun_us: world.now_us, done_us: world.now_us };
         let records: Vec<RecordPath> =
@@ -70,7 +70,7 @@ impl Abouts {
         }
     }
 
-    /// Checks that a field may be where it came to.
+    /// Checks that a field was allowed to reach this holder.
     ///
     /// # Panics
     /// If it is another customer's (I3).

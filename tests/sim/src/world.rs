@@ -1,8 +1,8 @@
-//! A world: nodes, a network and time, all from one seed.
+//! A simulated world of nodes, network and time, all fixed by one seed.
 //!
-//! One queue holds everything that is to come, in order of (time, sequence). A node that has something in its inbox runs soon after: it
-//! takes what is there as one batch, commits once, and only then performs the effects, exactly as the daemon's driver does. Between any two
-//! of these it can crash ([`World::crash_after`]); what was not durable is gone then, and what was not performed never happens.
+//! One queue holds all future events, ordered by (time, sequence). A node with events in its inbox runs soon after.
+//! Like the daemon's driver, it handles them as one batch, commits once, and only then performs the effects. It can
+//! crash between any two of these ([`World::crash_after`]), which loses uncommitted writes and remaining effects.
 
 mod lines;
 mod turn;
@@ -35,10 +35,10 @@ use crate::{
     trace::Trace,
 };
 
-/// The world is quiet when nothing happens for this long: longer than counted uses wait for their report.
+/// The world is quiet when nothing happens for this long. It exceeds the delay of a use report.
 const QUIET_US: u64 = 6_000_000;
 
-/// What is to come.
+/// A scheduled event.
 enum Coming {
     Run(NodeId),
     Tick(NodeId),
@@ -55,7 +55,7 @@ enum Coming {
         channel: Channel,
         bytes: Vec<u8>,
     },
-    /// None: refused.
+    /// An answer, or `None` for a refusal.
     Answer {
         to: Process,
         outbound_id: OutboundId,
@@ -74,7 +74,7 @@ enum Coming {
         link: Link,
     },
     Start(NodeId),
-    /// As the daemon does every thirty seconds at least, a process looks at its clocks, and ticks only if it would not sleep.
+    /// A process checks its clocks, as the daemon does at least every thirty seconds, and ticks if something is due.
     Look(Process),
 }
 
@@ -89,7 +89,7 @@ pub struct Frame {
     pub bytes: Vec<u8>,
 }
 
-/// How a node stopped that was not told to.
+/// Why a node stopped unexpectedly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stopped {
     Crashed,
@@ -115,7 +115,7 @@ pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Answer<T> {
     downcast(answer).expect("a command is answered with its own type")
 }
 
-/// What came of a command.
+/// The result of a command.
 #[derive(Debug)]
 pub enum Came<T> {
     Answer(Outcome<T>),
@@ -125,7 +125,7 @@ pub enum Came<T> {
     Nothing,
 }
 
-/// Everything.
+/// All nodes, their network and the simulated time.
 pub struct World {
     pub seed: u64,
     pub now_us: u64,
@@ -188,8 +188,7 @@ impl World {
         }
     }
 
-    /// The same world a second time, at the same moment, with a calm network and all nodes stopped: what a world that was costly to get to is
-    /// kept as.
+    /// A copy of this world with a calm network and all nodes stopped, for reusing a costly setup.
     #[must_use]
     pub fn stopped_copy(&self) -> Self {
         let mut copy = Self::seeded(self.seed);
@@ -266,7 +265,7 @@ impl World {
         if self.finish(id, batch).is_err() {
             return;
         }
-        // As at the start of the daemon: the network has told nothing yet.
+        // As at the daemon's start, the network has reported no address yet.
         let mut batch = Together::default();
         let told = self.handle(id, Event::Listening { addresses: Vec::new() }, &mut batch);
         if told.is_err() || self.finish(id, batch).is_err() {
@@ -298,10 +297,11 @@ impl World {
         self.short_of_room.contains(&id)
     }
 
-    /// Puts a stopped node back from a backup, as the program does: what it held later is lost, and it begins anew with everyone.
+    /// Restores a stopped node from a backup, as the program does. Later data is lost, and each relationship starts a
+    /// new log.
     ///
     /// # Panics
-    /// If the backup does not hold together.
+    /// If the backup is inconsistent.
     pub fn restore(&mut self, id: NodeId, backup: SimDisk) {
         assert!(!self.runs(id), "a home in use is not put back");
         self.note_fault("restore");
@@ -347,7 +347,7 @@ impl World {
         }
     }
 
-    /// Takes away a node's power.
+    /// Simulates a power loss.
     pub fn crash(&mut self, id: NodeId) {
         if !self.runs(id) {
             return;
@@ -369,12 +369,13 @@ impl World {
         }
     }
 
-    /// The node crashes when it has passed this many more boundaries: before a commit, and before and after each effect.
+    /// The node crashes when it has passed this many more boundaries: before a commit, and before and after each
+    /// effect.
     pub fn crash_after(&mut self, id: NodeId, boundaries: u64) {
         self.nodes[id.0].crashes_after = Some(boundaries);
     }
 
-    /// Starts a node again if it crashed, and takes back a crash that was planned and did not come. Whether it had crashed.
+    /// Restarts a node if it crashed, and cancels a planned crash. Returns whether it had crashed.
     pub fn recover(&mut self, id: NodeId) -> bool {
         let crashed = !self.runs(id);
         self.nodes[id.0].crashes_after = None;
@@ -424,7 +425,7 @@ impl World {
 
     // Time.
 
-    /// Takes the next thing that is to come; `false` if there is nothing.
+    /// Handles the next scheduled event. Returns `false` if there is none.
     pub fn step(&mut self) -> bool {
         let Some(((at, _), coming)) = self.queue.pop_first() else { return false };
         self.now_us = self.now_us.max(at);
@@ -448,7 +449,7 @@ impl World {
                 }
             }
             Coming::Answer { to, outbound_id, bytes } => self.answer_arrives(to, outbound_id, bytes),
-            Coming::GivenUp { to, outbound_id } => self.fail_errand(to, outbound_id),
+            Coming::GivenUp { to, outbound_id } => self.fail_outbound(to, outbound_id),
             Coming::Notice { to, event } => {
                 if self.is_there(to) {
                     self.receive(to.node, event);
@@ -526,7 +527,7 @@ impl World {
         Given { ticket, read: |answer| answer }
     }
 
-    /// What came of a command so far.
+    /// A command's result so far.
     pub fn came_of<T>(&mut self, Given { ticket, read }: Given<T>) -> Came<T> {
         if let Some(outcome) = self.answers.remove(&ticket.0) {
             self.asked.remove(&ticket.0);
@@ -568,7 +569,7 @@ impl World {
     }
 }
 
-/// A span in the world's unit, rounded up: nobody is woken too early.
+/// A duration in microseconds, rounded up so that no node is woken too early.
 #[must_use]
 pub fn micros(span: Duration) -> u64 {
     u64::try_from(span.as_nanos().div_ceil(1_000)).unwrap_or(u64::MAX).min(u64::MAX / 4)

@@ -1,4 +1,4 @@
-//! Whole stories, in whole sentences, against whole nodes.
+//! Scenarios that run against whole nodes in the simulator.
 
 mod scenarios {
     mod accepting;

@@ -1,9 +1,10 @@
-//! Old bytes: what a store's files still hold of rows that were overwritten or removed.
+//! Carves overwritten and deleted rows out of a store's files.
 //!
-//! Stores keep keys and values apart and shorten both, so that an old row can't simply be read. But each sealed thing begins with a version,
-//! a suite, a nonce and a commitment, and the commitment tells for any key and place whether it fits, before anything is decrypted. So the
-//! attacker looks for such beginnings in all bytes of all files, and tries each key that it has for each place that it can name: rows that
-//! are there, rows of records and grants whose names it knows, payloads whose length a header tells, cells that an entry tells of.
+//! Stores keep keys and values apart and compress both, so an old row can't simply be read. But each ciphertext begins
+//! with a version, a suite, a nonce and a commitment, and the commitment shows whether a key and AAD fit before
+//! anything is decrypted. So the attacker looks for such headers in all files, and tries each key with each AAD that it
+//! can construct: live rows, rows of records and grants whose names it knows, and the payloads and cells that entries
+//! mention.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,7 +34,7 @@ const GUESSES: u16 = 24;
 pub struct Carved {
     /// Beginnings of sealed things, each counted once.
     pub sealed_things: usize,
-    /// Those that are rows which no key opens any more, or nothing that the attacker can name.
+    /// Those that no key opens, or whose AAD the attacker cannot construct.
     pub closed: usize,
     /// Rows that are not in the live store and opened.
     pub old_rows: usize,
@@ -61,7 +62,7 @@ impl Found<'_> {
         okm[32..] == *self.commitment
     }
 
-    /// The sealed bytes, cut where they end: only the right length opens.
+    /// The ciphertext cut to its length, which is found by trying each one.
     fn cut(&self, key: &SecretKey, domain: Domain, aad: &[u8], padding: Padding) -> Option<(Vec<u8>, Vec<u8>)> {
         (HEADER_BYTES + TAG_BYTES..=self.bytes.len()).find_map(|length| {
             let sealed = &self.bytes[..length];
@@ -84,8 +85,8 @@ fn find(file: &[u8]) -> impl Iterator<Item = Found<'_>> {
     })
 }
 
-/// Looks through all bytes of all files, and plunders what the loot and they hold together. `names` are paths of fields that the attacker
-/// guesses.
+/// Looks through all bytes of all files, and plunders what the loot and they hold together. `names` are paths of fields
+/// that the attacker guesses.
 #[must_use]
 pub fn carve(loot: &mut Loot, files: &[Vec<u8>], names: &[String]) -> (Carved, Spoils) {
     let mut carved = Carved::default();
@@ -162,7 +163,7 @@ fn payload_headers(loot: &Loot) -> Vec<(Vec<u8>, Header)> {
     headers.filter_map(payload).collect()
 }
 
-/// The rows that there are, and those that there may have been.
+/// The keys of the live rows, and of rows that may have existed.
 fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
     let mut keys: BTreeSet<Vec<u8>> = loot.rows.iter().map(|(key, _)| key.clone()).collect();
     let open = open_rows(loot);

@@ -1,4 +1,4 @@
-//! Entries: whose keys follow from a chain value that the attacker found, forwards and never backwards.
+//! Opens log entries with the keys that follow from a stolen chain value, which reaches only later entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 

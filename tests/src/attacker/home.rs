@@ -1,4 +1,4 @@
-//! A home directory as loot: each file's bytes, the vault opened, the store read by the engine's own library from a copy.
+//! Loads a home directory as loot: all file bytes, the unlocked vault, and the rows of a copy of the store.
 
 use std::{
     fs, io,

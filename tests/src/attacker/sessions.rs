@@ -1,7 +1,8 @@
-//! Recorded sessions, opened by whoever knows each number that one of the two sides drew.
+//! Decrypts recorded sessions, given every random number that one side drew.
 //!
-//! A session's keys come from both statics, the psk and two ephemeral keys. The first three stand in the relationship's rows, and a node's
-//! ephemeral key follows from what it drew: the attacker draws it again and plays that side's part of the handshake a second time.
+//! A session's keys come from both static keys, the psk and two ephemeral keys. The first three are in the
+//! relationship's rows, and a node's ephemeral key follows from its draws. So the attacker can replay that side of the
+//! handshake.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

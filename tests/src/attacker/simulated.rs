@@ -1,4 +1,4 @@
-//! A node of a simulated world as loot.
+//! Loads a simulated node's disk, keys and traffic as loot.
 
 use allod_crypto::Vault;
 use allod_protocol::{
@@ -14,10 +14,11 @@ use super::Loot;
 
 /// What an attacker can take from the nodes of a simulated world.
 pub trait Exposed {
-    /// From here on, everything that this node writes, draws, sends and receives can be had later.
+    /// Starts recording everything that this node writes, draws, sends and receives.
     fn expose(&mut self, node: NodeId);
 
-    /// Everything that a node had since it was exposed, and all that was on any line. `older` are vaults that it had before.
+    /// Everything that a node had since it was exposed, and all that was on any line. `older` are vaults that it had
+    /// before.
     #[must_use]
     fn loot(&self, node: NodeId, older: Vec<Vault>) -> Loot;
 

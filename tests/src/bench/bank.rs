@@ -1,4 +1,5 @@
-//! BANK: `allod import` of a statement with 100,000 rows into a real daemon, and the most memory that the daemon had meanwhile.
+//! BANK: `allod import` of a statement with 100,000 rows into a real daemon, and the most memory that the daemon had
+//! meanwhile.
 //!
 //! The floor is SQLite writing the same cells in clear to a file, each under its path, in one durable transaction.
 

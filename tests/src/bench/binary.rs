@@ -1,4 +1,4 @@
-//! W10: the binary, stripped: of the one profile, which lies beside this program, and as it is shipped.
+//! W10: the size of the stripped binary, in the profiles `release` and `dist`.
 
 use std::{
     path::{Path, PathBuf},

@@ -1,7 +1,8 @@
 //! W9: bytes on the wire for one changed field, and bytes on the disk for each field.
 //!
-//! On the wire: all that both nodes hand to the transport for one change of a 20-byte field, both ways, with the acknowledgement; TCP, IP
-//! and libp2p's encryption come on top. On the disk: the store's directory after an import of 10,000 records of ten fields of 100 bytes.
+//! On the wire: all that both nodes hand to the transport for one change of a 20-byte field, both ways, with the
+//! acknowledgement; TCP, IP and libp2p's encryption come on top. On the disk: the store's directory after an import of
+//! 10,000 records of ten fields of 100 bytes.
 
 use allod_protocol::step::command::{self};
 

@@ -1,7 +1,8 @@
-//! W2: a changed field, from the person's command until the vendor's node has it durably.
+//! W2: the time from a person's change of a field until the vendor's node has it durably.
 //!
-//! Floor: commit one row, send it over the same connection, commit it on the other side. Figure: `set` as an event, until the vendor's
-//! commit that holds the cell has returned. Two nodes, two threads, two stores on one disk, a loopback TCP connection.
+//! Floor: commit one row, send it over the same connection, commit it on the other side. Figure: `set` as an event,
+//! until the vendor's commit that holds the cell has returned. Each node has its own thread and store, on one disk and
+//! with a loopback TCP connection.
 
 use std::time::Instant;
 

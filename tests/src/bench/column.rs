@@ -1,7 +1,8 @@
 //! W8: lending a column of 10,000 rows, until the vendor holds all of it durably.
 //!
-//! Floor: 10,000 seals and 10,000 opens on one core, and as many rows of a cell's size put into both stores in as many commits as the
-//! figure takes, one after the other. Figure: `grant` as an event, until the vendor's commit with the last cells has returned.
+//! Floor: 10,000 seals and 10,000 opens on one core, and as many rows of a cell's size put into both stores in as many
+//! commits as the figure takes, one after the other. Figure: `grant` as an event, until the vendor's commit with the
+//! last cells has returned.
 
 use std::time::{Duration, Instant};
 
@@ -54,7 +55,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
         far.forget();
         let start = Instant::now();
         near.command(grant(&petname(0), vec![column(prepared::COLUMN)], Mode::Follow)).expect("it is lent");
-        // The answer comes with the last entry's arrival or earlier: the vendor's commits tell.
+        // The answer may come before the last entry arrives, so the vendor's commits decide.
         let mut held = 0;
         let mut figure = Duration::ZERO;
         while held < ROWS {

@@ -1,8 +1,8 @@
-//! The same through the doors that people use: two real daemons, their control sockets, libp2p between them.
+//! End-to-end workloads with two real daemons, their control sockets, and libp2p between them.
 //!
-//! Needs the daemon's binary beside this one; without it this says so and measures nothing. Each figure is the time of one request over a
-//! control socket. W1 keeps its connection open, and its floor is a ping-pong over a Unix socket with messages of the same sizes between
-//! two threads of this process.
+//! They need the daemon's binary beside this one, and are skipped with a message otherwise. Each figure is the time of
+//! one request over a control socket. W1 keeps its connection open, and its floor is a ping-pong of the same sizes over
+//! a Unix socket between two threads.
 
 use std::{
     io::{BufRead, BufReader, Read, Write},

@@ -1,7 +1,8 @@
 //! W5: importing 100,000 fields of 100 bytes, ten to a record.
 //!
-//! Figure: the import's commands, one page after the other as the API sends them, each durable before the next. Floor: the very rows that
-//! the page wrote, put raw into a second store of the same engine, in the same batch. In turn, page by page.
+//! Figure: the import's commands, one page after the other as the API sends them, each durable before the next. Floor:
+//! the very rows that the page wrote, put raw into a second store of the same engine, in the same batch. In turn, page
+//! by page.
 
 use std::time::{Duration, Instant};
 

@@ -1,4 +1,4 @@
-//! The machine that figures come from, in one line, and the costs of parts that explain them.
+//! Describes the benchmark's machine, and measures the primitives that explain its figures.
 
 use std::{fs, hint::black_box, time::Instant};
 

@@ -1,12 +1,12 @@
-//! Floor and figure: taken in turn, divided iteration by iteration.
+//! Statistics that compare a measured time, the figure, with its baseline, the floor.
 //!
-//! The disk has two speeds and the machine other users, so that times of two moments do not compare. A floor is what the parts alone
-//! cost (a commit, a get and an open); it is measured right before or after the figure, in the same loop. What is printed is the median
-//! of each, the median of their ratios, and in brackets the tenth and the ninetieth percentile.
+//! Times from different moments do not compare, since the disk's speed and the machine's load vary. A floor is what the
+//! primitives alone cost (a commit, a get and an open), measured right before or after the figure in the same loop. The
+//! output has the median of each, the median of their ratios, and in brackets the 10th and 90th percentiles.
 
 use std::{fmt, time::Duration};
 
-/// The median, and what lies around it.
+/// The median with the 10th and 90th percentiles.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spread {
     pub low: f64,
@@ -50,7 +50,7 @@ impl Series {
         Spread::of(self.pairs.iter().map(|(_, figure)| *figure))
     }
 
-    /// The figure in floors.
+    /// The ratio of figure to floor.
     pub fn ratio(&self) -> Spread {
         Spread::of(self.pairs.iter().map(|(floor, figure)| figure / floor))
     }
@@ -81,7 +81,7 @@ impl fmt::Display for Seconds {
     }
 }
 
-/// Whether what was aimed at was reached.
+/// Whether all goals were met.
 pub fn verdict(goals: &[(f64, f64)]) -> &'static str {
     if goals.iter().all(|(measured, most)| measured <= most) { "met" } else { "missed" }
 }

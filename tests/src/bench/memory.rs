@@ -1,8 +1,8 @@
 //! W6: resident memory of a node at rest.
 //!
-//! A process of its own opens a store with 1,000 records and 10 relationships, does what is due until it would sleep, and reads its own
-//! resident size. Then the same with 100,000 more relationships that nobody is connected for, on a vendor's node. Network and control API
-//! are not in it.
+//! A process of its own opens a store with 1,000 records and 10 relationships, does what is due until it would sleep,
+//! and reads its own resident size. Then the same with 100,000 more relationships that nobody is connected for, on a
+//! vendor's node. Network and control API are not in it.
 
 use std::{path::Path, process::Command as Process, time::Duration};
 
@@ -72,10 +72,10 @@ pub fn measure(engine: EngineName, relationships: usize) -> f64 {
     said.trim().parse::<f64>().expect("the child says its size in KiB") / 1024.0
 }
 
-/// The process that rests.
+/// The entry point of the idle child process.
 ///
 /// # Errors
-/// Arguments that only the benchmark knows are wrong.
+/// If the benchmark passed wrong arguments.
 pub fn child(arguments: &[String]) -> Result<(), String> {
     let [engine, home, vault] = arguments else { return Err("three arguments".to_owned()) };
     let bytes = std::fs::read(vault).map_err(|error| error.to_string())?;

@@ -48,7 +48,7 @@ pub struct Node {
     /// How far both clocks are ahead, so that what is limited by time can be prepared without waiting.
     ahead: Duration,
     next_ticket: u64,
-    /// What commands came to, since it was last asked.
+    /// The outcomes of commands that were not taken yet.
     replies: Vec<(Ticket, Outcome)>,
     /// Keys and values of the last commit, in bytes.
     last_commit: Rows,
@@ -147,7 +147,7 @@ impl Node {
         self.ahead
     }
 
-    /// Both clocks go on at once.
+    /// Advances both clocks.
     pub fn let_pass(&mut self, span: Duration) {
         self.ahead += span;
     }
@@ -157,7 +157,7 @@ impl Node {
         now(self.started, self.ahead)
     }
 
-    /// One event: handled, committed. What it wants done is returned, and due now.
+    /// Handles and commits one event, and returns its effects.
     pub fn step(&mut self, event: Event) -> Vec<Effect> {
         let now = self.now();
         let pending = Batch::new();
@@ -198,12 +198,12 @@ impl Node {
         (ticket, Event::Command { ticket, command: command.erase() })
     }
 
-    /// Keeps what a command came to.
+    /// Stores a command's outcome.
     pub fn keep_reply(&mut self, ticket: Ticket, outcome: Outcome) {
         self.replies.push((ticket, outcome));
     }
 
-    /// What a command came to, once it is there.
+    /// Takes a command's outcome, if it has come.
     pub fn take_reply<C: Command>(&mut self, ticket: Ticket) -> Option<Outcome<C::Output>> {
         let place = self.replies.iter().position(|(of, _)| *of == ticket)?;
         Some(self.replies.swap_remove(place).1.map(allod_sim::world::typed))
@@ -266,7 +266,7 @@ fn now(started: Instant, ahead: Duration) -> Now {
     }
 }
 
-/// A directory that goes with its owner, on the disk whose speed is measured.
+/// A temporary directory on the disk whose speed is measured.
 pub struct Dir(tempfile::TempDir);
 
 impl Dir {

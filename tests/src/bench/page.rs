@@ -1,7 +1,9 @@
-//! PAGE: how long each screen takes with 1,000,000 fields and 1,000 companies, from a real daemon over one open connection.
+//! PAGE: how long each screen takes with 1,000,000 fields and 1,000 companies, from a real daemon over one open
+//! connection.
 //!
-//! The floor is the empty page that says that there is nothing at an address. Each company has four fields and one open ask, and none is
-//! online. The page caches what it knows of companies, so the first screen and a screen after a change have lines of their own.
+//! The floor is the empty page that says that there is nothing at an address. Each company has four fields and one open
+//! ask, and none is online. The page caches what it knows of companies, so the first screen and a screen after a change
+//! have lines of their own.
 
 use std::{
     path::Path,
@@ -25,7 +27,7 @@ const ROUNDS: usize = 15;
 const GOAL_SECONDS: f64 = 0.05;
 const GOAL_KB: f64 = 100.0;
 
-/// A name that is markup, as long as the protocol allows, or written from right to left; the first is a step between folders.
+/// A name that is markup, of the greatest length, or written from right to left. The first is `..`.
 fn hostile_name(number: usize) -> String {
     match number % 3 {
         _ if number == 0 => "..".to_owned(),

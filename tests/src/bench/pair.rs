@@ -1,7 +1,7 @@
-//! Two nodes and the network between them, in one thread and without a wire: what is prepared before anything is measured.
+//! Two nodes connected in memory on one thread, for preparing workloads.
 //!
-//! A person and a vendor pair as people do, through the same commands; the vendor listens, the person dials. [`Pair::settle`] carries
-//! messages until nobody has anything to say.
+//! A person and a vendor pair through the usual commands. The vendor listens, and the person dials. [`Pair::settle`]
+//! carries messages until both are idle.
 
 use std::{collections::VecDeque, time::Duration};
 
@@ -49,7 +49,7 @@ pub struct Pair {
     pub person: Node,
     pub vendor: Node,
     links: u64,
-    /// The exchanges that wait for an answer: who asked, the errand, the link.
+    /// The exchanges that wait for an answer, each with its sender and outbound id.
     exchanges: Vec<(Exchange, Who, OutboundId)>,
     next_exchange: u64,
     inbox: VecDeque<(Who, Event)>,
@@ -66,7 +66,7 @@ pub fn customer(n: usize) -> String {
     format!("alice-{n}")
 }
 
-/// A path that is known to be one.
+/// Parses a valid field path.
 pub fn path(text: &str) -> FieldPath {
     text.parse().expect("the benchmark writes paths that are ones")
 }
@@ -123,7 +123,7 @@ impl Pair {
         Pair::of(moved(&self.person, "person"), moved(&self.vendor, "vendor"))
     }
 
-    /// Pairs them once more: each time is a relationship of its own. The names that each gives the other.
+    /// Pairs them once more, which creates a new relationship with the n-th names.
     pub fn meet(&mut self, n: usize) {
         // First messages are rationed by the second.
         self.let_pass(Duration::from_millis(20));
@@ -205,7 +205,7 @@ impl Pair {
         }
     }
 
-    /// Both clocks of both go on at once.
+    /// Advances the clocks of both nodes.
     pub fn let_pass(&mut self, span: Duration) {
         self.person.let_pass(span);
         self.vendor.let_pass(span);
@@ -263,7 +263,7 @@ impl Pair {
     fn count(&mut self, channel: Channel, bytes: &[u8]) {
         if channel == Channel::Session {
             self.wire.messages += 1;
-            // Each message travels behind its length.
+            // Each message has a length prefix.
             self.wire.size_bytes += 4 + bytes.len();
         }
     }

@@ -1,4 +1,4 @@
-//! What workloads begin with: records, vendors, grants. Made in memory and in no time that counts.
+//! The records, vendors and grants that workloads start from, built in memory and not timed.
 
 use std::time::Duration;
 
@@ -97,7 +97,7 @@ pub fn owner() -> String {
     customer(0)
 }
 
-/// Relationships as pairing leaves them, each with keys of its own, without the handshakes: with peers that are nowhere.
+/// Rows of relationships with peers that do not exist, each with its own keys, made without handshakes.
 pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Batch {
     let (vault, mut rng) = (node.vault(), UnwrapErr(SysRng));
     let now = node.now();

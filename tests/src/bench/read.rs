@@ -1,8 +1,8 @@
 //! W1: a vendor reads one of 100,000 lent values of 200 bytes, uniformly at random.
 //!
-//! Floor: a plain get of the same store and one committing open, over as many rows of the same size, with the key at hand. Figure: the
-//! command `get --from` as an event to the engine, until its answer is among the effects: grant, time and lease are checked, the cell is
-//! read and opened, and the use is counted, each time.
+//! Floor: a plain get of the same store and one committing open, over as many rows of the same size, with the key in
+//! memory. Figure: the command `get --from` as an event to the engine, until its answer is among the effects. Each read
+//! checks grant, time and lease, opens the cell, and counts the use.
 
 use std::{
     hint::black_box,
@@ -71,7 +71,7 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
     let mut series = Series::default();
     for iteration in 0..ITERATIONS {
         let (first, second) = (picks.take(READS), picks.take(READS));
-        // Whoever goes second finds its code cold: they take turns in that too.
+        // The second to run finds its code cold, so the order alternates.
         let (floor_time, figure) = if iteration % 2 == 0 {
             let floor_time = floor.read(&mut vendor, &first);
             (floor_time, read(&mut vendor, paths, &second))
@@ -125,7 +125,7 @@ fn commit_one(vendor: &mut Node, number: u64) {
     vendor.commit(&batch);
 }
 
-/// As many sealed rows as there are cells, in the same store, under one key that is at hand.
+/// As many sealed rows as there are cells, in the same store, under one key that is in memory.
 struct Floor {
     key: SecretKey,
     aad: Vec<u8>,

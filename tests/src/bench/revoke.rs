@@ -1,8 +1,9 @@
-//! W3: taking back, from the command until it is durable, which is when it is acknowledged.
+//! W3: the time from a revoke command until it is durable and acknowledged.
 //!
-//! Floor: one durable commit of one row of 200 bytes in the same store. Figure: `revoke` of a grant as an event, until its commit has
-//! returned. The vendor is not there; with 10 and with 10,000 cells handed over, with 1, 100 and 1,000 vendors besides that each hold the
-//! same field under a grant of their own. Beside the time, what the commit wrote: rows, bytes, and bytes that belong to anyone else.
+//! Floor: one durable commit of one row of 200 bytes in the same store. Figure: `revoke` of a grant as an event, until
+//! its commit has returned. The vendor is offline. It holds 10 or 10,000 cells, and 1, 100 or 1,000 other vendors hold
+//! the same field under their own grants. The output also has the commit's rows and bytes, and the bytes that belong to
+//! anyone else.
 
 use std::time::{Duration, Instant};
 
@@ -78,7 +79,7 @@ struct Crowd {
 }
 
 impl Crowd {
-    /// Lends few cells and many, and takes both back while the vendor is not there.
+    /// Lends few cells and many, and revokes both while the vendor is offline.
     fn one(&mut self, number: usize) {
         let few = (0..FEW).map(|n| Selector::Field(path(&format!("{}/amount", prepared::record(n)))));
         let grants = [few.collect(), vec![column(prepared::COLUMN)]].map(|selectors| lend(&mut self.pair, selectors));

@@ -1,9 +1,10 @@
 //! W7: from the start of a process until it has answered its first read, over 1,000,000 fields in 100,000 records.
 //!
-//! The child is this program in a process of its own: it reads the vault, opens the store and the engine, and reads one field. The clock
-//! runs from before the process is started until its answer has been read. After a clean stop, and after kill -9 in the middle of writing;
-//! several of each, since the first start after a large import can differ from the next. The vault has no passphrase: Argon2id takes the
-//! time that it is meant to take, whatever the store holds. Files are in the page cache.
+//! The child is this program in a process of its own: it reads the vault, opens the store and the engine, and reads one
+//! field. The clock runs from before the process is started until its answer has been read. After a clean stop, and
+//! after kill -9 in the middle of writing; several of each, since the first start after a large import can differ from
+//! the next. The vault has no passphrase: Argon2id takes the time that it is meant to take, whatever the store holds.
+//! Files are in the page cache.
 
 use std::{
     fs,
@@ -112,7 +113,7 @@ fn kill_one(engine: EngineName, dir: &Dir) {
     writer.wait().expect("it was started");
 }
 
-/// How long the count takes that an end in disorder calls for, in the background of a node, and the longest of its pieces. Seconds.
+/// The duration of the background check after an unclean shutdown, and of its longest slice, in seconds.
 fn counted(engine: EngineName, dir: &Dir) -> (f64, f64) {
     kill_one(engine, dir);
     let (_, mut child, mut says) = start(engine, dir, COUNT);
@@ -125,7 +126,7 @@ fn counted(engine: EngineName, dir: &Dir) -> (f64, f64) {
 fn killed(engine: EngineName, dir: &Dir) -> Duration {
     kill_one(engine, dir);
     let (took, mut child, _) = start(engine, dir, STOP);
-    // What is measured next begins with a kill again: this one may end in order.
+    // The next measurement begins with a kill, so this one may stop cleanly.
     assert!(child.wait().expect("it was started").success(), "it stops in order");
     took
 }
@@ -154,10 +155,10 @@ fn start(engine: EngineName, dir: &Dir, then: &str) -> (Duration, Child, Says) {
     (start.elapsed(), child, says)
 }
 
-/// The process that is started.
+/// The entry point of the child process.
 ///
 /// # Errors
-/// Arguments that only the benchmark knows are wrong.
+/// If the benchmark passed wrong arguments.
 pub fn child(arguments: &[String]) -> Result<(), String> {
     let [engine, home, vault, then] = arguments else { return Err("four arguments".to_owned()) };
     let engine = serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;

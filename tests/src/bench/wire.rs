@@ -1,8 +1,8 @@
 //! Two nodes with a loopback TCP connection between them, each on a thread of its own.
 //!
-//! Frames stand in for libp2p: nothing is encrypted on this way but what the session seals, and a frame costs one write and one read.
-//! The far thread reads, steps, commits, answers; after each commit it notes the moment, so that a change can be timed from one node's
-//! command to the other node's disk.
+//! Frames stand in for libp2p: nothing is encrypted on this way but what the session seals, and a frame costs one write
+//! and one read. The far thread reads, steps, commits, answers; after each commit it notes the moment, so that a change
+//! can be timed from one node's command to the other node's disk.
 
 use std::{
     io::{self, Read, Write},
@@ -63,7 +63,7 @@ struct Frame {
 pub struct End {
     pub node: Node,
     stream: TcpStream,
-    /// Requests of ours without an answer yet: exchange and errand.
+    /// Our unanswered requests, each with its exchange and outbound id.
     waiting: Vec<(Exchange, OutboundId)>,
     next_exchange: u64,
     dialled: bool,

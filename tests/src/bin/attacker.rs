@@ -3,9 +3,10 @@
 //! ```text
 //! attacker HOME [--passphrase-file FILE | --phrase-file FILE] [--older HOME]… [--traffic FILE]… [--name kind/id/field]… [--find TEXT]…
 //! ```
-//! It has the vault opened, every file, the homes and so all keys that the node ever held (`--older`), and recorded traffic; it calls none
-//! of the node's policy. It prints what opened: kinds of rows, values with their places, and what old bytes still hold. With `--find` it
-//! ends with 1 if one of the texts is found, so that a script can ask. The homes must not be in use.
+//! It has the vault opened, every file, the homes and so all keys that the node ever held (`--older`), and recorded
+//! traffic; it calls none of the node's policy. It prints what opened: kinds of rows, values with their places, and
+//! what old bytes still hold. With `--find` it ends with 1 if one of the texts is found, so that a script can ask. The
+//! homes must not be in use.
 
 use std::{collections::BTreeMap, fs, path::PathBuf, process::ExitCode};
 

@@ -1,4 +1,4 @@
-//! `cargo run --release -p allod-tests --bin bench [W1 W2 ...]`
+//! The benchmark's command line: `cargo run --release -p allod-tests --bin bench [W1 W2 ...]`.
 
 use std::process::ExitCode;
 

@@ -1,8 +1,10 @@
-//! Breaks the real binary on purpose: `faults [--soak] [--strict] [--seed N] [--rounds N] [--engine NAME]… [--attack NAME] FAMILY…`,
-//! all families if none is named; `--attack` leaves `hostile` with that one.
+//! Injects faults into the real binary.
 //!
-//! Prints what was done, with its numbers, then each finding in a sentence; ends with 1 if there is one. Homes are kept then. What can't be
-//! done on this machine is said and counted apart; with `--strict` that ends with 1 too.
+//! Usage: `faults [--soak] [--strict] [--seed N] [--rounds N] [--engine NAME]… [--attack NAME]
+//! FAMILY…`. It runs all families if none is named, and `--attack` limits `hostile` to one attack.
+//!
+//! It prints what was done and each finding. If there is a finding, it keeps the homes and exits with 1. What this
+//! machine cannot run is reported separately, and fails only with `--strict`.
 
 use std::{
     path::{Path, PathBuf},

@@ -1,14 +1,14 @@
-//! `planted [NAME…]`: takes out one defence after the other, in a copy of the tree, and tells which suite noticed.
+//! Plants one bug after another in a copy of the tree, and reports which suite catches it.
 //!
 //! ```text
 //! planted                 all patches of tests/planted
-//! planted c04 forgotten   those whose names begin or contain so
+//! planted c04 forgotten   those whose names contain these words
 //! planted --check         only whether each patch fits the tree
-//! planted --baseline      also that each suite passes with nothing taken out, first
+//! planted --baseline      first also that each suite passes without a patch
 //! ```
-//! The copy shares the target directory, so that what no patch touches is not built again, and is put back after each patch; build nothing
-//! else there meanwhile, or a suite may run without its patch. A patch counts as caught when its suite was built and a test failed, or did
-//! not end in time. A patch that does not fit or build is an error, and so is one that nobody noticed: then it ends with 1.
+//! The copy shares the target directory, to avoid rebuilds, and is reset after each patch. Build nothing else there
+//! meanwhile, or a suite may run without its patch. A patch is caught if its suite builds and then fails or times out.
+//! The exit code is 1 if a patch does not fit, does not build, or is not caught.
 
 use std::{
     collections::BTreeSet,
@@ -95,7 +95,7 @@ impl Ground {
         Ok(files)
     }
 
-    /// One file as it is in the project. What is the same is not touched, so that it is not built again.
+    /// Resets one file to the project's version. An unchanged file is not touched, so that it is not rebuilt.
     fn put_back(&self, name: &Path) -> Result<(), String> {
         let (from, to) = (self.root.join(name), self.tree.join(name));
         let Ok(bytes) = fs::read(&from) else { return Ok(()) };
@@ -168,7 +168,7 @@ impl Ground {
     }
 }
 
-/// The last part of a test's name says it.
+/// The last segment of a test's name.
 fn short(name: &str) -> &str {
     name.rsplit("::").next().unwrap_or(name)
 }
@@ -226,7 +226,7 @@ fn work() -> Result<bool, String> {
         println!("{:<44} {}: {}\n{:>46}{outcome}", patch.name, patch.claim, patch.takes_out, "");
     }
     println!("{caught} of {} caught, in {} s", patches.len(), began.elapsed().as_secs());
-    // The binary that the copy may have built stands where the project's own belongs.
+    // The copy may have overwritten the project's own binary.
     let _ = allod_tests::process::cargo()
         .args(["build", "--release", "--bin", "allod", "--quiet"])
         .current_dir(&ground.root)

@@ -1,5 +1,7 @@
-//! Two engines, paired, and whatever the bytes make of them: lend, change, read, take back, crash, and messages that nobody sent, or somebody
-//! sent before and with other bytes. What was never lent is never read, and a later value is not read after a revocation was said to be done.
+//! A fuzz target that drives two paired engines.
+//!
+//! The input selects grants, changes, reads, revocations, crashes, and forged or altered messages. What was never lent
+//! must never be read, nor a value that was written after an acknowledged revocation.
 
 use std::time::Duration;
 
@@ -41,9 +43,9 @@ struct Play {
     world: World,
     person: NodeId,
     vendor: NodeId,
-    /// The grant that stands.
+    /// The active grant.
     grant: Option<String>,
-    /// A grant may stand that nobody was told of, since the node stopped before it answered.
+    /// A grant may exist unacknowledged, since the node stopped before it answered.
     unsure: bool,
     /// How often the city changed.
     changes: u32,
@@ -54,7 +56,7 @@ struct Play {
 impl Play {
     fn new() -> Self {
         thread_local! {
-            /// The two as they were left after they had paired, which takes longer than what most inputs do with them.
+            /// The two nodes just after pairing. They are cached because pairing takes longer than most inputs.
             static PAIRED: (World, NodeId, NodeId) = {
                 let mut world = World::seeded(7);
                 let (person, vendor) = world.paired("alice", "shop");
@@ -194,7 +196,7 @@ impl Play {
     }
 }
 
-/// Drives them.
+/// Runs the input as a script against both engines.
 pub fn engines(bytes: &[u8]) {
     let mut script = Script(bytes);
     let mut play = Play::new();

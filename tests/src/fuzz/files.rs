@@ -1,11 +1,10 @@
-//! What people bring: files to import, JSON on the control socket, and an assistant's lines.
+//! Fuzz targets for imported files, JSON on the control socket, and an assistant's input.
 
 use std::io::Cursor;
 
 use allod_core::failure::Failure;
 use allod_formats::{
-    import,
-    import::{Archive, Format, Hints, mail::Survey},
+    import::{self, Archive, Format, Hints, mail::Survey},
     json,
 };
 use allod_node::{

@@ -1,11 +1,9 @@
-//! What a reader's child process may send to the node once a file has taken it over.
+//! A fuzz target for the frames that a compromised reader process could send to the node.
 
 use allod_core::failure::Failure;
 use allod_formats::import::{
-    confined,
-    confined::RECORDS,
-    opening,
-    opening::{Inside, OPEN},
+    confined::{self, RECORDS},
+    opening::{self, Inside, OPEN},
 };
 use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
 

@@ -1,4 +1,4 @@
-//! Whatever comes from the other side or from the disk: read, and written again to the same bytes.
+//! Fuzz targets that decode wire and stored formats, and check that they encode to the same bytes.
 
 use allod_crypto::{Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES};
 use allod_protocol::{

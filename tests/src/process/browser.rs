@@ -71,7 +71,7 @@ fn axe() -> Option<&'static str> {
 }
 
 impl Browser {
-    /// Starts one; none where Chromium is missing, which is said.
+    /// Starts a browser. Returns `None`, with a message, if Chromium is missing.
     #[must_use]
     pub fn start(place: &Path, habits: Habits) -> Option<Self> {
         if !has_tool("chromium") || !has_tool("chromedriver") {
@@ -177,7 +177,7 @@ impl Browser {
         serde_json::from_value(texts).expect("texts")
     }
 
-    /// Waits for news: with scripts it must come by itself, and without them the page is loaded again.
+    /// Waits for a text to appear. With scripts it must appear by itself, and without them the page is reloaded.
     #[track_caller]
     pub fn awaits(&self, selector: &str, text: &str) {
         let there = format!(

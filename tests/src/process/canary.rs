@@ -6,8 +6,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// Each file below the directory with what it holds; one that its node removes meanwhile, as a store does with its former
-/// files, is left out.
+/// Each file below the directory with what it holds; one that its node removes meanwhile, as a store does with its
+/// former files, is left out.
 ///
 /// # Panics
 /// When a file that stays cannot be read.

@@ -1,4 +1,4 @@
-//! One request at a node's control socket, by hand: what a stranger's program would send.
+//! Raw HTTP requests to a node's control socket, as a third-party program would send them.
 
 use std::{
     io::{Read, Write},

@@ -1,4 +1,4 @@
-//! A person's account on a desktop without systemd, whose browser only writes down where it is sent.
+//! A fake desktop account without systemd, whose browser only records the address that it is given.
 
 use std::{fs, os::unix::fs::PermissionsExt, path::PathBuf, process::Command};
 

@@ -1,4 +1,4 @@
-//! HTTP on loopback, for answers that state their length: the page and WebDriver.
+//! A minimal HTTP client for the page and WebDriver, which reads only answers that state their length.
 
 use std::{
     io::{self, BufRead, BufReader, Read, Write},

@@ -1,4 +1,4 @@
-//! What stands in another process's memory: what a thief would find who may read it.
+//! Searches another process's memory, as a thief with access to it could.
 
 use std::{
     fs,
@@ -23,7 +23,7 @@ impl Memory {
                 continue;
             }
             let mut bytes = vec![0; usize::try_from(to - from).ok()?];
-            // What is reserved and was never touched does not read.
+            // Memory that is reserved but was never touched cannot be read.
             if memory.seek(SeekFrom::Start(from)).is_ok() && memory.read_exact(&mut bytes).is_ok() {
                 parts.push((line.to_owned(), from, bytes));
             }
@@ -31,10 +31,10 @@ impl Memory {
         (!parts.is_empty()).then_some(Self(parts))
     }
 
-    /// Where each of these stands.
+    /// Where each of these byte strings occurs.
     ///
     /// # Panics
-    /// If one is shorter than eight bytes: anything that short is there by chance.
+    /// If one is shorter than eight bytes, since it could occur by chance.
     #[must_use]
     pub fn places_of(&self, needles: &[Vec<u8>]) -> Vec<Vec<String>> {
         // Most places are ruled out by their first two bytes.

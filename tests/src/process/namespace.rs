@@ -1,4 +1,4 @@
-//! Hosts on one machine: network namespaces on one bridge, with a firewall of their own each. Root alone may make them.
+//! Simulated hosts, made of network namespaces on one bridge, each with its own firewall. This needs root.
 
 use std::{
     process::{Command, Stdio},
@@ -7,7 +7,7 @@ use std::{
 
 use super::has_tool;
 
-/// Some hosts that reach each other. They go with this.
+/// Hosts that can reach each other. They are removed on drop.
 pub struct Network {
     bridge: String,
     hosts: Vec<String>,
@@ -15,7 +15,7 @@ pub struct Network {
 }
 
 impl Network {
-    /// Makes them; nothing, and a word about it, where that is not possible.
+    /// Creates the hosts. Returns `None`, with a message, if that is not possible.
     #[must_use]
     pub fn new(hosts: usize) -> Option<Self> {
         static NEXT: AtomicU8 = AtomicU8::new(0);
@@ -60,7 +60,7 @@ impl Network {
         format!("10.77.{}.{}", self.subnet, host + 1)
     }
 
-    /// What stands in front of a command that runs on a host.
+    /// The prefix that runs a command on a host.
     #[must_use]
     pub fn inside(&self, host: usize) -> Vec<String> {
         ["ip", "netns", "exec", &self.hosts[host]].map(str::to_owned).to_vec()

@@ -1,4 +1,4 @@
-//! A node: its home, its commands, its process.
+//! A real node under test, with its home, its commands and its daemon.
 
 use std::{fs, path::PathBuf, process::Command};
 
@@ -18,7 +18,7 @@ pub struct Node {
     pub run_with: Vec<String>,
     /// Variables of its daemon.
     pub environment: Vec<(String, String)>,
-    /// What stands in front of its daemon's command line, such as a network namespace.
+    /// The prefix of its daemon's command line, such as one for a network namespace.
     pub inside: Vec<String>,
     engine: Engine,
     daemon: Option<Running>,
@@ -185,7 +185,7 @@ impl Node {
         self
     }
 
-    /// Starts its daemon and waits until it is ready; gives what it said.
+    /// Starts its daemon, waits until it is ready, and returns its first output.
     ///
     /// # Panics
     /// When it does not become ready.
@@ -282,7 +282,7 @@ impl Node {
         self.start();
     }
 
-    /// Starts a command that goes on.
+    /// Starts a command in the background.
     pub fn begins(&self, line: &str) -> Running {
         let words = words(line);
         let arguments: Vec<&str> = words.iter().map(String::as_str).collect();

@@ -1,4 +1,4 @@
-//! How a command ended: its exit code and both streams, and what they say as JSON.
+//! The outcome of a command: its exit code and both streams, also parsed as JSON.
 
 use std::{
     fmt,

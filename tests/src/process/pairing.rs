@@ -1,4 +1,4 @@
-//! Two nodes that run are paired, both people saying yes.
+//! Pairs two running nodes, with both sides confirming.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! What a home's store holds, row by row, as someone sees it who has its files: the node must not run.
+//! Reads the rows of a stopped node's store directly from its files.
 
 use allod_crypto::Vault;
 use allod_protocol::step::{store::Row, table::Table, tx::open_row};

@@ -1,4 +1,4 @@
-//! A command that goes on beside the test: an invitation that waits, a log that is followed, a node.
+//! A command that runs in the background of a test, such as a waiting invitation, a followed log or a daemon.
 
 use std::{
     io::{Read, Write},
@@ -18,7 +18,7 @@ use super::outcome::wait;
 /// How long a line is waited for.
 const PATIENCE: Duration = Duration::from_secs(40);
 
-/// A command that goes on. It is killed when this is dropped.
+/// A background command. It is killed on drop.
 pub struct Running {
     line: String,
     child: Child,
@@ -27,7 +27,7 @@ pub struct Running {
     /// What was read and not yet taken.
     unread: Vec<u8>,
     stderr: Arc<Mutex<Vec<u8>>>,
-    /// Never says anything; hangs up when all of stderr was read.
+    /// Carries no message, and disconnects when all of stderr was read.
     stderr_read: Receiver<()>,
 }
 
@@ -117,7 +117,7 @@ impl Running {
         line.trim_end_matches(['\r', '\n']).to_owned()
     }
 
-    /// Reads until this stands there, at the end of a line or not; gives what stood before.
+    /// Reads until this text appears, even in mid-line, and returns what came before it.
     ///
     /// # Panics
     /// When it does not come.
@@ -188,7 +188,7 @@ impl Running {
         drop(self.child.wait());
     }
 
-    /// Whether it goes on.
+    /// Whether it is still running.
     pub fn is_alive(&mut self) -> bool {
         self.child.try_wait().is_ok_and(|status| status.is_none())
     }

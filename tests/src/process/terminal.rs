@@ -1,4 +1,4 @@
-//! A command at a terminal: `script` of util-linux lends it one.
+//! Runs a command in a pseudo-terminal, using `script` from util-linux.
 
 use std::process::Command;
 
@@ -10,7 +10,7 @@ pub fn at_terminal(node: &Node, line: &str) -> Option<Running> {
     shell(&format!("exec env --default-signal=INT {}", in_shell(node, line)))
 }
 
-/// A line as a shell takes it.
+/// A line as a shell command.
 #[must_use]
 pub fn in_shell(node: &Node, line: &str) -> String {
     let words = words(line);
@@ -21,7 +21,7 @@ pub fn in_shell(node: &Node, line: &str) -> String {
     typed.join(" ")
 }
 
-/// Starts what a shell takes at a terminal; nothing if there is no `script`.
+/// Starts a shell command at a terminal. Returns `None` if `script` is missing.
 #[must_use]
 pub fn shell(line: &str) -> Option<Running> {
     if !has_tool("script") {

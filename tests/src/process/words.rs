@@ -1,4 +1,4 @@
-//! One line of a shell as its words: with single quotes, and nothing else of a shell.
+//! Splits a command line into words. Single quotes are the only shell syntax that it knows.
 
 /// The words of the line.
 #[must_use]

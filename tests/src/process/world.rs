@@ -1,4 +1,4 @@
-//! Where a test's nodes live: a directory of their own, and a loopback address of their own, so that their ports are nobody else's.
+//! The directory and loopback address of one test's nodes, so that their ports collide with nobody else's.
 
 use std::{
     net::Ipv4Addr,

@@ -1,4 +1,6 @@
-//! One request to a control socket, with an end to every wait. Nothing of the node's own client is used: a fault in it would hide.
+//! A control socket client with a timeout on every wait.
+//!
+//! It shares no code with the node's own client, so that a bug there cannot hide.
 
 use std::{
     fmt::Write as _,
@@ -16,9 +18,10 @@ const ANSWER_DEADLINE: Duration = Duration::from_secs(60);
 /// Why there was no answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Nobody listens, or the connection ended before the answer was whole: it is not known whether the request was done.
+    /// Nobody listens, or the connection ended before the answer was whole: it is not known whether the request was
+    /// done.
     Gone(String),
-    /// The node listens and did not answer in time. Never honest.
+    /// The node listens but did not answer in time, which is always a fault.
     Hung,
     /// The node refused.
     Refused { status: u16, code: String, id: String, message: String },
@@ -46,7 +49,7 @@ impl Api {
         Self { socket: home.join("control.sock"), deadline: ANSWER_DEADLINE }
     }
 
-    /// The same, with another patience.
+    /// A copy with another timeout.
     #[must_use]
     pub fn within(&self, deadline: Duration) -> Self {
         Self { deadline, ..self.clone() }
@@ -94,7 +97,7 @@ impl Api {
             match stream.read(&mut piece) {
                 Ok(0) => break,
                 Ok(count) => answer.extend_from_slice(&piece[..count]),
-                // Whoever stops this process and lets it go on again ends each wait that has an end (signal(7)).
+                // Stopping and continuing this process interrupts each wait that has a timeout (signal(7)).
                 Err(error) if error.kind() == std::io::ErrorKind::Interrupted => {}
                 Err(error) => return Err(gone(error)),
             }
@@ -151,7 +154,7 @@ mod tests {
         let listener = UnixListener::bind(api.socket()).unwrap();
         let node = thread::spawn(move || {
             let (mut stream, _) = listener.accept().unwrap();
-            // Unread, it would have the connection reset.
+            // Leaving the request unread would reset the connection.
             assert_ne!(stream.read(&mut [0; 1024]).unwrap(), 0);
             let us = std::process::id();
             let stopped = format!("sleep 0.2; kill -STOP {us}; sleep 0.1; kill -CONT {us}");

@@ -1,9 +1,9 @@
-//! Clocks that jump by years, forward and back, on either side, while nodes run and across their restarts.
+//! Faults in which either side's clock jumps by years, forward and back, while nodes run and across restarts.
 //!
-//! libfaketime moves the wall clock of one running node and leaves the clock that only counts alone, as an administrator or a dead battery does.
-//! Under a false clock a node keeps its own values, takes back what it lent at once and for good, and neither ends nor panics; with the
-//! clock put right both sides are level again in half a minute, and nothing that was taken back has come back. Before 1970 there is no
-//! time that a node can count: one that runs ends in order and says so, and does not start until the clock is right.
+//! libfaketime moves one node's wall clock and leaves its monotonic clock alone, as an administrator or a dead battery
+//! does. Under a wrong clock a node must keep its own values, revoke at once and for good, and neither exit nor panic.
+//! Once the clock is corrected, both sides must be in sync within half a minute, and nothing revoked may come back.
+//! Before 1970 a node must stop cleanly with a message, and not start until the clock is right.
 
 use std::{
     fs,
@@ -190,7 +190,7 @@ fn before_1970(plan: &Plan, engine: &str, dir: &Path, library: &Path, is_lender:
 
     clock.set(BEFORE_1970);
     let astray = if is_lender { &mut alice } else { &mut shop };
-    // Called meanwhile, as it would be.
+    // The node gets requests meanwhile, as it would in use.
     let until = Instant::now() + ENDS_WITHIN;
     while astray.api().get("/v1/status", &[]).is_ok() && Instant::now() < until {
         thread::sleep(Duration::from_millis(50));

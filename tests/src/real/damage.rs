@@ -1,9 +1,8 @@
-//! Damage to the files of a home: flipped bits, lost tails, lost and zeroed pages, other lengths, gone files.
+//! Faults that damage a home's files: flipped bits, truncation, lost and zeroed pages, wrong lengths, missing files.
 //!
-//! Each case is one damage to one copy of a home of which everything is known. A node that starts in it has every value and every grant
-//! as they were, or says that it is damaged, in plain words and with exit 7, at its start or as soon as it sees it. What it may never do
-//! is panic, hang, show a wrong value, or leave one out as if it had never been. Homes that ended in order and homes that were killed
-//! are damaged alike: only the first have a note of their end.
+//! Each case damages one copy of a known home. A node that starts in it must either have every value and grant intact,
+//! or report the damage and exit with 7 as soon as it sees it. It must never panic, hang, show a wrong value or
+//! silently omit one. Both cleanly stopped and killed homes are used, since only the former have a shutdown mark.
 
 use std::{
     collections::BTreeMap,
@@ -202,7 +201,7 @@ fn one(plan: &Plan, prepared: &Prepared, dir: &Path, name: &str, damage: Damage)
     if found.is_empty() { Ok(outcome.unwrap_or_default()) } else { Err(found) }
 }
 
-/// Reads everything. What is wrong counts only if the node does not say so itself, then or a moment later.
+/// Reads everything. A wrong result is a finding only if the node does not report damage, then or a moment later.
 fn in_use(node: &mut Node, prepared: &Prepared) -> Result<String, String> {
     let found = prepared.oracle.clone().compare(&node.api(), true);
     let logs = verified(&node.api());
@@ -226,7 +225,7 @@ fn in_use(node: &mut Node, prepared: &Prepared) -> Result<String, String> {
     }
 }
 
-/// Damage ends in 7; settings that do not read are a usage error.
+/// Damage exits with 7. Unreadable settings are a usage error.
 fn plain(ended: &Ended) -> Result<(), String> {
     match ended.is_plain()? {
         7 | 2 => Ok(()),

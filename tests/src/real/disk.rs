@@ -1,8 +1,9 @@
-//! A disk that is full or refuses, and a death, at every call of a fixed workload that could meet it; and a very small disk.
+//! Faults in which a disk call fails or the node dies in it, and a test on a very small disk.
 //!
-//! The same fifteen requests go to a copy of the same home, once for each call to the operating system that the node makes in them: that
-//! call fails, or the node dies in it. A node whose commit failed says so in two lines and ends; started again on a sound disk it has
-//! all that it acknowledged. `strace` injects; it counts calls a thread, so that a number may be met by more than one thread.
+//! The same fifteen requests go to a copy of the same home, once for each system call that they cause. That call fails,
+//! or the node dies in it. A node whose commit failed must say so in two lines and exit. Restarted on a sound disk, it
+//! must have all that it acknowledged. `strace` injects the faults. It counts calls per thread, so several threads may
+//! hit the same number.
 
 use std::{
     collections::BTreeMap,
@@ -45,7 +46,7 @@ const WRITES: &str = "pwrite64,pwritev,pwritev2";
 const SYNCS: &str = "fsync,fdatasync,sync_file_range";
 const ANY: &[&str] = &[];
 const SMALL: &[&str] = &["vault.new", "ports.toml.new", "store/ended.new"];
-/// A read that is refused to the loader of programs is not the node's.
+/// Reads fail only on these files, so that the dynamic loader is not affected.
 const STORE: &[&str] = &["store/db", "store/store.redb"];
 /// What lies beside an engine's data; a star stands for the rest of a name.
 const BESIDE: &[&str] = &["store/conf", "store/commits", "store/ended", "store/snap*"];
@@ -93,10 +94,10 @@ pub struct Prepared {
     pub listen: Vec<String>,
 }
 
-/// Makes one.
+/// Prepares the home.
 ///
 /// # Panics
-/// If sound nodes on a sound disk can't.
+/// If that fails without any fault.
 #[must_use]
 pub fn prepare(plan: &Plan, engine: &str, dir: &Path) -> Prepared {
     let mut alice = Node::made(&plan.exe, &dir.join("base"), "alice", engine);

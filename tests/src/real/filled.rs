@@ -1,4 +1,6 @@
-//! A paired node that sends more than the disk holds: what is left of the disk is the owner's, who still writes, lends and takes back.
+//! A fault in which a peer sends more than the disk holds.
+//!
+//! The disk reserve must let the owner still write, lend and revoke.
 
 use std::{
     fs,
@@ -27,7 +29,7 @@ const VALUE_BYTES: usize = 200_000;
 /// The disk: 16 MiB of it are kept for the owner.
 const DISK: &str = "size=80m,mode=0700";
 const LARGER: &str = "size=800m,mode=0700";
-/// The disk is full by then, or never will be; and all is there by then.
+/// The timeout for filling the disk, and for everything to arrive afterwards.
 const FILLED_WITHIN: Duration = Duration::from_secs(180);
 
 /// One engine's disk is filled, then made larger.

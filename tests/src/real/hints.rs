@@ -1,9 +1,9 @@
-//! A hundred thousand hints over real sockets, with memory measured.
+//! A flood of a hundred thousand hints over real sockets, with the node's memory measured.
 //!
-//! Peers that nobody knows hand a vendor's node hints in the right topics and of the right form: noise, hints whose tag is nobody's, whose
-//! time is over or far off, and the same ones again and again. A node that hears a true one syncs; none of these leads to anything. What
-//! must hold: memory stays in its bound and comes back to where it was, no peer is dialled and nothing is written for them, and while
-//! they come a change is delivered, and a hint of an honest third node's neighbour is (`tests/tests/processes/roads.rs`).
+//! Strangers send a vendor's node well-formed hints in the right topics: noise, unknown tags, expired or far-future
+//! times, and repeats. Memory must stay within its bound and return to its former level, no peer may be dialled, and
+//! nothing may be written. Meanwhile a change must still be delivered. `tests/tests/processes/roads.rs` tests that
+//! honest hints arrive.
 
 use std::{
     sync::{Arc, atomic::Ordering::Relaxed},
@@ -13,7 +13,7 @@ use std::{
 
 use allod_protocol::{
     model::time::Timestamp,
-    wire::{hint, hint::HINT_BYTES},
+    wire::hint::{self, HINT_BYTES},
 };
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
@@ -32,9 +32,9 @@ const SENDERS: usize = 12;
 const TOGETHER: u64 = 50;
 /// What may be left of all of it in memory.
 const LEFT_MAX_BYTES: u64 = 48 << 20;
-/// By then it is.
+/// The time in which memory has to fall to that level.
 const FORGOTTEN_WITHIN: Duration = Duration::from_secs(100);
-/// Slower than this, nobody takes them in.
+/// A flood that takes longer than this is not being read.
 const DEADLINE: Duration = Duration::from_secs(420);
 
 /// The flood, on each engine.
@@ -95,7 +95,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     if sent < wanted {
         findings.push(format!("only {sent} of {wanted} hints were taken off in {DEADLINE:?}"));
     }
-    // One of them listens to all topics, and gets what the node passes on: it took in what it passes on.
+    // One sender listens to all topics. What the node forwards to it proves that the node read the hints.
     let heard = score.heard_bytes.load(Relaxed);
     if heard < wanted * HINT_BYTES as u64 / 100 {
         findings.push(format!("the node passed on {heard} bytes, so that it listened to nobody"));
@@ -121,7 +121,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     findings.into_iter().map(|what| format!("hints {engine}: {what}")).collect()
 }
 
-/// Hands over that many, as fast as they are taken; how many left.
+/// Sends that many hints as fast as they are accepted, and returns how many were sent.
 fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 {
     let until = Instant::now() + DEADLINE;
     let now = Timestamp::from_millis(

@@ -1,10 +1,10 @@
-//! Attacks from the network, while an honest pair goes on.
+//! Network attacks on a node while an honest pair keeps working.
 //!
-//! A vendor's node is attacked on loopback in turn by connections that say nothing, half-open handshakes and junk of every kind, by
-//! libp2p peers that open streams, announce gigabytes and leave them open, and by gossip in floods and with control messages that mean
-//! harm. All the while a person's node, paired with it, changes a lent field, and the
-//! time is taken until the vendor reads it; so is the time of a call to the vendor's socket. Before and after is calm. What must hold: the
-//! node's memory stays under its bound, it neither ends nor panics, both times come back to calm in ten seconds, and nobody is let in.
+//! A vendor's node is attacked on loopback in turn by silent connections, half-open handshakes, junk, libp2p streams
+//! that announce gigabytes and stay open, gossip floods, and malicious gossip control messages. Meanwhile a paired
+//! person changes a lent field. The test times its delivery and a call to the vendor's socket, before, during and after
+//! each attack. The node must stay within its memory bound, neither exit nor panic, return to its normal latency within
+//! ten seconds, and let nobody in.
 
 use std::{
     io::{Read, Write},
@@ -39,7 +39,7 @@ use super::{
 pub(super) const RSS_MAX_BYTES: u64 = 256 << 20;
 /// Calm again by then.
 const RECOVERED_WITHIN: Duration = Duration::from_secs(10);
-/// How much slower than in calm the slowest honest hundredth may be.
+/// How much slower than normal the honest 99th percentile may be.
 const SLOWER_MAX: f64 = 2.0;
 pub(super) const PATH: &str = "contact/me/city";
 
@@ -66,8 +66,8 @@ pub(super) fn lent(plan: &Plan, dir: &Path, engine: &str) -> (Node, Node, Pair) 
 
 fn on(plan: &Plan, engine: &str) -> Findings {
     let dir = plan.dir.join(format!("hostile-{engine}"));
-    // The long form judges times: there the attackers have a processor of their own, as they would on a machine of their own. What is
-    // started from here on, nodes too, stays on the first.
+    // The long form judges times: there the attackers have a processor of their own, as they would on a machine of
+    // their own. What is started from here on, nodes too, stays on the first.
     let processors = (plan.form == Form::Soak).then(Processors::now);
     let apart = processors.as_ref().is_some_and(|all| all.only(0));
     let (mut alice, mut shop, names) = lent(plan, &dir, engine);
@@ -100,7 +100,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         );
         let ratios = [under.calls_to(&calm), under.deliveries_to(&calm)];
         println!("hostile {name}: p99 to calm: calls {:.2}, deliveries {:.2}", ratios[0], ratios[1]);
-        // A shared machine decides nothing: the long form, run by hand, judges times.
+        // Times on a shared machine prove nothing, so only the long form, run by hand, checks them.
         if target.form == Form::Soak && ratios.iter().any(|ratio| ratio.is_nan() || *ratio >= SLOWER_MAX) {
             findings.push(format!("{name}: honest work is slower by {ratios:.2?}"));
         }
@@ -129,7 +129,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     findings
 }
 
-/// What strangers can't change.
+/// A snapshot of the state that strangers must not be able to change.
 pub(super) fn picture(api: &Api) -> String {
     let peers = api.get("/v1/peers", &[]).unwrap_or_default();
     let peers: Vec<_> = items(&peers).iter().map(|peer| format!("{} {}", peer["peer"], peer["state"])).collect();
@@ -205,7 +205,7 @@ const ATTACKS: &[(&str, Attack, Sources)] = &[
     ("gossip's control messages from everywhere", gossip_control, Sources::Many),
 ];
 
-/// Ten thousand, with four kinds of first words; as many as the node leaves open stay open.
+/// Opens ten thousand connections with four kinds of first bytes, and keeps those that the node leaves open.
 fn connections(target: &Target<'_>, sources: Sources) -> String {
     let count = target.form.pick(2_500, 10_000);
     let mut rng = TestRng::seeded(target.seed).split(31);

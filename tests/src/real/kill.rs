@@ -1,8 +1,8 @@
-//! `kill -9`, at any moment: while a node writes, while it starts, and on the holder's side.
+//! Faults in which a node is killed with `kill -9` while it writes or starts, on either side.
 //!
-//! Three programs write, lend, take back and remove without a pause. The node is killed after a random time, started again, and must
-//! have whatever it acknowledged; in some rounds it is killed while it recovers, in some the holder is killed too. Every so often
-//! both are left alone until the holder reads exactly what is lent, and all logs verify.
+//! Three clients write, lend, revoke and remove without a pause. The node is killed after a random time, restarted, and
+//! must have whatever it acknowledged. In some rounds it is killed while it recovers, and in some the holder is killed
+//! too. Every so often both are left alone until the holder reads exactly what is lent, and all logs verify.
 
 use std::{
     fs,
@@ -23,11 +23,11 @@ use super::{
     workload::{self, Sizes},
 };
 
-/// Both sides are level by then, with seven other programs on the machine.
+/// Both sides are in sync within this time, with seven other programs on the machine.
 pub const LEVEL_WITHIN: Duration = Duration::from_secs(30);
 /// Rounds between two looks at everything.
 const LOOK_EVERY: usize = 25;
-/// Kills of one home. Then another begins: a look at all that was ever lent takes longer and longer.
+/// Kills per home. A new home follows, because checking all that was ever lent takes longer and longer.
 const KILLS_PER_LIFE: usize = 250;
 /// A start after a kill: the goal is 2 s on a machine of its own.
 const STARTED_WITHIN: Duration = Duration::from_secs(10);
@@ -166,7 +166,7 @@ pub fn begin(node: &mut Node) -> Result<(), String> {
     })
 }
 
-/// A kill may cut a call off. Nothing else may happen to it.
+/// The finding for a failed call, unless it was only cut off by a kill.
 #[must_use]
 pub fn dishonest(fault: &Fault) -> Option<String> {
     match fault {

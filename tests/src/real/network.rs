@@ -1,12 +1,11 @@
-//! Bad networks, between hosts that are network namespaces: loss, delay, partitions, addresses that change.
+//! Network faults between network namespaces: loss, delay, partitions and changing addresses.
 //!
-//! Each host has its own address on one bridge; nodes run in the hosts and are driven through their sockets as ever. Records are written,
-//! lent and taken back while the network is bad; once it is good again both sides are level within half a minute, every log has each of
-//! its entries once, and no value was ever seen on the wire. What the wire is searched for was seen there once, on purpose, in a
-//! datagram of the test's own: a search that finds nothing anywhere would prove nothing.
+//! Each host has its own address on one bridge. Records are written, lent and revoked while the network is bad. Within
+//! half a minute of its recovery both sides must be in sync, with each log entry present once. No value may ever appear
+//! on the wire. As a control, the test sends a marker of its own, which the search must find.
 //!
-//! Loss is made by nft's random numbers and delay by a small program between tap devices (`delay.py`), since not every kernel has netem. A vendor behind a firewall, which learns of a change by a hint,
-//! is a test of its own (`tests/tests/processes/roads.rs`).
+//! Loss comes from nft's random numbers, and delay from a small program between tap devices (`delay.py`), since not
+//! every kernel has netem. `tests/tests/processes/roads.rs` tests a vendor behind a firewall.
 
 use std::{
     collections::BTreeSet,
@@ -35,7 +34,7 @@ const CANARY: &str = "note/lane-";
 /// What the test itself puts on the wire.
 const SEEN: &str = "the-search-finds-this";
 const PORT: u16 = 7_700;
-/// One way, on a line that takes its time. Milliseconds.
+/// The one-way delay of a slow link.
 const DELAY_MS: u32 = 200;
 const JITTER_MS: u32 = 80;
 
@@ -76,7 +75,7 @@ pub fn run(plan: &Plan) -> Findings {
 pub struct Lab {
     names: Vec<String>,
     bridge: String,
-    /// What takes its time between the hosts, if anything does. It ends with its input.
+    /// The process that delays packets between the hosts, if any. It ends when its input closes.
     slow: Option<(Child, ChildStdin)>,
 }
 
@@ -104,7 +103,7 @@ impl Lab {
         done.then_some(lab)
     }
 
-    /// Hosts on a line that takes its time, each way. `None` if the system does not let us.
+    /// Hosts on a link that is delayed in both directions. `None` if the system does not allow it.
     #[must_use]
     pub fn delayed(hosts: &[&str], milliseconds: u32, jitter: u32) -> Option<Self> {
         if !has_program("python3") || !Path::new("/dev/net/tun").exists() {
@@ -182,7 +181,7 @@ impl Lab {
             "-w",
         ]);
         let mut child = tcpdump.arg(&file).stderr(Stdio::piped()).spawn().ok()?;
-        // It says that it listens, then counts at its end.
+        // It prints a line when it starts listening, and its counts when it ends.
         let mut said = std::io::BufReader::new(child.stderr.take()?);
         let mut line = String::new();
         std::io::BufRead::read_line(&mut said, &mut line).ok()?;
@@ -230,7 +229,7 @@ struct Capture {
 impl Capture {
     /// Searches for values in each of the ways in which they might be written.
     fn search(mut self) -> Findings {
-        // What is on its way into the file.
+        // The last packets may not be in the file yet.
         thread::sleep(Duration::from_millis(300));
         let _ = self.child.kill();
         let _ = self.child.wait();
@@ -247,7 +246,7 @@ impl Capture {
                 findings.push(format!("a value is on the wire, {how}"));
             }
         }
-        // Each shift of three that Base64 makes of it, without the letters that its neighbours decide.
+        // Base64 has three alignments. The letters that depend on neighbouring bytes are left out.
         for skip in 0..3 {
             let inner = &base64(&[&vec![0; skip][..], CANARY.as_bytes()].concat())[skip.div_ceil(3) * 4..];
             if holds(&inner.as_bytes()[..inner.len() - 4]) {
@@ -306,7 +305,7 @@ impl World {
         })
     }
 
-    /// Waits until both are level; then everything is there once.
+    /// Waits until both are in sync, and checks that every entry exists once.
     fn end(mut self, name: &str) -> Findings {
         let healed = Instant::now();
         let oracle = self.oracle.lock().unwrap_or_else(PoisonError::into_inner);
@@ -413,7 +412,7 @@ fn partition(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     findings
 }
 
-/// A line around half the world and back, whose packets overtake each other.
+/// A long-distance link whose packets overtake each other.
 fn delay(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     let world = World::begin(plan, engine, lab, "delay");
     let mut findings = world.work(plan, lasts(plan, 6, 60), || ());

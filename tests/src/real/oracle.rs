@@ -1,7 +1,7 @@
-//! What was acknowledged, noted outside the node, and what follows for any later moment.
+//! An oracle that records what a node acknowledged, and checks the node against it.
 //!
-//! A request that was begun and not answered may have been done or not: after a restart either is right, and which one it was is
-//! settled by looking. Whatever was answered is settled already: a value is that value, a grant is there, and a revocation is for good.
+//! An unanswered request may or may not have taken effect, so the oracle looks after a restart and records which. An
+//! answered one is final: a value stays that value, a grant exists, and a revocation holds for good.
 
 use std::{
     collections::BTreeMap,
@@ -66,7 +66,7 @@ struct Grant {
     touched: bool,
 }
 
-/// The notes.
+/// The record of what was sent and acknowledged.
 #[derive(Clone, Debug, Default)]
 pub struct Oracle {
     fields: BTreeMap<String, Field>,
@@ -180,8 +180,8 @@ impl Oracle {
         self.grants.len()
     }
 
-    /// Looks at the node whether all that was acknowledged is there, and settles what was begun. What was not touched since the last
-    /// look is left out unless `all` is to be seen.
+    /// Checks that the node has all that it acknowledged, and resolves unanswered requests. Unless `all` is set, it
+    /// skips what was not touched since the last check.
     pub fn compare(&mut self, api: &Api, all: bool) -> Findings {
         let mut findings = Findings::new();
         for (path, field) in &mut self.fields {
@@ -193,7 +193,7 @@ impl Oracle {
                 adopt(path, api, &mut self.grants).unwrap_or_else(|finding| findings.push(finding));
             }
         }
-        // A look at one by its name goes through all of them.
+        // Looking up one grant by its id scans all of them.
         let listed = if all { states(api) } else { Ok(BTreeMap::new()) };
         match &listed {
             Err(finding) => findings.push(finding.clone()),
@@ -207,7 +207,7 @@ impl Oracle {
         findings
     }
 
-    /// Looks at the holder, for as long as it takes, whether it reads what is lent, the newest, and nothing else.
+    /// Polls the holder until it reads the newest lent values and nothing else, or the time runs out.
     pub fn compare_holder(&self, holder: &Api, lender: &str, within: Duration) -> Findings {
         let until = Instant::now() + within;
         let mut findings = Findings::new();
@@ -286,7 +286,7 @@ fn states(api: &Api) -> Result<BTreeMap<String, String>, String> {
 }
 
 impl Grant {
-    /// By what a listing says, or by asking for it.
+    /// Checks a grant against its listed state, or fetches it.
     fn compare(&mut self, id: &str, api: &Api, listed: Option<&String>) -> Result<(), String> {
         let asked = || -> Result<String, String> {
             let seen = api.get(&format!("/v1/grants/{id}"), &[]);

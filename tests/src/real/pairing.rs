@@ -1,4 +1,4 @@
-//! Two running nodes become a pair, through their control sockets.
+//! Pairs two running nodes through their control sockets.
 
 use serde_json::{Value, json};
 

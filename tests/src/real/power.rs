@@ -1,11 +1,11 @@
-//! Power cuts of the whole file system: what reached the device is all that is left.
+//! Simulated power cuts, which keep only what had reached the device.
 //!
-//! The owner's home lies on a file system of its own, in an image that is mounted through a loop device. While three programs write
-//! values of every size up to the largest, the node is killed and the file system shut down without a flush of its journal: what it had
-//! not written to its device is gone. That is what the node finds after the cut, and it goes on from there. The holder lives elsewhere and
-//! has seen everything that was sent: a node that forgot what it had sent would sign the same numbers again, and be found out.
+//! The owner's home is on its own file system, in an image mounted through a loop device. While three clients write
+//! values of every size, the node is killed and the file system is shut down without flushing its journal. The node
+//! restarts from what is left. The holder lives elsewhere and has seen everything that was sent, so it would notice a
+//! node that signs the same sequence twice.
 //!
-//! A control shows that this sees a missing sync: there, `fsync` does nothing and says that it did.
+//! A control with an `fsync` that does nothing shows that a missing sync is detected.
 
 use std::{
     fs, io,
@@ -29,7 +29,7 @@ use super::{
 
 /// The file system's size. Bytes.
 const DISK_BYTES: u64 = 384 << 20;
-/// Cuts of one life: then a new home begins, so that failures in one life count once.
+/// Cuts per home. A new home follows, so that one loss is not counted again and again.
 const CUTS_PER_LIFE: usize = 10;
 
 /// Cuts on every engine, and the control.
@@ -197,10 +197,10 @@ impl Disk {
         run_program("mount", &["-o", "loop"], &[&self.image, &self.mount])
     }
 
-    /// Nothing reaches the device from this moment on, and nothing is there but what had reached it.
+    /// Cuts the power, which loses all that has not reached the device.
     ///
     /// # Panics
-    /// If that can't be done: a test that goes on would say that nothing was lost.
+    /// If that fails, since the test would otherwise pass falsely.
     fn cut(&self) {
         shut_down(&self.mount).expect("a file system can be shut down");
         let until = Instant::now() + Duration::from_secs(20);

@@ -1,4 +1,4 @@
-//! The release binary as a process: started in a home, possibly under a tracer, with a false clock or in another network, and killed.
+//! Starts and kills the release binary, optionally under a tracer, with a false clock or in another network.
 
 #![allow(unsafe_code, reason = "the standard library kills one process, and a traced one is two")]
 
@@ -155,8 +155,8 @@ impl Node {
         }
         command.envs(self.environment.iter().map(|(name, value)| (name, value)));
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(log).process_group(0);
-        // SAFETY: one system call between fork and exec; it allocates nothing and touches nothing of this process. Without it a
-        // test that is cut off would leave its nodes running.
+        // SAFETY: one system call between fork and exec; it allocates nothing and touches nothing of this process.
+        // Without it a test that is cut off would leave its nodes running.
         unsafe {
             command.pre_exec(|| match libc::prctl(libc::PR_SET_PDEATHSIG, libc::SIGKILL) {
                 0 => Ok(()),
@@ -225,7 +225,8 @@ impl Node {
     pub fn kill(&mut self) {
         let Some(mut child) = self.child.take() else { return };
         let group = i32::try_from(child.id()).expect("process numbers are small");
-        // SAFETY: sends a signal to the group that this child leads; the child has not been waited for, so that the number is its own.
+        // SAFETY: sends a signal to the group that this child leads; the child has not been waited for, so that the
+        // number is its own.
         unsafe { libc::kill(-group, libc::SIGKILL) };
         let _ = child.wait();
     }
@@ -277,10 +278,10 @@ impl Drop for Node {
 }
 
 impl Ended {
-    /// Whether it ended as a program that knows what is wrong: a code of its own, two lines, and no panic.
+    /// Checks that it ended with one of its own exit codes, two lines of error and no panic. Returns the code.
     ///
     /// # Errors
-    /// What is not plain about it.
+    /// What was wrong with its end.
     pub fn is_plain(&self) -> Result<i32, String> {
         let exit = match (self.exit, self.signal) {
             (Some(exit @ 1..=8), None) => exit,
@@ -307,8 +308,8 @@ pub fn tail(text: &str) -> String {
     lines.into_iter().rev().collect::<Vec<_>>().join(" | ").chars().take(1_200).collect()
 }
 
-/// A port of loopback that nobody has, for TCP and UDP. It is below those that the system hands out by itself: one of these can be
-/// somebody's by the time that a node asks for it. Each process has a hundred of its own.
+/// A loopback port that is free for TCP and UDP. It is below the ephemeral range, where somebody else could take it
+/// before the node does. Each process has a hundred of its own.
 ///
 /// # Panics
 /// If none of them is free.

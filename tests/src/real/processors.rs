@@ -1,8 +1,8 @@
-//! On which processors a thread may run, and what it starts from then on: attackers and attacked apart.
+//! Sets CPU affinity, to keep attackers and their target on different processors.
 
 #![allow(unsafe_code, reason = "the standard library knows nothing of processors")]
 
-/// The processors that this thread had; it has them again at the end.
+/// This thread's original affinity, which is restored on drop.
 pub struct Processors(libc::cpu_set_t);
 
 impl Processors {

@@ -1,4 +1,4 @@
-//! A peer that keeps no rule: libp2p without limits, with streams and frames as the attacker makes them.
+//! A libp2p peer without limits, which sends whatever streams and frames an attack needs.
 
 use std::{
     io,
@@ -31,13 +31,13 @@ use tokio::{
 #[derive(Clone, Debug)]
 pub struct Written {
     pub bytes: Vec<u8>,
-    /// Leave the stream open and say nothing more.
+    /// Leave the stream open and send nothing more.
     pub hold: bool,
-    /// Leave it open and say what comes here.
+    /// Leave it open, and send what arrives on this channel.
     feed: Option<Feed>,
 }
 
-/// What goes on to be said on one stream, and how many bytes were.
+/// The source of further bytes for one stream, and the score that counts them.
 type Feed = Arc<(tokio::sync::Mutex<mpsc::Receiver<Vec<u8>>>, Arc<Score>)>;
 
 /// Writes anything, reads to the end.
@@ -153,7 +153,7 @@ impl Raw {
         tokio::spawn(async move {
             use std::sync::atomic::Ordering::Relaxed;
             let mut node: Option<PeerId> = None;
-            // Gossip goes over one stream a connection: whoever opens a handful is not listened to any more.
+            // Gossip uses one stream per connection, since the node ignores a peer that opens several.
             let mut mesh: Option<mpsc::Sender<Vec<u8>>> = None;
             let dial = |swarm: &mut Swarm<Attacker>| {
                 let _ = swarm.dial(DialOpts::unknown_peer_id().address(address.clone()).build());
@@ -191,7 +191,7 @@ impl Raw {
                                 attacker.mesh.send_request(&node, Written { bytes: Vec::new(), hold: false, feed: more });
                                 feed
                             });
-                            // A full one: the node does not take it in any faster.
+                            // A full channel means that the node does not read any faster.
                             let _ = feed.try_send(written.bytes);
                             continue;
                         }
@@ -213,18 +213,18 @@ impl Raw {
     }
 }
 
-/// What became of a question.
+/// The outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Heard {
     /// The frame's bytes.
     Answer(Vec<u8>),
-    /// The stream ended without a word.
+    /// The stream ended without an answer.
     Refused,
     /// The connection is gone, or nothing came in time.
     Gone,
 }
 
-/// A peer that asks one thing after the other.
+/// A peer that sends one request at a time.
 pub struct Asker {
     swarm: Swarm<Attacker>,
     node: PeerId,
@@ -346,7 +346,7 @@ fn swarm(score: &Arc<Score>, from: Ipv4Addr) -> Swarm<Attacker> {
         )
     };
     let long = rr::Config::default().with_request_timeout(Duration::from_secs(3_600));
-    // The node listens to no one's gossip who does not listen to its own.
+    // The node ignores gossip from a peer that does not accept its own.
     let meshsub = [(StreamProtocol::new("/meshsub/1.1.0"), ProtocolSupport::Full)];
     SwarmBuilder::with_new_identity()
         .with_tokio()
@@ -414,7 +414,7 @@ impl Rpc {
         self
     }
 
-    /// `PRUNE` for as long as a number can say.
+    /// `PRUNE` with this backoff.
     #[must_use]
     pub fn prune(mut self, topic: &str, backoff: u64) -> Self {
         let body = [field(1, topic.as_bytes()), vec![3 << 3], varint(backoff)].concat();

@@ -1,14 +1,14 @@
-//! A relay between two nodes, which records what passes, changes it, and says it again.
+//! Attacks by a relay between two nodes, which records, alters and replays their traffic.
 //!
-//! Both nodes listen on all addresses of the machine; the relay listens on exactly those that they told each other, which goes first, and
-//! reaches the nodes themselves at an address of loopback that nobody told. So everything between the two passes it. It does so in two ways: as the
-//! other end of both libp2p connections ([`middle`]), since libp2p's keys prove nothing here, where it sees and touches the frames of the
-//! pairing and of the sessions; and as a forwarder of bytes ([`wire`]), where it sees what anybody on the line does.
+//! Both nodes listen on all addresses. The relay binds exactly those that they announced, which takes precedence, and
+//! reaches the nodes at an unannounced loopback address. So all traffic passes through it. As [`middle`] it terminates
+//! both libp2p connections, whose keys prove nothing here, and sees the frames of pairing and sessions. As [`wire`] it
+//! forwards bytes, like anybody on the path.
 //!
-//! In both, a person writes, lends and takes back all the time: first through a relay that passes everything on, then through one that
-//! changes a good part, then while frames are said again from other connections, to both sides; last, frames are said again while
-//! nobody does anything, and nothing at all may change then. What must hold: nothing is answered as if it were honest, nobody reads
-//! what is not lent to them, no log goes back, none ends or panics, memory stays in its bound, and soon after the end both are level.
+//! In both, a person keeps writing, lending and revoking while the relay first forwards everything, then alters much of
+//! it, and then replays frames to both sides. Last, frames are replayed to idle nodes, which must not change at all. No
+//! forged frame may be accepted, nobody may read what is not lent to them, no log may go back, no node may exit or
+//! panic, memory must stay bounded, and both must be in sync soon afterwards.
 
 use std::{
     collections::BTreeMap,
@@ -46,16 +46,16 @@ pub mod change;
 pub mod middle;
 pub mod wire;
 
-/// Both sides are level by then, once nobody disturbs them.
+/// Both sides are in sync within this time once the attack stops.
 const LEVEL_WITHIN: Duration = Duration::from_secs(10);
-/// A peer that keeps being disturbed waits up to five minutes between two tries; its person, who looks at it, does not.
+/// A disturbed peer backs off for up to five minutes, so the test forces a sync this often, as its person could.
 const HURRY_EVERY: Duration = Duration::from_millis(300);
-/// Where the relay finds the nodes: on no address that anybody was told.
+/// The unannounced address at which the relay reaches the nodes.
 const BEHIND: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 9);
-/// Nothing is written for so long: then all is said.
+/// The nodes count as settled once nothing is written for this long.
 const SETTLED_FOR: Duration = Duration::from_secs(4);
 const SETTLED_WITHIN: Duration = Duration::from_secs(60);
-/// How many say frames again at once.
+/// How many replayers run at once.
 const REPEATERS: u64 = 3;
 
 /// All of it, on each engine.
@@ -154,7 +154,7 @@ impl<'a> Story<'a> {
         self.plan.rounds(3_000, 100_000) as u64
     }
 
-    /// A node cuts a connection off after a few, and lets in so many connections a second.
+    /// A node closes a connection after a few pieces, and limits new connections per second.
     fn pieces(&self) -> u64 {
         self.plan.rounds(600, 30_000) as u64
     }
@@ -179,7 +179,7 @@ impl<'a> Story<'a> {
             .extend(faults.iter().map(|fault| dishonest(fault).unwrap_or_else(|| format!("a call failed: {fault:?}"))));
     }
 
-    /// Both sides have the same in the time that there is, with a person who tries now and then.
+    /// Checks that both sides get in sync in time, with occasional forced syncs.
     fn level(&mut self, when: &str) {
         let began = Instant::now();
         let over = AtomicBool::new(false);
@@ -396,7 +396,8 @@ fn socket(address: &str) -> Option<SocketAddr> {
     Some(SocketAddr::from((ip, port)))
 }
 
-/// What must not change while nobody does anything: what the person wrote, as both have it, and peers, grants and values.
+/// What must not change while nobody does anything: what the person wrote, as both have it, and peers, grants and
+/// values.
 fn settled(api: &Api, person: bool) -> String {
     let peers = api.get("/v1/peers", &[]).unwrap_or_default();
     let side = if person { "mine" } else { "theirs" };
@@ -416,7 +417,7 @@ fn settled(api: &Api, person: bool) -> String {
     )
 }
 
-/// The vendor goes on saying what it dropped, for a while. Nobody has more of that than it wrote.
+/// The vendor keeps sending purges for a while. Checks that the person never has more of its log than it wrote.
 fn said_by_the_shop(alice: &Api, shop: &Api) -> Result<(), String> {
     let at = |api: &Api, side: &str| {
         let peers = api.get("/v1/peers", &[]).unwrap_or_default();
@@ -452,7 +453,7 @@ fn frames_in(value: &Value, keep: &mut impl FnMut(Vec<u8>)) {
     }
 }
 
-/// Looks all the time whether a log goes back.
+/// Keeps checking that no log goes back.
 struct Heads {
     stop: Arc<AtomicBool>,
     thread: Option<thread::JoinHandle<Findings>>,

@@ -1,4 +1,4 @@
-//! A random source that a seed fixes: what was done can be done again. Not for secrets.
+//! A seeded random source that makes faults reproducible. It is not for secrets.
 
 /// SplitMix64.
 #[derive(Clone, Debug)]
@@ -11,7 +11,7 @@ impl TestRng {
         Self(seed)
     }
 
-    /// Others, that depend on this seed and a number.
+    /// An independent stream, derived from this seed and a number.
     #[must_use]
     pub fn split(&self, number: u64) -> Self {
         let mut other = Self(self.0 ^ number.wrapping_mul(0xD6E8_FEB8_6659_FD93));
@@ -39,7 +39,7 @@ impl TestRng {
         usize::try_from(self.below(length as u64)).expect("below a usize")
     }
 
-    /// Whether one of `of` equal cases came up.
+    /// Returns true with a chance of one in `of`.
     pub fn one_in(&mut self, of: u64) -> bool {
         self.below(of) == 0
     }

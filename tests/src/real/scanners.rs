@@ -1,10 +1,9 @@
-//! A thousand scanners of one invitation, over real sockets.
+//! A race of a thousand scanners for one leaked invitation, over real sockets.
 //!
-//! Somebody photographed the QR and gave it to everybody. Each of the crowd is a libp2p peer with the invitation's true secret, and all race
-//! with the one for whom it was meant, a real node. Whoever is first uses the invitation up. In one round the one it was meant for has a
-//! little start; in the others whoever of the crowd is first goes on as far as the fourth message, or is gone. Nobody gets in whom two
-//! persons did not compare words with, and the owner learns how many others tried. Afterwards the crowd tries again, with the node killed and
-//! started in between: nothing.
+//! Each is a libp2p peer with the invitation's real secret, and races with the intended scanner, a real node. The first
+//! uses the invitation up. In one round the intended scanner has a head start. In the others, the winner continues to
+//! the fourth message or disappears. Nobody may be paired without two people comparing words, and the owner must learn
+//! how many others tried. Later attempts must fail, also after a kill and a restart.
 
 use std::{
     sync::{
@@ -33,7 +32,8 @@ use super::{
     raw::{Asker, Heard, Speaks, own_address},
 };
 
-/// The node lets a hundred and some in at a time, and checks a hundred first messages a second: the crowd takes its turns.
+/// The node lets a hundred and some in at a time, and checks a hundred first messages a second: the crowd takes its
+/// turns.
 const CROWD_DEADLINE: Duration = Duration::from_secs(240);
 const ANSWER_DEADLINE: Duration = Duration::from_secs(20);
 
@@ -46,7 +46,7 @@ enum First {
 }
 
 const ROUNDS: [First; 3] = [First::Meant, First::ThiefGoesOn, First::ThiefIsGone];
-/// The start of whoever is to be first.
+/// The head start of the intended winner.
 const AHEAD: Duration = Duration::from_millis(400);
 
 /// Rounds on each engine.
@@ -148,7 +148,7 @@ fn race(
         meant.join().expect("a call does not panic")
     });
     let took = began.elapsed();
-    // Words to compare are what somebody has who got through.
+    // Only a scanner that got through has words to compare.
     let met = accepted["words"].as_array().is_some_and(|words| !words.is_empty());
     let tried = tried(&shop.api(), &id);
     let begun = told.begun.load(Relaxed) + u64::from(met);
@@ -188,7 +188,7 @@ fn race(
     if after > before + usize::from(met) {
         findings.push(format!("{before} peers became {after}"));
     }
-    // Used is used, also for another process of the node.
+    // The invitation stays used after a restart.
     for restarted in [false, true] {
         if restarted {
             shop.kill();
@@ -228,7 +228,7 @@ fn compare(shop: &Node, alice: &Node, id: &str, accepted: &Value) -> Result<(), 
     if seen["stage"] == "paired" { Ok(()) } else { Err(format!("the pairing it was meant for is {}", seen["stage"])) }
 }
 
-/// All of them, until each was told something.
+/// Runs all scanners until each has an answer.
 async fn everybody(text: &str, address: &str, crowd: usize, goes_on: bool, told: &Arc<Told>) {
     let all = (0..crowd).map(|number| {
         let (text, address, told) = (text.to_owned(), address.to_owned(), Arc::clone(told));
@@ -244,7 +244,7 @@ async fn everybody(text: &str, address: &str, crowd: usize, goes_on: bool, told:
     }
 }
 
-/// One of the crowd: tries until it is told something about the invitation.
+/// One scanner, which retries until it gets an answer about the invitation.
 async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &Told) {
     let mut rng = UnwrapErr(SysRng);
     let invitation = Invitation::parse(text).expect("the invitation is one");

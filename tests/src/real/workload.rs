@@ -1,4 +1,4 @@
-//! What a person does while faults happen: writes of all sizes, lending, taking back, removing, from several programs at once.
+//! The workload that runs during faults: concurrent writes of all sizes, grants, revocations and removals.
 
 use std::{
     sync::{
@@ -50,7 +50,7 @@ impl Sizes {
     }
 }
 
-/// Calls until told to stop, or until a call fails; the faults that ended a lane, if they were any.
+/// Makes calls until told to stop or until one fails, and returns the faults that ended a lane.
 pub fn run(
     api: &Api,
     peer: &str,
@@ -152,7 +152,7 @@ pub fn revoke(api: &Api, grant: &str, oracle: &Mutex<Oracle>) -> Result<(), Faul
     finish(done, || lock().revoked(grant), || lock().not_revoked(grant)).map(drop)
 }
 
-/// A refusal for want of a sound store comes from a node that stops: what it did last is not known.
+/// A refusal because of a failed store comes from a stopping node, so the request's outcome is unknown.
 fn finish<T>(done: Result<T, Fault>, acknowledged: impl FnOnce(), refused: impl FnOnce()) -> Result<T, Fault> {
     match &done {
         Ok(_) => acknowledged(),
@@ -162,7 +162,7 @@ fn finish<T>(done: Result<T, Fault>, acknowledged: impl FnOnce(), refused: impl 
     done
 }
 
-/// Whether a node says so that can't go on.
+/// Whether this refusal comes from a node that cannot continue.
 #[must_use]
 pub fn is_last_word(fault: &Fault) -> bool {
     const LAST: [&str; 5] = ["outcome-unknown", "store-failed", "store-damaged", "node-stopping", "busy"];

@@ -1,7 +1,8 @@
 //! C1: a vendor's whole state opens exactly the cells granted to it.
 //!
-//! Random grants of fields and columns, in all modes, to three vendors. Of each the attacker gets every byte that its node ever wrote, every
-//! number that it ever drew, and all that was on any line; it must open every value that was lent, and none of the others.
+//! Random grants of fields and columns, in all modes, to three vendors. Of each the attacker gets every byte that its
+//! node ever wrote, every number that it ever drew, and all that was on any line; it must open every value that was
+//! lent, and none of the others.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -145,7 +146,7 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
         opened += known.len();
         tries += spoils.tries;
     }
-    // The others' values, with this one's keys, each in its right place.
+    // Each vendor's keys are tried on the other vendors' cells, with the correct AAD.
     for (vendor, spoils_of_vendor) in spoils.iter().enumerate() {
         let keys: Vec<SecretKey> = spoils_of_vendor.keys.iter().map(|bytes| SecretKey::from_bytes(*bytes)).collect();
         for (other, theirs) in spoils.iter().enumerate().filter(|(other, _)| *other != vendor) {
@@ -194,7 +195,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     world.grant_on(alice, bank, ["contact/me/city"], live);
     world.settle();
     assert_eq!(world.text(bank, alice, "contact/me/city"), "CANARY-city!");
-    // The bank's grant, in the shop's words: what a changed node would say.
+    // The shop names the bank's grant, as a modified node could.
     let grant = world.held_grants(bank)[0];
     let before = world.height_of(alice, shop).0;
     world.stop(shop);

@@ -1,4 +1,5 @@
-//! C2: a ciphertext made for two keys is refused; so is any flipped byte of version, suite, nonce, commitment, ciphertext or AAD.
+//! C2: a ciphertext made for two keys is refused; so is any flipped byte of version, suite, nonce, commitment,
+//! ciphertext or AAD.
 
 use allod_crypto::{Domain, OpenError, Padding, SecretKey, open, seal};
 use allod_sim::rng::TestRng;

@@ -57,7 +57,7 @@ fn of_all_places_a_cell_opens_in_its_own() {
     println!("{} places, {tried} moves", places.len());
 }
 
-/// What an owner whose node was changed sends: a cell in a place that it was not sealed for.
+/// Sends a cell in a place that it was not sealed for, as a modified owner's node could.
 fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, reference: CellRef) {
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];

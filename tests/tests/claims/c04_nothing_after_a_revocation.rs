@@ -1,8 +1,8 @@
-//! C4: a vendor revoked at s opens nothing written after s, with all its old keys and all traffic.
+//! C4: a revoked vendor opens nothing that was written later, even with all its old keys and all traffic.
 //!
-//! The attacker has what the revoked vendor ever wrote and drew, before and after, and all that was on any line; another revoked vendor's
-//! loot beside it; and a vendor's node that was set back to the time before and asked its owner again. Then what `Purged` leaves: nothing
-//! in the live store, and in old bytes nothing that opens.
+//! The attacker has everything that the revoked vendor ever wrote and drew, all traffic, and another revoked vendor's
+//! loot. It also rolls a vendor's node back and asks the owner again. After `Purged`, nothing may be left in the live
+//! store, and nothing in old bytes may open.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -85,7 +85,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         let known = |when: &str| spoils.known_of(values.of(when)).len();
         assert_eq!(known("before"), values.of("before").len(), "seed {seed}: the attacker is too weak");
         assert_eq!((known("after"), known("later")), (0, 0), "seed {seed}");
-        // The third vendor goes on, so that all of this was on the lines.
+        // The third vendor still follows, so all of these values were on the wire.
         assert_eq!(world.text(gym, alice, "contact/me/city"), "CANARY-later-contact/me/city!");
     }
 }
@@ -179,7 +179,7 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
     assert_eq!(control.known_of(values.of("before")).len(), values.of("before").len());
 }
 
-/// Two worlds that are one until the key of the next epoch is drawn, and then draw differently.
+/// Two worlds are identical until the next epoch's key is drawn, and then draw differently.
 #[test]
 fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
     let next_keys = |by_rekey: bool, other_rng: bool| {

@@ -14,7 +14,7 @@ use allod_sim::{World, network::NodeId};
 
 type Rows = BTreeMap<Vec<u8>, Vec<u8>>;
 
-/// Each sixteen bytes that name a relationship of this node, but for the one with `peer`: its id, its logs, its grants.
+/// The ids of the relationships, logs and grants of all peers except `peer`.
 fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8; 16]> {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];

@@ -6,8 +6,7 @@ use allod_crypto::Vault;
 use allod_protocol::{
     model::{codec::Coded, refusal::Code, time::Timestamp},
     peer::{
-        log,
-        log::{HeadReceived, Received},
+        log::{self, HeadReceived, Received},
         relationship::Relationship,
     },
     step::{
@@ -35,7 +34,7 @@ fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, 
     (their.next, their.head.map(|head| (head.sequence, head.at)))
 }
 
-/// Lets a node take in something of a peer's log, on a copy of its disk, and returns what came of it and what it would write.
+/// Lets a node receive part of a peer's log on a copy of its disk, and returns the result and the writes.
 fn take_in<T>(
     world: &mut World,
     node: NodeId,
@@ -62,7 +61,7 @@ struct Overheard {
     entries: Vec<WireEntry>,
 }
 
-/// A life with a grant that was revoked, and all that the owner ever told the vendor in it.
+/// A run with a revoked grant, and all that the owner sent the vendor in it.
 fn overheard(seed: u64) -> Overheard {
     let mut world = World::seeded(seed);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
@@ -161,7 +160,7 @@ fn frames_replayed_on_every_line_change_nothing() {
         }
         let before = (their_log(&mut world, shop, "alice").0, their_log(&mut world, alice, "shop").0);
         for frame in &frames {
-            // A stranger's line, and the very line of the session.
+            // The frame is replayed over a stranger's link, and over the session's own.
             world.inject(frame.to, frame.channel, frame.bytes.clone());
             let (one, other) = (world.nodes[alice.0].process(), world.nodes[shop.0].process());
             if let Some(link) = world.network.between(one, other) {
@@ -169,7 +168,8 @@ fn frames_replayed_on_every_line_change_nothing() {
             }
             world.run_for(Duration::from_millis(50));
         }
-        // What a stranger was answered went back to where it came from. Nobody opened a session's message twice for it.
+        // Answers to the stranger are recorded as sent to the node itself. None may show that a replayed message was
+        // opened.
         let answers = world.wiretap.iter().flatten().filter(|frame| frame.is_answer && frame.from == frame.to);
         let opened =
             answers.filter(|frame| matches!(SessionAnswer::decode(&frame.bytes), Ok(SessionAnswer::Sealed { .. })));

@@ -52,7 +52,7 @@ fn of_a_thousand_racing_scanners_one_begins_and_the_owner_learns_of_the_others()
         println!("1,000 scanners, at once: {at_once}: {begun} begun, {used} refused as used, {tried} reported");
         assert_eq!((begun, expired), (1, 0));
         assert_eq!(tried, u64::try_from(used).unwrap());
-        // Of what comes in one second a hundred are looked at.
+        // Only a hundred first messages are checked per second.
         assert_eq!(used, if at_once { 99 } else { 999 });
     }
 }

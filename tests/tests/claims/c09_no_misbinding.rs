@@ -1,7 +1,7 @@
 //! C9: pairing binds both sides' keys and roles.
 //!
-//! What each message of the handshake refuses is tested beside it (`allod-crypto`, `pairing::handshake`). Here: what two nodes believe in
-//! the end, and what two people see when somebody stands between them who has photographed the code.
+//! `allod-crypto` tests what each handshake message refuses (`pairing::handshake`). This tests what two nodes end up
+//! with, and what two people see when a man in the middle has photographed the code.
 
 use std::collections::BTreeSet;
 

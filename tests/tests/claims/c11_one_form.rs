@@ -1,7 +1,7 @@
-//! C11: nothing non-canonical decodes; no decoder panics or takes more memory than a message may.
+//! C11: nothing non-canonical decodes, and no decoder panics or takes more memory than a message may.
 //!
-//! Real messages, overheard in a life that uses them all, are cut, lengthened, mixed and changed; whatever still decodes must be the one
-//! form of what it says. Random bytes and length bombs on top.
+//! Real messages of every type are truncated, extended, spliced and mutated, and whatever still decodes must be
+//! canonical. Random bytes and length bombs are tried too.
 
 use allod_crypto::{Bundle, BundleSecrets, Invitation, Vault};
 use allod_protocol::{
@@ -31,7 +31,7 @@ const MEMORY_MAX_BYTES: isize = 6 * 1024 * 1024;
 /// When the hints of `protocol/vectors/hints.json` are fresh. Milliseconds since 1970.
 const HINTS_NOW_MS: u64 = 1_795_000_000_000;
 
-/// Whether it decodes; panics if it decodes and is not the one form of what it says.
+/// A decoder's name, and a function that says whether bytes decode. It panics if they do and are not canonical.
 type Decoder = (&'static str, fn(&[u8]) -> bool);
 
 fn coded<T: Coded>(bytes: &[u8]) -> bool {
@@ -101,7 +101,7 @@ fn decoders() -> Vec<Decoder> {
     ]
 }
 
-/// Everything that one life puts on the wire and in rows, opened.
+/// Everything that one run puts on the wire and in rows, decrypted.
 fn samples() -> Vec<Vec<u8>> {
     let mut world = World::seeded(11_000);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
@@ -143,7 +143,7 @@ fn samples() -> Vec<Vec<u8>> {
     samples.extend(bodies);
     let syncs: Vec<Sync> = samples.iter().filter_map(|sample| Sync::decode(sample).ok()).collect();
     samples.extend(syncs.iter().flat_map(|sync| &sync.heads).map(Coded::encode));
-    // What a life shows rarely or never in the open: each kind of body, hints, and the bundle, which is always sealed.
+    // A run rarely or never exposes these: each kind of body, hints, and the bundle, which is always sealed.
     samples.extend(published(include_str!("../../../protocol/vectors/bodies.json"), "vectors", "bytes"));
     samples.extend(published(include_str!("../../../protocol/vectors/hints.json"), "cases", "hint"));
     samples.push(BundleSecrets::generate(&mut TestRng::stream(11_003, "bundle")).bundle().to_bytes().to_vec());

@@ -1,9 +1,12 @@
 //! C12: two vendors pooling all that the protocol gives them share no 16-byte string of ours.
 //!
-//! Both vendors' nodes give the attacker everything: rows, opened sessions, entries, keys, cells, hints. Each 16 bytes in a row that both
-//! have of the same person would link them. What both have of *different* people too (kinds and field names, the built-in agreement,
-//! layouts, a byte before padding) says nothing, so the same life is lived in other worlds, by other people with the same values at the same
-//! times, and what is found there as well is left out. A mailbox is one byte that strangers share by chance; it has a test of its own. Not covered, and said: addresses, timing, and the values and literal record ids themselves.
+//! The attacker gets both vendors' rows, opened sessions, entries, keys, cells and hints. Any 16 bytes that both have
+//! of one person would link them. Bytes that they also have of different people do not, such as field names, the
+//! built-in agreement and layouts. So the same run is repeated with other people, and what is found there too is left
+//! out.
+//!
+//! A mailbox is one byte that strangers share by chance, and has its own test. The claim does not cover addresses,
+//! timing, or the values and literal record ids themselves.
 
 use std::{collections::HashSet, time::Duration};
 
@@ -26,7 +29,7 @@ const TERMS: &str = "SD-BASE-DP";
 
 type Windows = HashSet<[u8; 16]>;
 
-/// Times to the millisecond tell when, and are blanked: that timing links is said.
+/// Blanks millisecond timestamps, since the claim excludes linking by timing.
 fn without_times(bytes: &[u8]) -> Vec<u8> {
     let within = |number: u64| (BEGINNING_MS..BEGINNING_MS + 100 * 86_400_000).contains(&number);
     let mut blanked = bytes.to_vec();
@@ -41,7 +44,7 @@ fn without_times(bytes: &[u8]) -> Vec<u8> {
 
 fn windows(bytes: &[u8], into: &mut Windows) {
     let bytes = without_times(bytes);
-    // Of sixteen bytes that were drawn, hardly ever fewer than ten differ. Padding and a blanked time with a byte beside them agree by chance.
+    // Sixteen random bytes almost always have ten different values or more. Padding and blanked times agree by chance.
     let says_something = |window: &&[u8]| window.iter().collect::<HashSet<_>>().len() > 4;
     let windows = bytes.windows(16).filter(says_something);
     into.extend(windows.map(|window| <[u8; 16]>::try_from(window).expect("sixteen")));
@@ -98,7 +101,7 @@ fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
     all.map(|(inviter, hour)| hint::tag(&key, hour, inviter).to_vec()).collect()
 }
 
-/// The same life in each world but for what is drawn.
+/// Runs the same story in each world, with different random draws.
 fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     let mut world = World::seeded(seed);
     // Only a node that can be dialled sends hints. Its address is the same in every world.
@@ -178,7 +181,7 @@ fn nothing_links(her_role: Role) {
     // One random byte beside fifteen that everybody has is the same at two vendors once in 256 times, and names nobody.
     let constants: HashSet<&[u8]> = anybody.iter().flat_map(|window| window.windows(15)).collect();
     let links = |window: &&[u8; 16]| !window.windows(15).any(|part| constants.contains(part));
-    // Where two vendors were told one mailbox, or drew one, by chance, that is a byte beside her name: it has a test of its own.
+    // Seeds in which two vendors share a mailbox by chance are skipped, since mailboxes have their own test.
     let seeds: Vec<u64> = (12_010..12_030)
         .filter(|seed| {
             let (world, [(one, _), (other, _)]) = live(*seed, her_role);

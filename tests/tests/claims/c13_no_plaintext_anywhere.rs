@@ -1,8 +1,8 @@
-//! C13: no plaintext, field name or secret in the home directory, on the wire, in any log at any level, in the daemon's argv or
-//! environment, or in a core that the kernel writes; another uid gets EACCES.
+//! C13: no plaintext, field name or secret appears in the home, on the wire, in logs, argv, environment or core dumps.
 //!
-//! Values, record ids, field names and a petname all hold one rare word, which is looked for as it is, in hexadecimal, in Base64 and in
-//! UTF-16. The scan is tried on bytes that hold it. What root takes of a running process's memory is out of scope: it is counted and said.
+//! Another user gets EACCES. Values, record ids, field names and a petname all contain one rare word, which is searched
+//! for as text, hexadecimal, Base64 and UTF-16. A control checks that the scan finds it. What root reads of a running
+//! process's memory is out of scope, and is only counted and printed.
 
 use std::{
     fs,
@@ -94,7 +94,7 @@ fn listen(ports: &[u16], into: &Path) -> Option<std::process::Child> {
     Some(child)
 }
 
-/// A life that uses every channel; all of its words hold the canary.
+/// A run that uses every channel, with the canary in all of its texts.
 fn live(two: &Two) {
     let mut items = Vec::new();
     for number in 0..CANARIES {
@@ -193,7 +193,7 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
     }
 }
 
-/// Out of scope, and said: root reads a running process, values that it works with included.
+/// Reports what root finds in a running process's memory, which is out of scope.
 fn what_root_finds_in_memory(node: &Node, place: &Path) {
     let (Some(process), true) = (node.process(), is_root()) else { return };
     let core = place.join("core");

@@ -1,7 +1,7 @@
-//! C14: after a removal and rotation, every byte of the home with the current vault opens no removed value.
+//! C14: after a removal and rotation, the current vault opens no removed value in any byte of the home.
 //!
-//! Here every row that was ever written stays to be found, as if no store ever freed anything. The control is the same attacker with the
-//! vault as it stood before the rotation.
+//! The attacker has every row that was ever written, as if the store never freed anything. The control is the same
+//! attacker with the vault from before the rotation.
 
 use allod_crypto::Vault;
 use allod_protocol::step::table::Table;
@@ -182,7 +182,8 @@ fn vault_of(node: &Node) -> Vault {
     Vault::read(&bytes).expect("a vault").unlock_open().expect("no passphrase")
 }
 
-/// The files of real stores, with all that they have not overwritten yet: at the owner after removals, at the vendor after `Purged`.
+/// The files of real stores, with all that they have not overwritten yet: at the owner after removals, at the vendor
+/// after `Purged`.
 #[test]
 fn nothing_that_real_stores_still_hold_opens_with_the_present_vaults() {
     let names: Vec<String> =

@@ -6,7 +6,7 @@ use allod_protocol::{
     model::time::Timestamp,
     peer::relationship::Relationship,
     step::{effect::Effect, event::Event, tx::Tx},
-    wire::{hint, hint::HINT_BYTES},
+    wire::hint::{self, HINT_BYTES},
 };
 use allod_sim::{World, network::NodeId, rng::TestRng};
 use rand_core::Rng;

@@ -1,4 +1,4 @@
-//! How much memory a thread takes while it does something: an allocator that counts, for the thread that asks.
+//! A counting allocator that measures one thread's memory use.
 
 #![allow(unsafe_code, reason = "an allocator is an unsafe trait; this one passes every call on as it is")]
 
@@ -44,7 +44,7 @@ unsafe impl GlobalAlloc for Counting {
 #[global_allocator]
 static COUNTING: Counting = Counting;
 
-/// What was taken at most meanwhile, and what is still taken afterwards, beyond what was taken before. Bytes.
+/// Runs `work`, and returns its result, the peak of extra bytes allocated, and how many of them remain.
 pub fn memory_of<T>(work: impl FnOnce() -> T) -> (T, isize, isize) {
     let before = LIVE.with(Cell::get);
     PEAK.with(|peak| peak.set(before));

@@ -1,4 +1,4 @@
-//! The planted bugs of `tests/planted` have a place in the tree as it is. Whether the suites notice them takes longer: `--bin planted`.
+//! Tests that each planted bug still applies to the tree. The slower `--bin planted` checks that it is caught.
 
 use std::{collections::BTreeMap, path::PathBuf};
 

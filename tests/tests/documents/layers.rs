@@ -1,6 +1,6 @@
-//! Imports run one way, as `docs/ARCHITECTURE.md` says: among the modules of each crate, and among the features.
+//! Tests that imports run one way among each crate's modules and among the features, as `docs/ARCHITECTURE.md` says.
 //!
-//! This reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
+//! It reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
 
 use std::{collections::BTreeMap, path::Path};
 

@@ -1,4 +1,4 @@
-//! A person's assistant: it borrows through `allod mcp`, and the person answers at a terminal or on the page.
+//! Tests of an assistant that borrows through `allod mcp`, while the person answers at a terminal or on the page.
 
 mod gate;
 

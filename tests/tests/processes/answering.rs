@@ -1,4 +1,4 @@
-//! Answers to rights requests between real nodes, in the terminal and on the page.
+//! Tests of answers to rights requests between real nodes, in the terminal and on the page.
 
 use allod_tests::process::{Engine, Node, World, pair, until};
 use serde_json::{Value, json};

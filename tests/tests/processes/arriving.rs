@@ -1,4 +1,6 @@
-//! Taking back reaches a company that moved, and survives a wrong clock and a copied home. Until it arrives, the person reads that.
+//! Tests that a revocation arrives despite a company's move, a wrong clock or a copied home.
+//!
+//! Until it arrives, the person is shown that it has not.
 
 use std::process::Command;
 

@@ -1,4 +1,4 @@
-//! Backup and restore: what comes back, when nothing does, and what is left when something goes wrong.
+//! Tests of backup and restore, including damaged backups and interrupted runs.
 
 use std::{
     fs::{self, File, Permissions},
@@ -29,14 +29,14 @@ on_both_engines![
     a_vendor_whose_disk_died_gets_what_is_lent_to_it,
 ];
 
-/// A value that alone is nearly a part.
+/// A value that nearly fills one part of a backup.
 fn long_value(world: &World) -> PathBuf {
     let path = world.place().join("long");
     fs::write(&path, "long ".repeat(50_000)).unwrap();
     path
 }
 
-/// A node with some parts of records.
+/// A node whose records fill several parts of a backup.
 fn with_records(world: &World, name: &str) -> Node {
     let node = world.person(name);
     let long = long_value(world);
@@ -63,7 +63,7 @@ fn state_of(node: &Node, peer: &str) -> String {
     node.does(&format!("peers show {peer}"))["state"].as_str().unwrap().to_owned()
 }
 
-/// A home is lost, and put back in another place, by a node that can be dialled where the lost one was.
+/// Restores a lost home in another directory, with a node that listens at the lost one's addresses.
 fn put_back(world: &World, mut lost: Node, backup: &Path, engine: Engine) -> Node {
     let listens = |node: &Node| {
         let settings = fs::read_to_string(node.home.join("config.toml")).unwrap();
@@ -98,7 +98,7 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     let back = put_back(&world, alice, &file, engine);
     until("the shop was heard", 30, || back.tries("resume shop --yes").is_ok());
     assert_eq!(state_of(&back, "shop"), "paired");
-    // As of the backup, but for what was taken back since, and what was lent since.
+    // The state is that of the backup, except for what was revoked or lent since.
     shop.awaits("contact/me/city", from, "Paris");
     for gone in ["phone", "email"] {
         shop.awaits_refusal(&format!("contact/me/{gone}"), from, "revoked");
@@ -138,7 +138,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     let doctor = String::from_utf8(back.types("doctor --json").stdout).unwrap();
     assert!(doctor.contains("doctor-peers-restored"), "{doctor}");
     assert_eq!(back.items("grants --given")[0]["state"], "suspended");
-    // Taking back needs nobody.
+    // Revoking works while the peer is offline.
     back.does(&format!("revoke {given} --yes"));
     shop.start();
     shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
@@ -204,7 +204,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     alice.does("set contact/me/city=Nantes contact/later/city=Brest");
     alice.does("remove note/0 --yes");
 
-    // Which of several nodes with one past is the one, no peer could tell.
+    // A peer could not tell which of several restored copies is the real one.
     shop.stop();
     let second = world.place().join("second.pass");
     fs::write(&second, "second horse battery\n").unwrap();
@@ -445,7 +445,7 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     assert_eq!(fs::read_dir(&place).unwrap().count(), 0);
     let refused = alice.refused(&format!("backup {}", place.join("no/alice.backup").display()));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));
-    // Like a device, and nobody misses it where this does not hold.
+    // A socket stands in for a device, and is no loss if the test overwrites it.
     let socket = world.place().join("socket");
     drop(std::os::unix::net::UnixListener::bind(&socket).unwrap());
     for no_file in [&socket, &place] {

@@ -1,4 +1,4 @@
-//! The page in a real browser: the main job from the menu entry on, every other screen, and what strangers can try.
+//! Tests of the page in a real browser: the main job from the menu entry on, all other screens, and attacks.
 
 mod answers;
 mod assistant;

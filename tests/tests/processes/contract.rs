@@ -1,4 +1,4 @@
-//! The contract of the commands: the JSON keys of each, tables for people, both languages, and the control API behind them.
+//! Tests of the commands' contract: JSON keys, tables for people, both languages, and the control API.
 
 use std::{
     io::Write,
@@ -125,7 +125,7 @@ fn each_answer_has_the_keys_that_the_contract_names(engine: Engine) {
     check("forget", &gone, "peer revoked told");
     check("stop", &alice.does("stop"), "stopped");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    // Times are RFC 3339, UTC; ids are short.
+    // Times are RFC 3339 in UTC, and ids have their prefix.
     assert!(entries[0]["at"].as_str().is_some_and(|at| at.ends_with('Z') && at.contains('T')), "{}", entries[0]);
     assert!(lent(&grant).starts_with("g-") && ask["ask"].as_str().unwrap().starts_with("a-"));
 }
@@ -172,7 +172,7 @@ fn events_are_watched_as_they_happen(engine: Engine) {
     let (alice, mut shop, names) = alice_and_shop(&world);
     let mut watching = shop.begins("watch --json");
     let mut waits = alice.begins("watch --json");
-    // Whoever watches hears what happens after it began: the first event that it hears says that it began.
+    // A watcher gets only later events, so its first event shows that it has started.
     let mut ticks = 0..;
     let first = eventually("it watches", 20, || {
         alice.does(&format!("set contact/me/tick={}", ticks.next().unwrap()));
@@ -219,19 +219,19 @@ fn people_are_told_in_their_language(engine: Engine) {
             let json = |lang: &str| alice.types(&format!("{line} --json --lang {lang}")).good().said();
             assert_eq!(json("en"), json("fr"), "{line}");
         }
-        // Nobody is at a terminal: no colour, no movement.
+        // Without a terminal there are no colours or cursor movements.
         assert!(!english.contains('\u{1b}'), "{line}: {english:?}");
     }
     assert!(alice.types("grants").good().said().contains("Delivery of goods"));
     assert!(alice.types("grants --lang fr").good().said().contains("Livraison"));
     assert!(alice.types("peers show shop").good().said().contains("(not checked)"));
-    // What taking back can't do is said where it is done.
+    // The revocation's output says what revoking cannot do.
     let taken = alice.types(&format!("revoke {grant}")).good().said();
     assert!(taken.contains("may remember"), "{taken}");
     assert!(!taken.to_lowercase().contains("erased"), "{taken}");
 }
 
-/// Minutes pass between two calls.
+/// Removes digits, since times can change between two calls.
 fn without_times(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_ascii_digit()).collect()
 }

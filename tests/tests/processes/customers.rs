@@ -1,4 +1,4 @@
-//! A shop's files and its customers, between real nodes: nobody gets what is another's.
+//! Tests with real nodes that importing a shop's files gives no customer another's data.
 
 use allod_tests::process::{Engine, Node, World};
 

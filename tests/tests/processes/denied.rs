@@ -1,4 +1,4 @@
-//! What the system denies a node, or does to it before it is ready: room for a file, open files, somebody who reads, time to start.
+//! Tests of a node under limits on file size and open files, with closed output, and with signals during its start.
 
 use std::{
     fs::{self, File},
@@ -16,12 +16,12 @@ use super::home::sealed_home;
 
 on_both_engines![a_node_that_may_write_no_larger_file_says_so_and_loses_nothing];
 
-/// In front of a daemon that runs after this line of a shell.
+/// A command prefix that runs this shell line before the daemon.
 fn after(line: &str) -> Vec<String> {
     ["sh", "-c", &format!("{line}; exec \"$0\" \"$@\"")].map(str::to_owned).to_vec()
 }
 
-/// In front of a daemon that signals shall end, also where the tests were started in the background, with signals ignored.
+/// A command prefix that resets signals, which tests started in the background would inherit as ignored.
 fn heeding_signals() -> Vec<String> {
     ["env", "--default-signal=HUP,INT,TERM"].map(str::to_owned).to_vec()
 }
@@ -167,7 +167,7 @@ fn ctrl_c_where_a_passphrase_is_asked_for_ends_the_start_and_nothing_is_wrong_wi
         return;
     };
     run.prompt("assphrase");
-    // Between the question and the terminal's change of mode a key is a signal, which is not for the node yet: again until it is heard.
+    // Until the terminal changes its mode, the key is a signal that does not reach the node, so it is typed repeatedly.
     until("it ends", 40, || {
         let goes_on = run.is_alive();
         if goes_on {

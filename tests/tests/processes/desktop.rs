@@ -1,4 +1,4 @@
-//! Allod on a person's computer: installed, started from the menu, and started at login.
+//! Tests of Allod on a desktop: installing it, starting it from the menu, and starting it at login.
 
 use std::{fs, path::Path, process::Command, time::Duration};
 
@@ -127,7 +127,7 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
 
 const NOTIFICATIONS: &str = "org.freedesktop.Notifications";
 
-/// A session bus with a real keyring, on which the test plays the part that shows notifications.
+/// A session bus with a real keyring, on which the test acts as the notification server.
 struct Session {
     bus: Connection,
     running: Running,

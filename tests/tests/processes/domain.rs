@@ -1,4 +1,4 @@
-//! A company proves its domain to a real node, over HTTPS, in a network of their own.
+//! Tests in which a company proves its domain to a real node, over HTTPS in a private network.
 
 use std::{fs, process::Command};
 

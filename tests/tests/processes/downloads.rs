@@ -1,4 +1,4 @@
-//! One download of a bank after another: each payment is kept, and none counts twice.
+//! Tests that successive downloads from a bank keep each payment, and count none twice.
 
 use std::fs;
 

@@ -1,4 +1,4 @@
-//! Faults that a user meets: kills at any moment, a snapshot that is empty, a clock that moves, Ctrl-C in the middle.
+//! Tests of faults that a user meets: kills at any moment, an empty snapshot, a clock that jumps, and Ctrl-C.
 
 use std::{
     fs, thread,
@@ -202,7 +202,7 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records(engine: Engine) {
     importing.signal("INT");
     let (exit, _) = importing.end();
     assert!(exit == 130 || exit == 0, "{exit}: {}", importing.complaints());
-    // Whatever came in is whole, and the same again brings the rest and nothing twice.
+    // Imported records are complete, and repeating the import adds the rest without duplicates.
     for record in alice.items("list transaction --limit 50") {
         assert_eq!(record["fields"].as_array().map(Vec::len), Some(3), "{record}");
     }

@@ -1,4 +1,4 @@
-//! A disk that is full: nothing new is saved, and the person still starts Allod, takes back and forgets.
+//! Tests that on a full disk nothing new is saved, but the person can still start Allod, revoke and forget.
 
 use std::{
     fs::{self, File},
@@ -17,7 +17,7 @@ on_both_engines![
     without_its_reserve_a_node_says_what_it_does_not_know,
 ];
 
-/// A small file system of its own, which goes with this.
+/// A small file system that is unmounted on drop.
 struct SmallDisk(PathBuf);
 
 impl SmallDisk {
@@ -46,7 +46,7 @@ impl SmallDisk {
         while other.write_all(&[1; 65_536]).is_ok() {}
     }
 
-    /// Waits until the node has taken back all that it released, so that no other program can get it.
+    /// Waits until the node has refilled its reserve, so that no other program can take the space.
     fn is_left_full_by(&self, node: &Node) {
         until("the reserve has all that is free", 20, || {
             let free = Command::new("stat").args(["-f", "-c", "%a"]).arg(&self.0).output().unwrap().stdout;
@@ -157,7 +157,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
         fs::create_dir(&reserve).is_ok()
     });
     assert_eq!(examined(&alice), "doctor-disk-no-reserve");
-    // Removing it writes more than the room that is left inside the store's files.
+    // Removing it writes more than the free space inside the store's files.
     let fields: String = (0..250).map(|number| format!(" thing/large/f{number}=value")).collect();
     alice.does(&format!("set{fields}"));
     let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
@@ -169,7 +169,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     disk.fill();
     assert_eq!(examined(&alice), "doctor-disk-used-up");
     if engine == Engine::Sled {
-        // It writes a snapshot at each start, while redb may find room inside its file.
+        // sled writes a snapshot at each start, while redb may find space inside its file.
         assert_eq!(alice.refused("run").message, "Allod cannot start, because the disk is full.");
     }
     disk.free();

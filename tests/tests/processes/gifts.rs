@@ -1,4 +1,4 @@
-//! What a company gives stays out of the person's figures until their yes, and can't use up their memory.
+//! Tests that a company's gift stays out of the person's figures until accepted, and cannot exhaust their memory.
 
 use std::fs;
 

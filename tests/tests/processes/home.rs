@@ -1,4 +1,4 @@
-//! A home: its making, its vault, its one daemon, and what is said when something about it is wrong.
+//! Tests of a home: its creation, its vault, its single daemon, and its error messages.
 
 use std::{
     fs::{self, OpenOptions, Permissions},
@@ -46,7 +46,7 @@ pub(super) fn sealed_home(world: &World) -> (Node, String) {
     (alice, file)
 }
 
-/// How its daemon ends, which does not become ready.
+/// The exit code and error of a daemon that refuses to start.
 fn refused_start(node: &Node) -> (i32, Value) {
     let outcome = Outcome::of(&mut node.daemon_command(), b"");
     let error = outcome.stderr.lines().rev().find_map(|line| serde_json::from_str::<Value>(line).ok());
@@ -80,7 +80,7 @@ fn a_home_is_private_and_made_once(engine: Engine) {
     let again = alice.refused("init --name other --no-passphrase");
     assert_eq!((again.exit, again.code.as_str()), (1, "already_exists"));
     assert_eq!(content(&alice.home.join("store")), before);
-    // No terminal, no file: no wait.
+    // Without a terminal or a passphrase file, it fails at once.
     let nowhere = world.nowhere("nobody");
     let refused = nowhere.refused("init --name nobody");
     assert_eq!((refused.exit, refused.code.as_str()), (6, "locked"));
@@ -163,8 +163,8 @@ fn a_locked_node_has_no_key_in_its_memory(engine: Engine) {
     alice.does(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/1/city"), "Paris");
     alice.stop();
-    // What the keys are, as the home gives them to who knows the passphrase. Their second halves: into the first half of a piece of memory
-    // that was freed the allocator writes.
+    // The keys are read with the passphrase. Only their second halves are searched for, since the allocator overwrites
+    // the start of freed memory.
     let vault = vault_of(&alice, "correct horse battery");
     let buckets = (0..=255).map(|bucket| vault.bucket(bucket).key().expose()[16..].to_vec());
     let of_the_vault: Vec<_> = buckets.chain([vault.index_key().expose()[16..].to_vec()]).collect();
@@ -179,7 +179,8 @@ fn a_locked_node_has_no_key_in_its_memory(engine: Engine) {
         let left: Vec<_> = left.iter().enumerate().filter(|(_, places)| !places.is_empty()).collect();
         assert!(left.is_empty(), "{whose} keys that are still there: {left:#?}");
     }
-    // It came in a file; one that comes over the socket passes through buffers of the HTTP library, which wipes nothing.
+    // It came in a file; one that comes over the socket passes through buffers of the HTTP library, which wipes
+    // nothing.
     let passphrase = locked.places_of(&[b"correct horse battery".to_vec()]);
     assert!(passphrase[0].is_empty(), "the passphrase is there after it was used: {passphrase:?}");
 }
@@ -287,7 +288,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
         );
         fs::write(&file, &whole).unwrap();
     }
-    // Single bytes: it starts and every value that it shows is right, or it says that it is damaged. Nothing in between.
+    // With single damaged bytes, it must either show only correct values or report the damage.
     let step = whole.len() / 12;
     for place in (step..whole.len() - 1).step_by(step) {
         let handle = OpenOptions::new().write(true).open(&file).unwrap();
@@ -500,7 +501,7 @@ fn a_node_whose_home_is_gone_from_its_place_stops(engine: Engine) {
     alice.does("set contact/me/city=Paris");
     let away = world.place().join("away");
     fs::rename(&alice.home, &away).unwrap();
-    // What stands there now is another's, and nothing is written into it.
+    // The new directory at that path is not the node's home, and nothing is written into it.
     fs::create_dir(&alice.home).unwrap();
     let (exit, said) = alice.ended();
     assert_eq!(exit, 1, "{said}");

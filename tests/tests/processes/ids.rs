@@ -1,4 +1,4 @@
-//! Programs get whole ids, and people their beginnings.
+//! Tests that programs get full ids, and people short ones.
 
 use std::collections::BTreeSet;
 

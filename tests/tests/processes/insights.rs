@@ -1,4 +1,4 @@
-//! Search, SQL and sums over own records, and what Today makes of them week after week.
+//! Tests of search, SQL and sums over own records, and of what Today shows week after week.
 
 use std::{fs, process::Command};
 

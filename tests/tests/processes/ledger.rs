@@ -1,10 +1,11 @@
-//! One invented ledger, written as many banks write it, cut into overlapping months and imported out of order.
+//! Tests that import one invented ledger in many banks' formats, as overlapping months and out of order.
 
 use std::{collections::BTreeMap, fs};
 
 use allod_tests::process::{Engine, World};
 
-/// Each bank's beginning of a file, its payment, and its end. `{-}` and `{+}` are the amount if it goes that way, `{out}` without its sign.
+/// Each bank's file header, payment template and footer. `{-}` and `{+}` are the amount if it has that sign, and
+/// `{out}` is without its sign.
 const BANKS: [(&str, &str, &str); 15] = [
     (
         "Téléchargement\nSolde au 31/12/2026;12,00 €\n\nDate;Libellé;Débit euros;Crédit euros;\n",

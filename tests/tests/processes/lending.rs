@@ -1,4 +1,4 @@
-//! Lending: the modes, leases and ends, what is counted, what goes back.
+//! Tests of lending between real nodes: modes, leases, end times, use reports, and lending back.
 
 use std::{fs, path::PathBuf, thread, time::Duration};
 
@@ -67,7 +67,7 @@ fn the_three_modes_differ(engine: Engine) {
         shop.awaits(&format!("contact/me/{field}"), from, "1");
     }
     alice.does("set contact/me/a=2 contact/me/b=2 contact/me/c=2");
-    // Follow hears of it; once stays; the live one is asked anew.
+    // Follow gets the change, once keeps its version, and reference reads live.
     shop.awaits("contact/me/a", from, "2");
     assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
     assert_eq!(shop.reads("contact/me/c", from).unwrap(), "2");
@@ -94,7 +94,7 @@ fn what_is_read_live_leaves_no_cell_at_the_vendor(engine: Engine) {
     shop.stop();
     assert_eq!(rows(&shop, engine, Table::Cells), 0);
     shop.start();
-    // The same look finds the cell of what is lent with a copy.
+    // As a control, the same check finds the cell of a value that is lent with a copy.
     alice.does("grant shop contact/me/email --purpose care --mode once --yes");
     shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
     shop.stop();
@@ -177,7 +177,7 @@ fn a_grant_that_ended_is_refused(engine: Engine) {
             .iter()
             .all(|grant| grant["state"] == "expired")
     });
-    // Over is over: a change goes nowhere.
+    // A change after the end is not delivered.
     alice.does("set contact/me/city=Lyon");
     assert_eq!(shop.reads("contact/me/city", from).unwrap_err().code, "expired");
     assert_eq!(alice.refused("grant shop contact/me/city --purpose care --until 2020-01-01 --yes").exit, 2);

@@ -1,4 +1,4 @@
-//! Requests by letter, to companies that do not run Allod.
+//! Tests of requests by letter, to companies that do not run Allod.
 
 use std::fs;
 

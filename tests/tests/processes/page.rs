@@ -1,4 +1,4 @@
-//! The page's door: who comes in, and what everybody else on this computer gets to see.
+//! Tests of the page's authentication, and of what other users and sites on this computer can see.
 
 use std::{
     io::{Read, Write},
@@ -57,7 +57,7 @@ impl Door {
         ))
     }
 
-    /// The cookie that the link gives, and all that stands beside it.
+    /// The cookie that the link sets, and its attributes.
     pub fn enter(&self) -> (String, String) {
         let answer = self.get(&self.host, &self.link, "");
         let line =
@@ -111,13 +111,13 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
         assert!(status(&outside) == 403 && !outside.contains("canary"), "{screen}: {outside}");
         let guessed = door.get(&door.host, screen, "Cookie: allod=00000000000000000000000000\r\n");
         assert_eq!(status(&guessed), 403, "{screen}");
-        // Another server's name may lead here: a site can have its own name stand for this computer.
+        // With DNS rebinding, another site's name can resolve to this computer.
         for host in [format!("127.0.0.1:{port}"), format!("localhost:{port}"), format!("evil.example:{port}")] {
             let elsewhere = door.get(&host, screen, &cookie);
             assert!(status(&elsewhere) == 404 && !elsewhere.contains("canary"), "{host}{screen}: {elsewhere}");
         }
     }
-    // The link was good once.
+    // The link works only once.
     assert_eq!(status(&door.get(&door.host, &door.link, "")), 403);
     // Only its owner can read where the page is.
     let place = std::fs::metadata(alice.home.join("page.toml")).unwrap();

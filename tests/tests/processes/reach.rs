@@ -1,5 +1,6 @@
-//! A shop is reached on real networks, and what is taken back arrives there. The store plays no part, so each story
-//! runs on one engine.
+//! Tests that a shop is reached on real networks, and that revocations arrive there.
+//!
+//! The store plays no part, so each test runs on one engine.
 
 use std::{fs, net::TcpListener};
 
@@ -193,8 +194,8 @@ fn an_invitation_is_accepted_inside_a_mail_a_sentence_and_a_link() {
     }
 }
 
-/// A person notices that her network is back although she listens on loopback, and her revocation leaves. Both are
-/// lines of the shell, in which `NET` stands for the first three numbers of her address.
+/// Checks that a revocation leaves once the network is back, although the person listens only on loopback. `outage` and
+/// `end` are shell lines, in which `NET` is the first three numbers of her address.
 fn a_revocation_waits_through(outage: &str, end: &str) {
     let Some(network) = Network::new(2) else { return };
     let net = network.address(0).rsplit_once('.').unwrap().0.to_owned();

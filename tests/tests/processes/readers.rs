@@ -1,4 +1,4 @@
-//! Hostile files, and the child process that reads them: what becomes of the node when that child fails.
+//! Tests of hostile files, and of the node when the child process that reads them fails.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::register::{BANK, put};
 
-/// A statement whose account is repeated in each payment, and which has so many elements of no meaning.
+/// A statement whose account is repeated in each payment, padded with `filler` meaningless elements.
 fn statement(account: &str, payments: usize, filler: usize) -> String {
     let payment = |number| format!("<STMTTRN><DTPOSTED>20240115<TRNAMT>-{number}.5</STMTTRN>\n");
     let payments: String = (0..payments).map(payment).collect();

@@ -1,4 +1,4 @@
-//! Records: what is written, read, kept, removed; what comes in from files and goes out to one.
+//! Tests of writing, reading and removing records, and of import and export.
 
 use std::{fs, path::PathBuf};
 
@@ -119,7 +119,7 @@ fn history_keeps_every_version_and_removal_ends_it(engine: Engine) {
     assert_eq!(alice.items("history contact/ana/name")[0]["source"], "import:phone.vcf");
 }
 
-/// The sample files, each with the words that its import takes besides.
+/// The sample files, each with the extra arguments of its import.
 fn samples() -> Vec<(PathBuf, &'static str)> {
     let mut samples = Vec::new();
     for folder in ["vcard", "csv", "json"] {
@@ -187,7 +187,7 @@ fn an_export_comes_in_again_at_another_node_with_every_value(engine: Engine) {
     assert!(part.to_string().contains("2026-02-28") && !part.to_string().contains("sample/"), "{part}");
 }
 
-/// Everything but who exported when, and which node's own versions and times there are.
+/// Removes what differs between nodes: the exporter, the versions and the times.
 fn strip_times(value: &mut Value) {
     match value {
         Value::Object(map) => {

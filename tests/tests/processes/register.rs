@@ -1,4 +1,4 @@
-//! The register of companies and the collected folders, in the terminal and on the page.
+//! Tests of the register of companies and the collected folders, in the terminal and on the page.
 
 mod identity;
 mod proof;

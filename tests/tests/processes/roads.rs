@@ -1,4 +1,4 @@
-//! How news finds its way: a hint through a third node, a changed address, a node that nobody can call.
+//! Tests that changes arrive by a hint through a third node, after an address change, and from an undiallable node.
 
 use std::{fs, thread, time::Duration};
 
@@ -34,7 +34,7 @@ fn hears_of_a_change(watching: &mut Running, peer: &str) {
     }
 }
 
-/// Waits until a command that watches does watch: a change of its own node's is its first event.
+/// Starts `watch`, and waits until it reports a change of its own node.
 fn watching(node: &Node) -> Running {
     let mut watching = node.begins("watch --json");
     let mut ticks = 0..;
@@ -47,7 +47,7 @@ fn watching(node: &Node) -> Running {
     watching
 }
 
-/// The carrier hears from the shop because the shop has something to say to it.
+/// Connects the shop to the carrier, by giving it something to send there.
 fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
     shop.does("set thing/shelf/a=1");
     shop.does(&format!("grant {carrier_at_shop} thing/shelf/a --purpose care --yes"));
@@ -57,7 +57,7 @@ fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
     thread::sleep(Duration::from_millis(2_500));
 }
 
-/// A change that no direct way carries arrives by a hint, at the one that has a carrier and not at the one that has none.
+/// Checks that with no direct route, a hint brings a change to the vendor that has a carrier, and not to the other.
 fn only_a_hint_carries(alice: &Node, carrier: &Node, shop: &Node, lonely: &Node, names: &[Paired; 4]) {
     let [shop_names, lonely_names, _, carrier_of_shop] = names;
     joined(carrier, shop, &carrier_of_shop.inviter);
@@ -198,7 +198,7 @@ fn a_port_that_another_node_has_is_refused(engine: Engine) {
         second.listen = vec![address.clone()];
         let refused = Outcome::of(&mut second.daemon_command(), b"").json().unwrap_err();
         assert_eq!(refused.code, "conflict", "{refused:?}");
-        // What it says to try is free.
+        // The address that the error suggests is free.
         let free = refused.attempt.split(' ').next_back().unwrap().to_owned();
         assert_ne!(&free, address);
         second.listen = vec![free];
@@ -218,7 +218,7 @@ fn a_person_is_called_by_others_once_she_says_so(engine: Engine) {
     let at = |host: usize| format!("/ip4/{}/udp/4001/quic-v1", network.address(host));
     let (shop, bank) = (started("shop", "vendor", 1, vec![at(1)]), started("bank", "vendor", 2, vec![at(2)]));
     assert_eq!(alice.does("status")["reachable"], false);
-    // She calls them all the same, and tells them nothing that they can't use.
+    // She still dials them, and announces no address that they cannot use.
     let names = pair(&shop, &alice);
     alice.does("set contact/me/city=Paris");
     alice.does(&format!("grant {} contact/me/city --purpose care --yes", names.inviter));

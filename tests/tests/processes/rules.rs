@@ -1,4 +1,4 @@
-//! Rules, flags, unusual use and breaches, as a person meets them on the page and in the terminal.
+//! Tests of rules, flags, unusual use and breaches, on the page and in the terminal.
 
 use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, until};
 

@@ -1,4 +1,4 @@
-//! What must never be seen: values, field names, ids and names of peers in a home, a log, a command line or an environment.
+//! Tests that no value, field name, id or peer's name appears in a home, a log, a command line or an environment.
 
 use std::{fs, path::Path};
 
@@ -100,7 +100,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
         assert!(said.contains("ready"), "the log is looked at: {said}");
     }
     assert!(seen.is_empty(), "{}", seen.join("\n"));
-    // The look itself finds what is there.
+    // As a control, the search finds a planted canary.
     fs::write(alice.home.join("log/planted"), "xx canary-value-007x xx").unwrap();
     assert_eq!(canary::found(&alice.home, &canaries).len(), 1);
     fs::write(

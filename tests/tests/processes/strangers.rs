@@ -1,4 +1,4 @@
-//! From strangers to a pair: invitations and everything that can be wrong with one, the words, and what a person types.
+//! Tests of pairing real nodes: valid and invalid invitations, comparing the words, and terminal input.
 
 use std::{fs, os::unix::fs::PermissionsExt as _};
 
@@ -38,7 +38,7 @@ fn each_wrong_invitation_has_its_own_refusal(engine: Engine) {
     };
 
     let (mut waiting, text) = invitation(&alice, "");
-    // Its own; foreign text; cut; one letter wrong; what a newer program would write.
+    // The node's own invitation, foreign text, a truncated one, one with a wrong letter, and one of a newer version.
     expect(refusal(&alice, &text), (1, "invalid"));
     expect(refusal(&shop, "https://example.org/pair"), (1, "invalid"));
     expect(refusal(&shop, &text[..text.len() / 2]), (1, "invalid"));
@@ -49,7 +49,7 @@ fn each_wrong_invitation_has_its_own_refusal(engine: Engine) {
     let accepted = shop.types_with("accept --yes --json", &format!("\n  {}\r\n", text.to_lowercase())).good();
     assert_eq!(accepted.json().unwrap()["confirmed"], true);
     assert_eq!(waiting.end().0, 0);
-    // Used: for another, and for the same.
+    // A used invitation fails for another node, and for the same one.
     expect(refusal(&bank, &text), (1, "conflict"));
     expect(refusal(&shop, &text), (1, "conflict"));
     // Expired.
@@ -199,7 +199,7 @@ fn an_invitation_is_read_from_stdin(engine: Engine) {
     let (mut waiting, text) = invitation(&alice, "");
     shop.types_with("accept - --yes", &format!("{text}\n")).good();
     assert_eq!(waiting.end().0, 0);
-    // Nothing on stdin, and nobody to ask: no wait.
+    // With empty stdin and no terminal, it fails at once.
     let nothing = shop.types("accept --yes --json").json().unwrap_err();
     assert_eq!(nothing.code, "invalid", "{nothing:?}");
 }

@@ -1,4 +1,4 @@
-//! A bank's table that Allod is not sure of: asked at a terminal, answered by a map, remembered, corrected, forgotten.
+//! Tests of ambiguous bank tables: questions at a terminal, and maps that are remembered, corrected and forgotten.
 
 use allod_tests::process::{Engine, Node, World, terminal::at_terminal, until};
 use serde_json::Value;

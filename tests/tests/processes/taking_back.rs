@@ -1,4 +1,4 @@
-//! Taking back: all, some, while the vendor is away; and what a removal, a decline and a goodbye do.
+//! Tests of revoking in full, in part and while the vendor is offline, and of removing, declining and forgetting.
 
 use allod_protocol::step::table::Table;
 use allod_tests::process::{Engine, World, eventually, pair, raw_store::rows, until};
@@ -41,7 +41,7 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
         let check = node.does("log --verify");
         assert!(check["ok"] == true && check["gaps"].as_array().is_some_and(Vec::is_empty), "{check}");
     }
-    // Final is final: the same again is a conflict, and a new grant has another id.
+    // Revoking again is a conflict, and a new grant has another id.
     let again = alice.refused(&format!("revoke {grant}"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
     let second = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
@@ -152,7 +152,7 @@ fn an_answer_in_part_lends_that_part(engine: Engine) {
     let id = ask["ask"].as_str().unwrap();
     let shown = alice.does(&format!("asks show {id}"));
     assert!(shown.to_string().contains("3 rue des Lilas"), "the values that would leave are shown: {shown}");
-    // What was not asked can't go. What is required may be left out: it is the person who says what is lent.
+    // An answer cannot lend what was not asked for. It may leave out required fields, since the person decides.
     assert_eq!(alice.refused(&format!("answer {id} --only contact/me/city --only contact/me/phone --yes")).exit, 2);
     let given = alice.does(&format!("answer {id} --only contact/me/city --only contact/me/street --until 5d --yes"));
     assert_eq!(given["selectors"].as_array().map(Vec::len), Some(2), "{given}");
@@ -162,7 +162,7 @@ fn an_answer_in_part_lends_that_part(engine: Engine) {
     assert_eq!(shop.items("asks --out")[0]["grant"], given["grant"]);
     let again = alice.refused(&format!("answer {id} --yes"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
-    // Already answered: the whole ends with it, and the asker cannot withdraw it.
+    // A partial answer ends the whole ask, so the asker cannot withdraw it.
     assert_eq!(shop.refused(&format!("ask withdraw {}", asked["ask"].as_str().unwrap())).code, "conflict");
 }
 
@@ -178,7 +178,7 @@ fn what_is_not_there_is_said_before_it_is_answered(engine: Engine) {
     let refused = alice.refused(&format!("answer {id} --yes"));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"), "{refused:?}");
     assert!(refused.message.contains("contact/me/nothing"), "{refused:?}");
-    // What it says to try is what works.
+    // The command that the error suggests works.
     let given = alice.does(&format!("{} --yes", refused.attempt.strip_prefix("allod ").unwrap()));
     assert_eq!(given["selectors"], serde_json::json!(["contact/me/city"]), "{given}");
     shop.awaits("contact/me/city", &names.inviter, "Paris");

@@ -1,4 +1,4 @@
-//! Terms in the terminal and on the page, and receipts in the hands of somebody else.
+//! Tests of terms in the terminal and on the page, and of receipts that a third party checks.
 
 use std::process::Command;
 

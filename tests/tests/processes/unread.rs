@@ -1,4 +1,4 @@
-//! Exit 0 means done, also where nobody reads what a command prints.
+//! Tests that exit code 0 means done, even if nobody reads a command's output.
 
 use std::{
     fs::File,

@@ -6,7 +6,6 @@ use crate::{
     rng::SeededRng,
 };
 
-/// Two people about to pair, and the invitation that one shows the other.
 struct World {
     invitation: Invitation,
     inviter: BundleSecrets,
@@ -23,7 +22,6 @@ impl World {
         World { invitation, inviter, scanner, rng }
     }
 
-    /// After message 1.
     fn first(self) -> (Inviter, ScannerAwaitsSecond, Vec<u8>, SeededRng) {
         let World { invitation, inviter, scanner, mut rng } = self;
         let inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
@@ -31,21 +29,18 @@ impl World {
         (inviter, scanner, first, rng)
     }
 
-    /// After message 2.
     fn second(self) -> (InviterAwaitsThird, ScannerAwaitsSecond, Vec<u8>, SeededRng) {
         let (inviter, scanner, first, rng) = self.first();
         let (inviter, second) = inviter.on_first(&first).unwrap();
         (inviter, scanner, second, rng)
     }
 
-    /// After message 3.
     fn third(self) -> (InviterAwaitsThird, ScannerAwaitsFourth, Vec<u8>, SeededRng) {
         let (inviter, scanner, second, mut rng) = self.second();
         let (scanner, third) = scanner.on_second(&second, &mut rng).unwrap();
         (inviter, scanner, third, rng)
     }
 
-    /// After message 4.
     fn fourth(self) -> (InviterAwaitsFifth, ScannerAwaitsFourth, Vec<u8>, SeededRng) {
         let (inviter, scanner, third, mut rng) = self.third();
         let (inviter, fourth) = inviter.on_third(&third, &mut rng).unwrap();
@@ -112,7 +107,7 @@ fn only_a_message_by_somebody_who_holds_the_invitation_is_an_attempt() {
 #[test]
 fn an_invitation_that_was_changed_on_the_way_pairs_nobody() {
     let world = World::seeded(7);
-    // The thief of a QR turns the scanner to an address of their own; the secret is the same.
+    // A thief of the QR code redirects the scanner to another address, and keeps the secret.
     let address = DialAddress { host: Host::Ip4([192, 0, 2, 66].into()), transport: Transport::Tcp, port: 1 };
     let mut raw = world.invitation.to_bytes().to_vec();
     let count = 1 + 32 + 32 + 8;
@@ -136,7 +131,7 @@ fn an_inviter_whose_bundle_is_not_in_the_qr_is_refused_by_both_sides() {
         Some(PairingRefused::NotTheInviter),
         "our own node does not begin with keys that the invitation does not name"
     );
-    // One that was patched does, and it knows the secret.
+    // A patched inviter skips that check, and it knows the secret.
     let impostor = BundleSecrets::generate(&mut rng);
     let honest = Invitation::new(impostor.bundle().hash(), vec![], 1, &mut rng).unwrap();
     let mut inviter = Inviter::begin(&honest, impostor, &mut rng).unwrap();
@@ -175,7 +170,7 @@ fn a_scanner_cannot_choose_its_share_or_its_keys_after_it_saw_ours() {
     assert_eq!(inviter.on_third(&third, &mut rng).err(), Some(PairingRefused::CommitmentBroken));
 }
 
-/// A scanner that claims, from its first message on, a bundle which is not all its own.
+/// Runs a scanner whose bundle, from its first message on, contains keys that are not its own.
 fn misbound(seed: u64, change: impl FnOnce(&mut Bundle, &World)) -> (Result<(), PairingRefused>, &'static str) {
     let world = World::seeded(seed);
     let mut claimed = world.scanner.bundle();
@@ -217,7 +212,7 @@ fn who_claims_the_keys_of_a_third_is_not_taken_for_it() {
         misbound(12, |claimed, _| claimed.agreement = third.agreement),
         (Err(PairingRefused::OtherStaticKey), "the inviter, at message 3")
     );
-    // Whose X-Wing key it is shows in the secret: the scanner cannot even check the inviter's MAC.
+    // A borrowed X-Wing key yields another secret, so the scanner cannot even verify the inviter's MAC.
     assert_eq!(
         misbound(12, |claimed, _| claimed.xwing_public = third.xwing_public),
         (Err(PairingRefused::BadConfirmation), "the scanner, at message 4")
@@ -228,7 +223,7 @@ fn who_claims_the_keys_of_a_third_is_not_taken_for_it() {
 fn a_scanner_without_the_claimed_x_wing_key_is_refused_even_if_it_skips_its_own_checks() {
     let (inviter, scanner, _, mut rng) = World::seeded(13).fourth();
     let mut paired = inviter.paired;
-    // It signs what was said, and guesses the secret.
+    // It signs the transcript, and guesses the secret.
     let said = said_by(&paired.transcript, Role::Scanner);
     let guess = RelationshipSecret::from_key(SecretKey::from_bytes([0; 32]));
     let mut proof = scanner.secrets.signing.sign(SIGNATURE_DOMAIN, &said).to_vec();
@@ -258,7 +253,7 @@ fn nobody_pairs_with_an_echo_of_itself() {
 
 #[test]
 fn the_inviter_too_refuses_an_echo_of_itself() {
-    // A scanner that was patched: it leaves its own checks out.
+    // A patched scanner skips its own checks.
     let World { invitation, inviter, scanner, mut rng } = World::seeded(15);
     let inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
     let mut claimed = scanner.bundle();

@@ -1,7 +1,7 @@
-//! Finds an invitation in whatever a link, a mail or a chat put around it.
+//! Finds an invitation inside a link, a mail or a chat message.
 //!
-//! Words are made of the same letters as an invitation, so nothing marks its end. Each end of a word is tried, and the
-//! checksum says which one it is.
+//! Ordinary words use the same letters as an invitation, so nothing marks its end. The search tries the end of each
+//! word, and the checksum shows which one is right.
 
 use zeroize::Zeroizing;
 
@@ -9,10 +9,11 @@ use super::{Invitation, InvitationError, PREFIX, not_an_invitation};
 use crate::limits::{INVITATION_SEARCHED_MAX_BYTES, INVITATION_TEXT_MAX_BYTES};
 
 impl Invitation {
-    /// Returns the first whole invitation in a text. The caller checks whether it has expired.
+    /// Returns the first complete invitation in a text. The caller checks whether it has expired.
     ///
     /// # Errors
-    /// What is wrong with the longest piece that begins like an invitation.
+    /// [`InvitationError::TooLong`] above [`INVITATION_SEARCHED_MAX_BYTES`]. Otherwise the error of the longest piece
+    /// that begins like an invitation.
     pub fn find(text: &str) -> Result<Invitation, InvitationError> {
         if text.len() > INVITATION_SEARCHED_MAX_BYTES {
             return Err(InvitationError::TooLong);
@@ -32,7 +33,7 @@ impl Invitation {
     }
 }
 
-/// What wrapping and quoting put between the characters: white space, `>`, a soft hyphen, and spaces without a width.
+/// Whether line wrapping or quoting may insert this character: white space, `>`, a soft hyphen or a zero-width space.
 fn is_filler(character: char) -> bool {
     character.is_whitespace() || matches!(character, '>' | '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')
 }
@@ -44,7 +45,7 @@ fn after<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
     })
 }
 
-/// Reads what follows a prefix. An error comes with the number of characters that were taken.
+/// Parses what follows a prefix. An error comes with the number of characters that were consumed.
 fn read(rest: &str) -> Result<Invitation, (usize, InvitationError)> {
     let is_base32 = |character: char| matches!(character, 'A'..='Z' | 'a'..='z' | '2'..='7');
     let end = rest.find(|character| !is_base32(character) && !is_filler(character)).unwrap_or(rest.len());
@@ -59,12 +60,12 @@ fn read(rest: &str) -> Result<Invitation, (usize, InvitationError)> {
         taken.push_str(word);
         match Invitation::parse(&taken) {
             Ok(invitation) => return Ok(invitation),
-            // Its checksum holds, so it is nearer than any other piece.
+            // Its checksum is valid, so it is a better match than any other piece.
             Err(newer @ InvitationError::Newer { .. }) => return Err((usize::MAX, newer)),
             Err(other) => error = other,
         }
     }
-    // A foreign character inside a word is a wrong one, and not the end.
+    // A non-Base32 character inside a word means damage, and not the end of the invitation.
     let is_inside_word = rest[end..].chars().take(2).any(char::is_alphanumeric);
     Err((taken.len(), if is_inside_word { InvitationError::Damaged } else { error }))
 }

@@ -20,7 +20,6 @@ fn invitation(addresses: Vec<DialAddress>) -> Invitation {
 /// The bytes of [`ip4`].
 const IP4: [u8; 8] = [4, 192, 0, 2, 7, 2, 0xa1, 0x0f];
 
-/// The raw bytes of version 2 with these kinds and bodies.
 fn with_ways(ways: &[(u8, &[u8])]) -> Vec<u8> {
     let mut raw = invitation(vec![]).to_bytes()[..73].to_vec();
     raw[0] = 2;
@@ -154,7 +153,7 @@ fn every_wrong_character_is_noticed() {
             }
             broken[place] = wrong;
             let broken: String = broken.into_iter().collect();
-            // A wrong length in front makes the end look missing; nothing makes a wrong text look right.
+            // A changed length field looks like truncation, but no change may yield a valid invitation.
             let error = refused(&broken);
             assert!(matches!(error, Some(InvitationError::Damaged | InvitationError::CutShort)), "{place} {error:?}");
         }
@@ -169,7 +168,7 @@ fn one_invitation_has_one_text() {
         for extra in ["A", "AA", "B", "7777", "AAAAAAAA"] {
             assert_eq!(refused(&format!("{}{extra}", *text)), Some(InvitationError::Damaged), "{extra}");
         }
-        // The bits that fill the last character are zeros, and no others are read.
+        // Only zeros are accepted as the padding bits of the last character.
         let last = text.chars().last().unwrap();
         for other in "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".chars().filter(|c| *c != last) {
             assert_eq!(refused(&format!("{}{other}", &text[..text.len() - 1])), Some(InvitationError::Damaged));

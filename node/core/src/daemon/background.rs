@@ -50,7 +50,7 @@ mod tests {
     async fn what_runs_in_the_background_gives_way_and_nothing_else_does() {
         let before = niceness();
         let background = Background::start().unwrap();
-        // Nothing gives way more than the most.
+        // 19 is the highest niceness, so it can't be raised further.
         assert_eq!(background.handle().spawn(async { niceness() }).await.unwrap() > before, before < 19);
         assert_eq!(niceness(), before);
     }

@@ -1,7 +1,7 @@
 //! Makes a backup: a snapshot of the rows and the vault, sealed into an anonymous file.
 //!
-//! The engine's thread writes it between two steps and handles nothing else meanwhile. The caller can then download it at any speed. The
-//! file is on the home's disk, and disappears when it is closed or the process dies.
+//! The engine's thread writes it between two steps and handles nothing else meanwhile. The caller can then download it
+//! at any speed. The file is on the home's disk, and disappears when it is closed or the process dies.
 
 use std::{
     fs::File,
@@ -28,7 +28,6 @@ pub struct Made {
     pub about: About,
 }
 
-/// Why there is no backup.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum MakeError {
     #[error("{0}")]
@@ -47,7 +46,7 @@ pub(super) fn no_file(home: &Path, error: &io::Error) -> Failure {
     }
 }
 
-/// Writes the backup into an empty file, and goes back to its beginning.
+/// Writes the backup into an empty file, and rewinds the file.
 pub(super) fn make(
     file: File,
     about: About,

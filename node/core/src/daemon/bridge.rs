@@ -1,7 +1,7 @@
 //! Translates between the engine and the network.
 //!
-//! Each errand is tagged with the number of the engine that started it, so a reply that arrives after `lock` never reaches the next engine.
-//! While no engine runs, new links are closed and requests are refused.
+//! Each [`OutboundId`] is tagged with the number of the engine that created it, so a reply that arrives after `lock`
+//! never reaches the next engine. While no engine runs, new links are closed and requests are refused.
 
 use std::{collections::HashSet, time::Duration};
 
@@ -11,11 +11,11 @@ use tokio::sync::{mpsc, watch};
 
 use super::logging::Seldom;
 
-/// Bits of an errand's number that are the engine's own.
+/// The low bits of an [`OutboundId`], which the engine chooses. The high bits hold the engine's number.
 const ERRAND_BITS: u32 = 48;
 const ERRAND_MASK: u64 = (1 << ERRAND_BITS) - 1;
 
-/// The shared list of our listen addresses, and those that we announce in their place.
+/// The node's listen addresses, shared between threads, and the addresses that it announces instead.
 #[derive(Clone, Debug, Default)]
 pub struct Listening {
     bound: watch::Sender<Vec<String>>,
@@ -23,7 +23,7 @@ pub struct Listening {
 }
 
 impl Listening {
-    /// A list that is empty until the network is up.
+    /// Creates the list. It has no listen addresses until the network is up.
     #[must_use]
     pub fn announcing(announced: Vec<String>) -> Self {
         Self { announced, ..Self::default() }
@@ -41,7 +41,7 @@ impl Listening {
         &self.announced
     }
 
-    /// Where others are told to call.
+    /// The addresses that peers are given: the announced ones, or else the listen addresses.
     #[must_use]
     pub fn told(&self) -> Vec<String> {
         if self.announced.is_empty() { self.get() } else { self.announced.clone() }
@@ -61,23 +61,23 @@ pub struct Bridge {
     links: HashSet<Link>,
     /// The number of the current engine within this process.
     engine: u64,
-    /// Messages over the cap.
+    /// Rate-limits the warning about oversized messages.
     too_large: Seldom,
 }
 
 impl Bridge {
-    /// A bridge with no engine behind it yet.
+    /// Creates a bridge that has no engine yet.
     #[must_use]
     pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening) -> Self {
         Self { network, listening, links: HashSet::new(), engine: 0, too_large: Seldom::default() }
     }
 
-    /// A new engine begins.
+    /// Notes that a new engine has started, so that replies to the previous one are dropped.
     pub fn begin(&mut self) {
         self.engine += 1;
     }
 
-    /// Where others are told to call.
+    /// The addresses that peers are given.
     #[must_use]
     pub fn listening(&self) -> Vec<String> {
         self.listening.told()
@@ -150,8 +150,9 @@ impl Bridge {
         (outbound_id.0 >> ERRAND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & ERRAND_MASK))
     }
 
-    /// Sends a command, with its errand tagged for the current engine. It may block while the swarm is behind, since the swarm never
-    /// waits for us. A swarm that has ended is noticed by the end of its events.
+    /// Sends a command, and tags its outbound id for the current engine. It may block while the swarm is behind, which
+    /// is safe because the swarm never waits for us. Errors are ignored, since the event channel closes too when the
+    /// swarm ends.
     pub fn send(&self, mut command: NetworkCommand) {
         if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
             *outbound_id = OutboundId(self.engine << ERRAND_BITS | outbound_id.0 & ERRAND_MASK);

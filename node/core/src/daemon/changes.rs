@@ -10,7 +10,8 @@ use allod_protocol::{
     step::{store::Batch, table::Table, tx::RecordChange},
 };
 
-/// Relationships that are remembered. Reading more of them one by one takes longer than reading all at once.
+/// How many changed relationships are remembered. Reading more of them one by one takes longer than reading all at
+/// once.
 const KEPT_MAX: usize = 128;
 /// Changes of records that are remembered, which takes about ten megabytes. Beyond them the index is filled anew.
 const RECORDS_MAX: usize = 65_536;
@@ -24,18 +25,19 @@ struct Kept {
     revision: u64,
     /// Changes up to this revision are no longer all known.
     forgotten: u64,
-    /// The revision at which an ask last changed, or a relationship, whose name asks carry.
+    /// The revision of the last change to an ask or a relationship. Relationships count because asks show the peer's
+    /// name.
     asks: u64,
-    /// Each with the revision of its last change, oldest first.
+    /// The relationships with the revision of their last change, oldest first.
     changed: VecDeque<(u64, RelationshipId)>,
     /// What has changed since the search index last looked. It is `None` if that is not known.
     records: Option<BTreeSet<RecordChange>>,
 }
 
 impl Changes {
-    /// Notes a commit. This must happen before anybody is told of it.
+    /// Records a commit. Call this before any reply or event about the commit is sent.
     pub fn note(&self, batch: &Batch) {
-        // The row of a log is also written when a peer was only heard from.
+        // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
         for (key, _) in batch.writes() {
             let counts = match Table::of(key) {
@@ -86,12 +88,13 @@ impl Changes {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).records.replace(BTreeSet::new())
     }
 
-    /// A number that changes whenever the list of open asks may have.
+    /// A number that changes whenever the list of open asks may have changed.
     pub fn asks(&self) -> u64 {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).asks
     }
 
-    /// The present revision, and what changed after an earlier one, if that is known.
+    /// Returns the current revision, and the relationships that changed after `revision`. If that list is `None`, the
+    /// caller must reload everything.
     pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
         let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let later = |known| kept.changed.iter().filter(|(revision, _)| *revision > known).map(|(_, id)| *id).collect();

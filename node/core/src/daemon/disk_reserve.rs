@@ -1,8 +1,8 @@
-//! A file that holds disk space, so that the owner can start the node and take back when other programs have filled the disk.
+//! A file that reserves disk space, so that the owner can still start the node and revoke grants on a full disk.
 //!
-//! Space is released just before a write that needs it, and what is left is taken again right after. Otherwise the program
-//! that fills the disk would get it. Nothing here fails: a write that finds no room says so itself, and `doctor` reports a
-//! missing reserve.
+//! Space is released just before a write that needs it, and what is left is reserved again right after. Otherwise the
+//! program that fills the disk would get it. Nothing here returns an error. A write that finds no space fails by
+//! itself, and `doctor` reports a missing reserve.
 
 use std::{
     fs::{self, File},
@@ -20,7 +20,7 @@ use super::{
 
 /// The file's name in the home.
 pub const FILE: &str = "reserve";
-/// The smallest piece that is asked of the file system. Bytes.
+/// The smallest allocation that is requested from the file system.
 const BLOCK_BYTES: u64 = 4_096;
 
 /// The reserve of a home. Only the process that has locked the home may change it.
@@ -31,7 +31,7 @@ pub struct Reserve {
     place: Option<Arc<Pinned>>,
 }
 
-/// Space that was released. What is left of it is taken back when this is dropped.
+/// A guard for released space. Dropping it reserves what is left again.
 #[must_use]
 pub struct Released(Option<Reserve>);
 
@@ -42,7 +42,7 @@ impl Reserve {
         Self { home: home.to_owned(), place: Pinned::of(home).ok().map(Arc::new) }
     }
 
-    /// Makes room for a write of this size, if the disk lacks it.
+    /// Releases enough space for a write of this size, if the disk lacks it.
     pub fn release(&self, size_bytes: u64) -> Released {
         let needed = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
         let lacking = Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
@@ -55,21 +55,21 @@ impl Reserve {
         Released(Some(self.clone()))
     }
 
-    /// Creates or completes the file, if the disk has any room.
+    /// Creates or completes the file, if the disk has any free space.
     pub fn refill(&self) {
         if self.held_bytes() < RESERVE_MAX_BYTES && Space::under(&self.home).is_some_and(|space| space.free_bytes > 0) {
             self.take_what_is_free();
         }
     }
 
-    /// The space that the file really takes. A copy of it may be one hole.
+    /// The file's size, or 0 if it is missing or sparse, as a copy of it may be.
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
         let about = fs::symlink_metadata(self.home.join(FILE)).ok();
         about.filter(|about| about.is_file() && disk::is_allocated(about)).map_or(0, |about| about.len())
     }
 
-    /// It does not go by the free space, which leaves out what root may still use.
+    /// Allocates as much as possible. It ignores the reported free space, which leaves out what root may still use.
     fn take_what_is_free(&self) {
         let (mut held, wanted) = (self.held_bytes(), Space::under(&self.home).map_or(0, Space::reserve_bytes));
         if held >= wanted {
@@ -88,7 +88,7 @@ impl Reserve {
     }
 
     fn open(&self) -> io::Result<File> {
-        // Another home in the place of ours is left alone, and so is the target of a link.
+        // Never touch another home that has replaced ours, or the target of a symbolic link.
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
             return Err(ErrorKind::NotFound.into());
         }

@@ -1,5 +1,7 @@
-//! Free disk space. The last part is reserved for the owner. Otherwise a peer could fill the disk, and the node could no longer revoke
-//! anything. Against other programs that fill it, there is [`super::disk_reserve`].
+//! Measures free disk space, and tells the engine when it runs short.
+//!
+//! The last part of the disk is kept for the owner. Otherwise a peer could fill it, and the node could no longer revoke
+//! anything. [`super::disk_reserve`] protects against other programs that fill the disk.
 
 use std::path::Path;
 
@@ -8,7 +10,7 @@ use allod_protocol::step::event::Event;
 
 use super::limits::{FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
 
-/// The disk under a home.
+/// The size and free space of the disk that holds a home.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Space {
     /// The space that is available to this process.
@@ -17,7 +19,7 @@ pub struct Space {
 }
 
 impl Space {
-    /// The space under this directory; `None` if the system does not tell.
+    /// Measures the disk that holds this directory. Returns `None` if the system call fails.
     #[must_use]
     pub fn under(dir: &Path) -> Option<Self> {
         disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self { free_bytes, whole_bytes })
@@ -30,7 +32,7 @@ impl Space {
         if share == 0 { 0 } else { share.clamp(ROOM_KEPT_MIN_BYTES, ROOM_KEPT_MAX_BYTES) }
     }
 
-    /// Whether less than that is free.
+    /// Whether less than [`Self::kept_bytes`] is free.
     #[must_use]
     pub fn is_short(self) -> bool {
         self.free_bytes < self.kept_bytes()
@@ -42,7 +44,7 @@ impl Space {
         self.free_bytes < FULL_BELOW_BYTES.min(self.whole_bytes / 8)
     }
 
-    /// The size of a whole [`super::disk_reserve::Reserve`] on this disk.
+    /// The size of a complete [`super::disk_reserve::Reserve`] on this disk.
     #[must_use]
     pub fn reserve_bytes(self) -> u64 {
         RESERVE_MAX_BYTES.min(self.whole_bytes / 4)
@@ -75,7 +77,7 @@ impl DiskWatch {
         self.is_short
     }
 
-    /// Measures the disk, and returns what the engine does not know yet.
+    /// Measures the disk, and returns an event for each state that has changed.
     pub fn news(&mut self) -> Vec<Event> {
         let space = (self.look)();
         let (is_short, is_full) = (space.is_some_and(Space::is_short), space.is_some_and(Space::is_full));

@@ -20,14 +20,11 @@ use allod_protocol::{
 };
 
 use super::{disk_reserve::Reserve, disk_space::Space, limits::RELEASED_MIN_BYTES, node::Node, vault_file};
-use crate::{
-    config,
-    config::{KindWord, port_of},
-};
+use crate::config::{self, KindWord, port_of};
 
 /// A clock that is this far behind the home's files was set back or has stopped.
 const CLOCK_BACK_MAX: Duration = Duration::from_secs(120);
-/// 2026-11-01. No correct clock is earlier than this program.
+/// 2026-11-01, a date before this program's release. An earlier clock is wrong.
 const BORN: Duration = Duration::from_secs(1_793_491_200);
 
 /// The result of one check.
@@ -35,7 +32,7 @@ const BORN: Duration = Duration::from_secs(1_793_491_200);
 pub struct Check {
     pub name: &'static str,
     pub ok: bool,
-    /// The key of its detail, and of what to try, in the message catalogues.
+    /// The message id of the finding and of its advice.
     pub id: &'static str,
     pub facts: Vec<(&'static str, Fact)>,
 }
@@ -133,7 +130,7 @@ fn home(home: &Path) -> Check {
     closed(home).unwrap_or_else(|| Check::ok(NAME, "doctor-home-ok"))
 }
 
-/// No node can start on a disk that is read-only or has no inode left.
+/// Reports a home in which no file can be created, as on a disk that is read-only or has no inode left.
 fn closed(home: &Path) -> Option<Check> {
     let refused = tempfile::tempfile_in(home).err()?;
     Some(Check::bad("home", "doctor-home-closed").text("detail", refused.to_string()))
@@ -243,12 +240,12 @@ fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) 
     }
 }
 
-/// The finding that customers were told only addresses which are not among the `present` ones.
+/// Reports offline customers who know none of the `present` addresses.
 fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
     let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
     let old_address = |peer: &PeerView| {
         let first = peer.told_addresses.first()?;
-        // A container's bridge keeps its address wherever the machine goes, and no customer calls there.
+        // A container bridge's address stays the same when the machine moves, but no customer dials it.
         let matters = |told: &&String| host(told) == host(first) || any_public(std::slice::from_ref(told));
         (!peer.told_addresses.iter().filter(matters).any(|told| present.contains(told))).then(|| first.clone())
     };
@@ -282,7 +279,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         .unwrap_or_else(|| Check::ok(NAME, "doctor-peers-ok").number("peers", paired).number("online", online))
 }
 
-/// The first wanted doubt about a peer's identity.
+/// Reports the first doubt about a peer's identity whose message id is `wanted`.
 fn doubted(peers: &[PeerView], wanted: impl Fn(&str) -> bool) -> Option<Check> {
     peers.iter().find_map(|peer| {
         let doubt = peer.doubts.iter().find(|doubt| wanted(doubt.id))?;

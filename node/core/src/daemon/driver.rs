@@ -1,4 +1,4 @@
-//! The engine's thread: the one place where events become steps, steps become durable, and effects are performed.
+//! The engine's thread, which handles events, commits their writes, and then performs their effects.
 //!
 //! ```text
 //! orders (API) ──┐
@@ -6,12 +6,13 @@
 //! network ───────┘
 //! ```
 //!
-//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are read from the log,
-//! only after that commit is durable. If it fails, the effects are dropped and the thread ends, because the engine's memory may then be
-//! ahead of the disk. A failed commit may still be found at the next start, so its callers are told that the outcome is unknown.
+//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are
+//! read from the log, only after that commit is durable. If it fails, the effects are dropped and the thread ends,
+//! because the engine's memory may then be ahead of the disk. A failed commit may still be found at the next start, so
+//! its callers are told that the outcome is unknown.
 //!
-//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then refused until `unlock`
-//! supplies a new engine.
+//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then
+//! refused until `unlock` supplies a new engine.
 
 mod snapshot;
 mod trace;
@@ -55,15 +56,14 @@ use super::{
     gate::Gate,
     handle::{EngineHandle, Order, Reply, StoreState},
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
-    vault_file,
-    vault_file::VaultFile,
+    vault_file::{self, VaultFile},
 };
 use crate::failure::{Failure, NodeRefusal};
 
 /// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
 const SLEEP_MAX: Duration = Duration::from_secs(30);
-/// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire, which takes a
-/// minute.
+/// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
+/// which takes a minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
 
 /// Why the thread ended.
@@ -71,18 +71,18 @@ const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(
 pub enum ThreadExit {
     /// It was ordered to stop.
     Stopped,
-    /// A commit, or reading, failed.
+    /// A commit or a read failed.
     Store(StoreFault),
     /// The vault's file could not be replaced.
     Vault(Failure),
     /// A step panicked, because an invariant was broken.
     Engine(String),
-    /// The network is gone.
+    /// The network task has ended.
     Network,
 }
 
 impl ThreadExit {
-    /// The failure for a command that the engine has handled: its commit may have happened.
+    /// The failure for a command that the engine has handled, whose commit may have happened.
     fn after_handling(&self) -> Failure {
         match self {
             Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into(),
@@ -196,11 +196,12 @@ enum Input {
 #[derive(Default)]
 struct Together {
     writes: Batch,
-    /// A step that found no room in `writes`: it gets a commit of its own, right after, and ends the batch.
+    /// A step that did not fit into `writes`. It ends the batch, and gets its own commit right after.
     overflow: Option<Batch>,
     effects: Vec<Effect>,
     changed: Vec<RecordChange>,
-    /// A step asked to rewrite the vault file. That ends the batch, since no row may be sealed under a key that is not on disk yet.
+    /// A step asked to rewrite the vault file. That ends the batch, since no row may be sealed under a key that is not
+    /// on disk yet.
     replaces_vault: bool,
 }
 
@@ -233,8 +234,8 @@ impl Running {
         }
     }
 
-    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any order that is not a
-    /// command.
+    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any
+    /// order that is not a command.
     fn turn(&mut self) -> Result<Option<Order>, ThreadExit> {
         if self.counted == Counted::SoFar {
             self.counted = self.driver.store.count_on()?;
@@ -268,7 +269,7 @@ impl Running {
         Ok(control)
     }
 
-    /// The engine is told when the disk is nearly full or full, and when it is not any more.
+    /// Refills the disk reserve, and tells the engine when the disk becomes or stops being nearly full or full.
     fn look_at_room(&mut self, together: &mut Together) -> Result<(), ThreadExit> {
         self.driver.reserve.refill();
         if self.machine.is_some() {
@@ -308,7 +309,6 @@ impl Running {
         Ok(())
     }
 
-    /// Handles one event in a batch of its own.
     fn step_alone(&mut self, event: Event) -> Result<(), ThreadExit> {
         let mut together = Together::default();
         self.step(event, &mut together)?;
@@ -351,7 +351,7 @@ impl Running {
         tracing::trace!(effect = %trace::Effect(&effect));
         match effect {
             Effect::Reply { ticket, outcome } => {
-                // A caller that hung up loses its answer and nothing else.
+                // A caller that disconnected loses only its answer.
                 if let Some(told) = self.tickets.remove(&ticket) {
                     let _ = told.send(outcome.map_err(Failure::from));
                 }
@@ -399,7 +399,7 @@ impl Running {
         match order {
             Order::Lock { done } => {
                 let locked = self.lock();
-                // It is called from here, so that it also overwrites the stack frames of `lock`.
+                // This is called outside `lock`, so that it also overwrites the stack frames of `lock`.
                 process::clear_stack();
                 return tell(done, locked.map(Ok));
             }
@@ -430,7 +430,7 @@ impl Running {
             let _ = told.send(Err(Refusal::Locked {}.into()));
         }
         self.driver.bridge.close_all();
-        // The recent events name fields and peers.
+        // The recent events name fields and peers, which a locked node must not reveal.
         self.driver.event_buffer.clear();
         self.driver.event_buffer.changes.forget_records();
         Ok(())

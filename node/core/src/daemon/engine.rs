@@ -1,11 +1,10 @@
-//! The protocol's engine as the daemon's thread runs it.
+//! The interface through which the driver runs the protocol's engine.
 
 use std::{sync::Arc, time::Duration};
 
 use allod_crypto::Vault;
 use allod_protocol::{
-    engine,
-    engine::{Step, host::Host},
+    engine::{self, Step, host::Host},
     model::time::Now,
     step::{
         effect::Message,
@@ -31,7 +30,7 @@ pub trait Machine: Send {
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault>;
 
-    /// How long it can sleep if nothing comes in.
+    /// How long the thread may sleep if no event arrives. `None` means that no work is scheduled.
     fn wake_in(&self, now: Now) -> Option<Duration>;
 
     /// The open vault, which the thread needs to rewrite its file and to change the passphrase.
@@ -69,7 +68,7 @@ impl Machine for Host {
     }
 }
 
-/// Makes openers of engines for a home with these settings.
+/// Returns the [`MakeOpener`] for a home with these settings.
 #[must_use]
 pub fn make_opener(settings: &Settings) -> MakeOpener {
     let settings =

@@ -1,7 +1,8 @@
-//! Recent events, and the watchers that follow them.
+//! A buffer of recent events, and the watchers that follow it.
 //!
-//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If that id is from an earlier process or
-//! has left the ring, the watcher gets the event `missed` and then all kept events. Events never contain values.
+//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If that id is from an
+//! earlier process or has left the buffer, the watcher gets the event `missed` and then all kept events. Events never
+//! contain values.
 
 use std::{
     collections::VecDeque,
@@ -18,10 +19,10 @@ use super::limits::RING_MAX;
 
 /// A ring buffer of recent events.
 pub struct EventBuffer {
-    /// Tells ids of this process from those of an earlier one.
+    /// A prefix that distinguishes this process's event ids from earlier ones.
     run: String,
     kept: Mutex<Kept>,
-    /// The number of the newest.
+    /// The number of the newest event.
     newest: watch::Sender<u64>,
     /// Which relationships and records changed, also where no event tells of it.
     pub changes: crate::daemon::changes::Changes,
@@ -29,12 +30,12 @@ pub struct EventBuffer {
 
 #[derive(Default)]
 struct Kept {
-    /// The number of the oldest that is kept; numbers begin at 1.
+    /// The number of the oldest kept event. Numbers begin at 1.
     first: u64,
     happenings: VecDeque<Arc<WatchEvent>>,
 }
 
-/// An event as a watcher gets it. Members that are empty are left out.
+/// The JSON form of an event. Empty members are left out.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct EventJson {
@@ -48,7 +49,7 @@ pub struct EventJson {
     pub selectors: Vec<String>,
 }
 
-/// An event is written only when a watcher wants it: an import makes many that nobody reads.
+/// Serialises an event. This happens only on demand, since an import causes many events that nobody reads.
 fn json_of(happening: &WatchEvent) -> serde_json::Value {
     let WatchEvent { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
     let mut json = json!(EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors });
@@ -57,7 +58,7 @@ fn json_of(happening: &WatchEvent) -> serde_json::Value {
 }
 
 impl EventBuffer {
-    /// An empty ring; `run` is different at each start.
+    /// Creates an empty buffer. `run` must differ at each start.
     #[must_use]
     pub fn new(run: String) -> Self {
         Self {
@@ -90,13 +91,13 @@ impl EventBuffer {
         kept.happenings.clear();
     }
 
-    /// The number of the newest; numbers begin at 1.
+    /// The number of the newest event, or 0 if there has been none.
     #[must_use]
     pub fn newest(&self) -> u64 {
         *self.newest.borrow()
     }
 
-    /// Waits for the next event with this name after that number, and returns it with its number.
+    /// Waits for the first event with this name after number `after`, and returns it with its number.
     pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, serde_json::Value) {
         let mut newest = self.newest.subscribe();
         loop {
@@ -107,7 +108,7 @@ impl EventBuffer {
                 }
                 Ok(Some((number, _))) => after = number,
                 Err(gone) => after = gone.resume_after,
-                // This can't fail, since the ring owns the sender.
+                // This can't fail, since the buffer owns the sender.
                 Ok(None) => drop(newest.changed().await),
             }
         }
@@ -145,10 +146,11 @@ impl EventBuffer {
 #[derive(Debug, PartialEq, Eq)]
 struct Gone {
     resume_after: u64,
-    /// Unknown for ids of an earlier process.
+    /// How many were missed. It is unknown for an id from an earlier process.
     count: Option<u64>,
 }
 
+/// A subscriber that receives each event once and in order.
 pub struct Watcher {
     event_buffer: Arc<EventBuffer>,
     newest: watch::Receiver<u64>,
@@ -158,7 +160,7 @@ pub struct Watcher {
 }
 
 impl Watcher {
-    /// A watcher of what comes after the event `last_id`, or from now on.
+    /// Starts watching after the event `last_id`, or from now on.
     pub fn new(
         event_buffer: Arc<EventBuffer>,
         last_id: Option<&str>,
@@ -174,7 +176,7 @@ impl Watcher {
         }
     }
 
-    /// The next event; none once the node stops.
+    /// Waits for the next event. Returns `None` once the node stops.
     pub async fn next(&mut self) -> Option<Watched> {
         loop {
             self.newest.mark_unchanged();
@@ -203,7 +205,7 @@ impl Watcher {
 pub struct Watched {
     /// The id after which a watcher can resume. The event `missed` has none.
     pub id: Option<String>,
-    /// Its name.
+    /// The event's name.
     pub event: &'static str,
     /// A JSON object.
     pub data: String,
@@ -254,7 +256,7 @@ mod tests {
         let seat = Arc::new(tokio::sync::Semaphore::new(1)).acquire_owned().await.unwrap();
         let (newest, heard) = (event_buffer.newest.subscribe(), Arc::new(AtomicU64::new(0)));
         let mut watcher = Watcher { event_buffer: Arc::clone(&event_buffer), newest, stopping, after: 0, _seat: seat };
-        // The next happens as soon as the last was heard, which is when the watcher looks for it and then sleeps.
+        // Each event is pushed as soon as the previous one was received, which races with the watcher going to sleep.
         let seen = Arc::clone(&heard);
         let happens = std::thread::spawn(move || {
             for number in 0..TIMES {

@@ -38,23 +38,23 @@ use allod_protocol::{
 };
 use rand_core::CryptoRng;
 
-/// What the machine in the engine's place saw, and what it is to do.
+/// The instructions for a [`Puppet`], and the events that it saw.
 #[derive(Default)]
 pub struct Script {
     pub events: Mutex<Vec<String>>,
     pub wake_at: Mutex<Option<Timestamp>>,
-    /// Bytes that each `Set` writes, and its last step, if there are any.
+    /// How many bytes each `Set` writes. If it is not zero, the closing step writes as many.
     pub write_bytes: Mutex<usize>,
-    /// What its last step meets.
+    /// The fault that the closing step returns.
     pub closing: Mutex<Option<StoreFault>>,
-    /// What `Verify` finds wrong.
+    /// The gap that `Verify` reports.
     pub gap: Mutex<Option<&'static str>>,
-    /// Who is paired with it.
+    /// The paired peers.
     pub peers: Mutex<Vec<PeerView>>,
 }
 
 impl Script {
-    /// What it saw since it was asked last.
+    /// Takes the events that were seen since the last call.
     pub fn seen(&self) -> Vec<String> {
         std::mem::take(&mut self.events.lock().unwrap())
     }
@@ -68,10 +68,10 @@ pub struct Puppet {
     waiting: Vec<Ticket>,
 }
 
-/// The key under which the number of its latest `Set` stands.
+/// The key of the row that holds the number of the latest `Set`.
 pub const LATEST: &[u8] = b"latest";
 
-/// The key under which the puppet's `number`th write stands.
+/// The key of the puppet's write with this number.
 pub fn row_key(number: u64) -> Vec<u8> {
     [b"w".as_slice(), &number.to_be_bytes()].concat()
 }
@@ -163,7 +163,7 @@ impl Machine for Puppet {
         view: &dyn View,
     ) -> Result<Step, StoreFault> {
         let mut step = Step::default();
-        // What was written before, in the same batch or not, must be seen.
+        // Earlier writes must be visible, including those of the same batch.
         if self.writes > 0 {
             assert!(view.get(&row_key(self.writes))?.is_some(), "a write is not seen by the next step");
         }
@@ -198,7 +198,7 @@ impl Machine for Puppet {
         Ok(step)
     }
 
-    /// The row that the message names: it must be committed by the time that it is sent.
+    /// Returns the row that the message names, which must be committed by now.
     fn message_bytes(
         &mut self,
         message: Message,
@@ -269,7 +269,7 @@ pub fn make_opener(script: &Arc<Script>) -> MakeOpener {
     })
 }
 
-/// A home in a directory that goes away.
+/// A home in a temporary directory.
 pub struct TestHome {
     pub outside: tempfile::TempDir,
     pub phrase: String,
@@ -303,8 +303,7 @@ impl TestHome {
     }
 }
 
-/// What comes of it once nobody has the home's lock. A child of another test has it for an instant, as all our open files, until it has
-/// become another program.
+/// Retries while the home is locked. Another test's child process holds all our open files between fork and exec.
 pub fn past_the_lock<T>(attempt: impl FnMut() -> Result<T, Failure>) -> Result<T, Failure> {
     const TRIES: usize = 100_000;
     let mut outcomes = std::iter::repeat_with(attempt).take(TRIES);

@@ -1,6 +1,6 @@
-//! Whether callers must give the passphrase: they must for as long as an assistant is connected.
+//! Tracks whether callers must give the passphrase, which they must while an assistant is connected.
 //!
-//! The state follows the store, from the start and also while the node is locked. No setting or file beside the store changes it.
+//! The state follows the store from the start, even while the node is locked. No setting or other file changes it.
 
 use std::sync::{OnceLock, atomic::AtomicBool};
 
@@ -17,14 +17,14 @@ pub struct Gate {
     pub agents: watch::Sender<Vec<AgentId>>,
     /// The [`fingerprint`] of the vault that the engine was opened with.
     pub vault: OnceLock<[u8; 16]>,
-    /// The passphrase came from a file in this run.
+    /// Whether the passphrase came from a file in this run.
     pub from_file: AtomicBool,
     /// One passphrase is checked at a time, since each takes 64 MiB.
     pub checking: Mutex<()>,
 }
 
 impl Gate {
-    /// Reads which assistants there are. After a commit this must happen before anybody is answered.
+    /// Reloads the assistants from the store. After a commit, call this before any reply is sent.
     pub fn follow(&self, store: &dyn View) -> Result<(), StoreFault> {
         self.agents.send_replace(AgentId::all(store)?);
         Ok(())
@@ -41,7 +41,7 @@ impl Gate {
     }
 }
 
-/// Tells one home's vault from another's. It opens nothing.
+/// Identifies a home's vault. The fingerprint can't be used to decrypt anything.
 pub fn fingerprint(vault: &Vault) -> [u8; 16] {
     hmac16(vault.index_key(), &[b"allod/vault/fingerprint/1"])
 }

@@ -1,7 +1,7 @@
 //! Hardens the process before it touches a secret.
 //!
-//! This disables core dumps and tracing, locks memory if it may, sets a private umask, raises the limit of open files,
-//! and hides panic messages.
+//! This disables core dumps and tracing, locks memory if permitted, sets a private umask, raises the limit of open
+//! files, and hides panic messages.
 
 use std::{env, panic, process};
 
@@ -16,7 +16,7 @@ use crate::failure::{Failure, NodeRefusal};
 /// TLS libraries write the secrets of every connection to the file that this variable names.
 const KEY_LOG: &str = "SSLKEYLOGFILE";
 
-/// Hardens the process, and must be called first. Fails if TLS key logging is on.
+/// Hardens the process, and must be called first. Fails if TLS key logging is on or too few files may be opened.
 pub fn harden() -> Result<(), Failure> {
     refuse_key_log(env::var_os(KEY_LOG).is_some())?;
     keep_out_others().map_err(|what| NodeRefusal::Internal { what: what.to_owned() })?;
@@ -28,7 +28,8 @@ pub fn harden() -> Result<(), Failure> {
     }
     panic::set_hook(Box::new(|panic| {
         if let Err(failure) = clock::confirm() {
-            // TLS and other libraries panic before the daemon notices such a clock. Acknowledged writes are already durable.
+            // TLS and other libraries panic before the daemon notices such a clock. Acknowledged writes are already
+            // durable.
             tracing::error!(id = failure.id, "the clock shows a time before 1970, and the node ends at once");
             process::exit(1);
         }

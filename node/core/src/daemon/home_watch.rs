@@ -1,7 +1,7 @@
 //! Watches that the home, the store, the vault file and the socket stay in place while the node runs.
 //!
-//! Acknowledged writes must be where the owner expects them. A missing vault file or socket is recreated, and a missing home or store stops
-//! the node.
+//! Acknowledged writes must be where the owner expects them. A missing vault file or socket is recreated, and a missing
+//! home or store stops the node.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -14,7 +14,7 @@ use crate::failure::{Failure, NodeRefusal};
 /// The files of a running node. The home stays locked as long as this value lives.
 pub struct Premises {
     pub home: Home,
-    /// The file that holds its rows.
+    /// The store's data file.
     pub store: Pinned,
     pub vault_file: Arc<VaultFile>,
     /// The control socket.

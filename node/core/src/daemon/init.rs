@@ -1,8 +1,8 @@
-//! Making a home.
+//! Creates a home.
 //!
-//! A marker file exists from the first write to the last. `run` refuses a home that has it, and the next `init` or `restore` deletes that
-//! home and starts over. This loses nothing, since no node has run there. The marker is removed only after the recovery phrase has been
-//! shown, because a home with an unseen phrase could never be recovered.
+//! A marker file exists from the first write to the last. `run` refuses a home that has it, and the next `init` or
+//! `restore` deletes that home and starts over. This loses nothing, since no node has run there. The marker is removed
+//! only after the recovery phrase has been shown, because a home with an unseen phrase could never be recovered.
 
 use std::{
     fs, io,
@@ -13,8 +13,7 @@ use allod_crypto::{Protection, Vault};
 use allod_network::ports;
 use allod_platform::{
     file::make_directory_private,
-    home,
-    home::{Home, create_directory, replace_file, sync_directory},
+    home::{self, Home, create_directory, replace_file, sync_directory},
     local_socket, rng,
 };
 use allod_protocol::{model::limits::PETNAME_MAX_BYTES, peer::petname::is_own_name, step::command::NodeKind};
@@ -23,8 +22,7 @@ use zeroize::Zeroizing;
 
 use super::{SOCKET, passphrase, vault_file};
 use crate::{
-    config,
-    config::Settings,
+    config::{self, Settings},
     failure::{Failure, NodeRefusal},
 };
 
@@ -32,7 +30,6 @@ use crate::{
 const MARK: &str = "unfinished";
 /// The other files of a new home.
 const FILES: [&str; 2] = [vault_file::FILE, config::FILE];
-/// The directories of a new home.
 const DIRECTORIES: [&str; 2] = [STORE, LOG];
 /// The lock file, which is held while the home is made.
 const LOCK: &str = "lock";
@@ -41,7 +38,7 @@ pub const STORE: &str = "store";
 /// The directory for logs.
 pub const LOG: &str = "log";
 
-/// How a home is made.
+/// The options for a new home.
 pub struct InitOptions {
     pub home: PathBuf,
     /// What the node calls itself.
@@ -59,7 +56,8 @@ pub struct Initialised {
     pub phrase: Zeroizing<String>,
 }
 
-/// Makes a home and passes its recovery phrase to `show`. A failure may leave an unfinished home, which the next `init` deletes.
+/// Makes a home and passes its recovery phrase to `show`. A failure may leave an unfinished home, which the next `init`
+/// deletes.
 pub fn init<E: From<Failure>>(options: InitOptions, show: impl FnOnce(&Initialised) -> Result<(), E>) -> Result<(), E> {
     let (unfinished, made) = begin(options)?;
     show(&made)?;
@@ -79,7 +77,7 @@ pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure>
 /// A home that is locked and marked as unfinished.
 pub struct Unfinished {
     home: Home,
-    /// Whether there was a directory before.
+    /// Whether the directory existed before.
     found: bool,
 }
 
@@ -94,13 +92,13 @@ impl Unfinished {
         create_directory(dir).map_err(io)?;
         home::confirm_own(dir)?;
         if entries(dir).map_err(io)?.is_empty() {
-            // An empty directory that someone made for us beforehand.
+            // Somebody may have created the empty directory beforehand, with other permissions.
             make_directory_private(dir).map_err(io)?;
         }
         Self::take(dir, found)
     }
 
-    /// Takes a directory that was free a moment ago.
+    /// Locks and marks a directory that was free a moment ago.
     fn take(dir: &Path, found: bool) -> Result<Self, Failure> {
         let io = |error: io::Error| Failure::io(dir, &error);
         let home = Home::open(dir)?;
@@ -179,13 +177,14 @@ fn entries(dir: &Path) -> io::Result<Vec<String>> {
     fs::read_dir(dir)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
 }
 
-/// Clears a half-made home away.
+/// Deletes the files of an unfinished home.
 fn clear(dir: &Path) -> io::Result<()> {
     made_in(dir).iter().try_for_each(|path| home::remove(path))?;
     sync_directory(dir)
 }
 
-/// The paths of a new home, in the order of deletion. The marker is last, since the rest would look like a finished home without it.
+/// The paths of a new home, in the order of deletion. The marker is last, since the rest would look like a finished
+/// home without it.
 fn made_in(dir: &Path) -> Vec<PathBuf> {
     let files = FILES.iter().chain([&MARK]).map(|file| dir.join(file));
     let files = files.flat_map(|file| [home::unfinished(&file), file]);
@@ -198,7 +197,7 @@ fn node_name(name: &str) -> Result<String, Failure> {
     Ok(name.ok_or(NodeRefusal::BadName { most: PETNAME_MAX_BYTES as u64 })?)
 }
 
-/// Eight letters that tell this home from the owner's others.
+/// Draws eight Base32 characters that distinguish this home from the owner's others.
 fn node_id(rng: &mut dyn CryptoRng) -> String {
     let mut bytes = [0; 5];
     rng.fill_bytes(&mut bytes);
@@ -339,7 +338,7 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let whole = outside.path().join("whole");
         init_now(|| options(&whole, None)).unwrap();
-        // Cut off after each of its writes, in order.
+        // Simulate an interruption after each write in turn.
         for cut in 0..5 {
             let dir = outside.path().join(format!("cut{cut}"));
             create_directory(&dir).unwrap();

@@ -7,13 +7,13 @@ use zeroize::Zeroizing;
 
 use crate::config::Settings;
 
-/// Keeps a passphrase, or with `None` removes it. Returns whether that was done. It blocks.
+/// Stores a passphrase, or removes it if given `None`. Returns whether that succeeded. It blocks.
 #[must_use]
 pub fn set(home: &Path, passphrase: Option<&str>) -> bool {
     Settings::load(home).is_ok_and(|settings| keyring::set(&settings.node, passphrase))
 }
 
-/// Returns the passphrase that is kept. It blocks.
+/// Returns the stored passphrase. It blocks.
 #[must_use]
 pub fn get(home: &Path) -> Option<Zeroizing<String>> {
     keyring::get(&Settings::load(home).ok()?.node)

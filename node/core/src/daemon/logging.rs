@@ -1,8 +1,8 @@
-//! The daemon's log: lines on stderr, of this project's own code alone.
+//! The daemon's log, which writes only this project's own lines to stderr.
 //!
-//! Libraries log addresses and peers, so their lines are filtered out at every level. Our own lines contain no value, path, address or
-//! name. `ALLOD_LOG` sets the level: `error`, `warn`, `info` (the default), `debug` or `trace`. Warnings that other nodes can cause are
-//! rate-limited with [`Seldom`].
+//! Libraries log addresses and peers, so their lines are filtered out at every level. Our own lines contain no value,
+//! path, address or name. `ALLOD_LOG` sets the level: `off`, `error`, `warn`, `info` (the default), `debug` or `trace`.
+//! Warnings that other nodes can cause are rate-limited with [`Seldom`].
 
 use std::{
     env,
@@ -18,7 +18,6 @@ use tracing_subscriber::{
     util::SubscriberInitExt,
 };
 
-/// The variable that chooses the level.
 const LEVEL: &str = "ALLOD_LOG";
 /// The crates whose lines are let through.
 const OURS: [&str; 9] = [
@@ -107,7 +106,7 @@ pub(super) mod tests {
         }
     }
 
-    /// What the log says at this level while this is done.
+    /// Returns what is logged at this level while `work` runs.
     pub(in crate::daemon) fn said(level: LevelFilter, work: impl FnOnce()) -> String {
         let written = Written::default();
         let writer = written.clone();

@@ -24,8 +24,8 @@ use super::{
     event_buffer::EventBuffer,
     gate::{Gate, fingerprint},
     handle::EngineHandle,
-    not_listening, passphrase, vault_file,
-    vault_file::{Key, VaultFile},
+    not_listening, passphrase,
+    vault_file::{self, Key, VaultFile},
 };
 use crate::{
     config::{KindWord, Settings, port_of},
@@ -58,7 +58,7 @@ pub struct Stages {
     pub asked: watch::Sender<bool>,
     /// The outcome, once the store and the links are closed.
     pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
-    /// The control socket takes no more callers.
+    /// The control socket accepts no more connections.
     pub closing: watch::Sender<bool>,
 }
 
@@ -68,7 +68,7 @@ pub async fn reached(mut stage: watch::Receiver<bool>) {
 }
 
 impl Node {
-    /// The home.
+    /// The home directory.
     #[must_use]
     pub fn home(&self) -> &Path {
         &self.home
@@ -80,7 +80,7 @@ impl Node {
         &self.settings
     }
 
-    /// Its clocks.
+    /// The node's clocks.
     #[must_use]
     pub fn clock(&self) -> Clock {
         self.clock
@@ -92,13 +92,13 @@ impl Node {
         self.listening.get()
     }
 
-    /// The addresses that it tells others in place of those, if any.
+    /// The addresses that it announces instead of its listen addresses, if any.
     #[must_use]
     pub fn announced(&self) -> &[String] {
         self.listening.announced()
     }
 
-    /// The way to the engine.
+    /// The handle of the engine's thread.
     #[must_use]
     pub fn engine(&self) -> &EngineHandle {
         &self.engine
@@ -116,7 +116,7 @@ impl Node {
         &self.vault_file
     }
 
-    /// What happened of late.
+    /// The buffer of recent events.
     #[must_use]
     pub fn event_buffer(&self) -> Arc<EventBuffer> {
         Arc::clone(&self.event_buffer)
@@ -158,12 +158,13 @@ impl Node {
     /// Checks that this is the passphrase of the vault that the engine was opened with.
     pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
         let _turn = self.gate.checking.lock().await;
-        // Before the first unlocking, nothing says that the file is this home's.
+        // Before the first unlock, nothing proves that the vault file belongs to this home.
         self.gate.vault.get().ok_or(Refusal::Locked {})?;
         self.open(Key::Passphrase(passphrase)).await.map(drop)
     }
 
-    /// Changes how the vault opens; `None` leaves it open to whoever reads its file.
+    /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so that is refused while
+    /// an assistant is connected.
     pub async fn change_passphrase(&self, old: Key, new: Option<Zeroizing<String>>) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
         let new = new.map(passphrase::checked).transpose()?;
@@ -191,7 +192,8 @@ impl Node {
         !only_here(&self.listening.told())
     }
 
-    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may already be saved.
+    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may
+    /// already be saved.
     pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
         let _turn = self.turn.lock().await;
         if !self.is_reachable() {
@@ -218,7 +220,7 @@ impl Node {
 
     /// Allows dialling these addresses even if they are on this machine, because the user typed them.
     pub async fn expect(&self, addresses: Vec<String>) {
-        // Err: the node is stopping, and nobody is dialled.
+        // Sending fails only if the node is stopping, and then nobody is dialled.
         let _ = self.network.send(NetworkCommand::Expect { addresses }).await;
     }
 
@@ -231,7 +233,8 @@ impl Node {
         self.engine.backup(file, settings).await
     }
 
-    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next request.
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next
+    /// request.
     pub async fn to_its_end<T, F>(self: &Arc<Self>, work: impl FnOnce(Arc<Self>) -> F) -> Result<T, Failure>
     where
         T: Send + 'static,
@@ -240,7 +243,7 @@ impl Node {
         tokio::spawn(work(Arc::clone(self))).await.unwrap_or_else(|_| Err(task_failed()))
     }
 
-    /// A start without a key can't tell a new store from one that is lost; the vault can.
+    /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked start can't check it.
     async fn confirm_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
         if vault.store_created() {
             return Err(NodeRefusal::StoreDamaged { detail: "it is missing".to_owned() }.into());

@@ -1,4 +1,5 @@
-//! Reads a passphrase from a file, systemd's credentials or a prompt. It never comes from an argument or an environment variable.
+//! Reads a passphrase from a file, systemd's credentials or a prompt. It never comes from an argument or an environment
+//! variable.
 //!
 //! If no source is available, the start fails at once instead of waiting for input.
 
@@ -74,7 +75,8 @@ pub fn set_by_phrase(
     vault_file.replace(&vault, rng)
 }
 
-/// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault, but can't be set as a new one.
+/// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault, but can't be set as
+/// a new one.
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let refused = |detail: String| NodeRefusal::PassphraseFile { path: path.display().to_string(), detail };
     let bytes = read_bytes(path).map_err(|error| refused(error.to_string()))?;
@@ -132,7 +134,7 @@ mod tests {
         for bytes in ["two words ", "two words \n", "two words \r\n"] {
             assert_eq!(read_file(file(bytes.as_bytes()).path()).unwrap().as_str(), "two words ");
         }
-        // A vault may have been given such a one, and only this opens it.
+        // An existing vault may have such a passphrase, and must still open.
         assert_eq!(read_file(file(b"two\nlines\n").path()).unwrap().as_str(), "two\nlines");
     }
 

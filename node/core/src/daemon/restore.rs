@@ -1,8 +1,8 @@
 //! Restores a home from a backup.
 //!
-//! As in `init`, the home is marked as unfinished until the last write. So rows can be stored while they are read, and everything is
-//! deleted if a part fails to open. The vault keeps its content, and gets a new vault key and the new passphrase. An existing home is never
-//! touched.
+//! As in `init`, the home is marked as unfinished until the last write. So rows can be stored while they are read, and
+//! everything is deleted if a part fails to open. The vault keeps its content, and gets a new vault key and the new
+//! passphrase. An existing home is never touched.
 
 use std::{
     io::Read,
@@ -21,12 +21,11 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use super::{
-    clock,
-    clock::Clock,
+    clock::{self, Clock},
     init::{STORE, Unfinished},
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
-    passphrase, vault_file,
-    vault_file::protect,
+    passphrase,
+    vault_file::{self, protect},
 };
 use crate::{
     backup::{About, ClosedBackup, OpenBackup, ReadError, Rows},
@@ -82,7 +81,7 @@ pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Resu
     Ok(about)
 }
 
-/// Makes all of the home but its vault.
+/// Creates the whole home except its vault.
 fn fill(
     dir: &Path,
     engine: EngineName,

@@ -1,7 +1,7 @@
 //! Reads, opens and replaces the vault file.
 //!
-//! While the engine runs, it holds the only open vault. The file is always replaced atomically and durably, so that a rotated key can't
-//! come back.
+//! While the engine runs, it holds the only open vault. The file is always replaced atomically and durably, so that a
+//! rotated key can't come back.
 //!
 //! Without its vault a home is lost. So a running node holds the file open, and writes it again if it is removed.
 
@@ -40,7 +40,7 @@ pub enum Key {
     None,
 }
 
-/// A home's vault on the disk.
+/// A home's vault file.
 #[derive(Debug)]
 pub struct VaultFile {
     path: PathBuf,
@@ -51,19 +51,19 @@ pub struct VaultFile {
 }
 
 impl VaultFile {
-    /// The vault of this home.
+    /// Refers to the vault file of this home, without reading it.
     #[must_use]
     pub fn of(home: &Path) -> Self {
         Self { path: home.join(FILE), place: Pinned::of(home).ok(), newest: Mutex::default() }
     }
 
-    /// Its path.
+    /// The file's path.
     #[must_use]
     pub fn path(&self) -> &Path {
         &self.path
     }
 
-    /// The directory that it lies in.
+    /// The home directory.
     #[must_use]
     pub fn home(&self) -> &Path {
         self.path.parent().unwrap_or(&self.path)
@@ -233,7 +233,7 @@ mod tests {
             assert!(file.recreate_if_removed().unwrap());
             assert_eq!(fs::read(file.path()).unwrap(), newest);
         }
-        // One that its owner put there is the newest.
+        // A file that the owner put there counts as the newest.
         fs::rename(file.path(), home.dir().join("moved")).unwrap();
         fs::write(file.path(), &oldest).unwrap();
         assert!(!file.recreate_if_removed().unwrap());

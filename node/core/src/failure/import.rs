@@ -9,7 +9,7 @@ use allod_platform::sandbox::Stopped;
 use super::{Failure, NodeRefusal};
 
 impl Failure {
-    /// Reading the file of this name was given up. The name may be empty.
+    /// The failure for a file whose reading was aborted. `file` may be empty.
     #[must_use]
     pub fn stopped(why: Stopped, file: &str) -> Self {
         match why {

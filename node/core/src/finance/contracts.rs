@@ -1,4 +1,4 @@
-//! Contracts, guessed from payments that come at a steady rhythm and price.
+//! Detects contracts from payments that recur at a steady interval and price.
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
@@ -7,12 +7,12 @@ use rust_decimal::Decimal;
 
 use super::{CARD, Payment, days_between};
 
-/// Months between two payments, and the days that count as that: banks move a debit over weekends and holidays.
+/// Each interval in months, with the numbers of days that count as it. Banks move debits over weekends and holidays.
 const RHYTHMS: [(u8, RangeInclusive<i64>); 5] =
     [(1, 24..=37), (2, 55..=67), (3, 84..=98), (6, 174..=191), (12, 355..=376)];
-/// A contract has ended when the statements go on for this many days after a payment that did not come.
+/// A contract has ended if the statements continue for more than this many days after a missed payment.
 const MISSED_DAYS: i64 = 10;
-/// Regular payments in these categories are habits.
+/// Regular payments in these categories are habits, not contracts.
 const HABITS: [&str; 4] = ["groceries", "restaurants", "cash", CARD];
 
 /// Payments that will probably come again.
@@ -21,16 +21,16 @@ pub struct Contract {
     pub currency: String,
     /// Months between two payments.
     pub months: u8,
-    /// The last payment.
+    /// The amount of the last payment.
     pub price: Decimal,
     pub last: Date,
     pub next: Date,
-    /// If the price went up when it last changed: the price before, and the first day of the new one.
+    /// The previous price and the first day of the new one, if the last change was a rise.
     pub rise: Option<(Decimal, Date)>,
     is_foreign: bool,
 }
 
-/// The running contracts among payments that are sorted by day, the next to renew first.
+/// Finds the running contracts among payments that are sorted by day. The next to renew comes first.
 pub(super) fn find(payments: &[Payment]) -> Vec<Contract> {
     let Some(newest) = payments.last() else { return Vec::new() };
     let mut by_payee: BTreeMap<_, Vec<&Payment>> = BTreeMap::new();
@@ -45,7 +45,7 @@ pub(super) fn find(payments: &[Payment]) -> Vec<Contract> {
             found.push(contract);
             continue;
         }
-        // A subscription may stand among purchases, or beside another one.
+        // A subscription may be mixed with purchases, or with another subscription.
         let mut by_price: BTreeMap<Decimal, Vec<&Payment>> = BTreeMap::new();
         for payment in all {
             by_price.entry(payment.amount).or_default().push(payment);
@@ -54,7 +54,7 @@ pub(super) fn find(payments: &[Payment]) -> Vec<Contract> {
             found.extend(ending(same).filter(|(_, run)| *run == same.len() || *run >= 6).map(|(contract, _)| contract));
         }
     }
-    // What a company lists does not show that the person's statements go on.
+    // A company's rows do not show that the person's statements continue.
     let own = payments.iter().rfind(|payment| !payment.is_foreign).unwrap_or(newest);
     let known_until = |contract: &Contract| if contract.is_foreign { newest.day } else { own.day };
     found.retain(|contract| days_between(contract.next, known_until(contract)) <= MISSED_DAYS);

@@ -1,6 +1,6 @@
-//! What a bank's label says about a movement of money: how it moved, who the other side is, and what it was for.
+//! Reads a bank's label to find how money moved, who the counterparty is, and what it was for.
 //!
-//! All of it is a guess from the words in `words.toml`.
+//! All of it is guessed from the words in `words.toml`.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -43,7 +43,6 @@ struct Lists {
 static LISTS: LazyLock<Lists> =
     LazyLock::new(|| toml::from_str(include_str!("words.toml")).expect("the table is built in, and a test reads it"));
 
-/// The most words that a phrase has.
 const PHRASE_WORDS: usize = 3;
 
 /// How money moved.
@@ -55,7 +54,7 @@ pub(super) enum Means {
     Unknown,
 }
 
-/// The other side of a movement.
+/// The counterparty of a movement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Party {
     Owner,
@@ -63,11 +62,11 @@ pub(super) enum Party {
     Nobody,
     /// One word, which may be a name or a purpose.
     Unsure,
-    /// Somebody else, by the words of the name.
+    /// Somebody else, with the words of their name.
     Other(String),
 }
 
-/// What a label says.
+/// The facts that were read from a label.
 #[derive(Debug)]
 pub(super) struct Label {
     pub(super) means: Means,
@@ -80,7 +79,7 @@ pub(super) struct Label {
     pub(super) is_repayment: bool,
     /// The other side issues cards.
     pub(super) is_issuer: bool,
-    /// Of a repayment: the [`card_marks`] of the label.
+    /// The [`card_marks`] of the label, if it is a repayment.
     pub(super) marks: BTreeSet<String>,
 }
 
@@ -125,7 +124,7 @@ fn words(text: &str) -> Vec<Word> {
     words
 }
 
-/// Each word of a text, and each run of words that may be a phrase, in the order in which they begin.
+/// Returns each word of a text and each run of words that may be a phrase, ordered by where they begin.
 fn phrases(text: &str) -> Vec<&str> {
     let starts = std::iter::once(0).chain(text.match_indices(' ').map(|(at, _)| at + 1));
     let runs = starts.flat_map(|start| {
@@ -149,7 +148,6 @@ pub(super) fn is_savings(category: &str) -> bool {
     has(&phrases(&key(category)), &LISTS.savings)
 }
 
-/// Whether the name of an account is that of a card.
 pub(super) fn is_card_account(name: &str) -> bool {
     let name = key(name);
     let said = phrases(&name);
@@ -162,17 +160,17 @@ pub(super) fn is_not_savings(name: &str) -> bool {
     has(&phrases(&key(name)), &LISTS.not_savings)
 }
 
-/// A label without the words that say that it is a refund, so that it names the payee as the purchase did.
+/// Removes the words for a refund from a label, so that it names the payee as the purchase did.
 pub(super) fn without_refund(text: &str) -> String {
     let says_so = |word: &&str| LISTS.refund.contains(&key(word)) || key(word) == "gutschrift";
     text.split_whitespace().filter(|word| !says_so(word)).collect::<Vec<_>>().join(" ")
 }
 
-/// What tells one card from another in a text: its brand, and the last four digits of each number.
+/// Finds what identifies a card in a text: its brand, and the last four digits of each number.
 pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
     let brand = |word: Word| Some(LISTS.brands.iter().find(|names| names.contains(&word.text))?[0].clone());
     let numbers = text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| digits.len() >= 4);
-    // A year is in many labels and names of files.
+    // Many labels and file names contain a year.
     let numbers = numbers.filter(|digits| digits.len() > 4 || !digits.starts_with("20"));
     numbers
         .map(|digits| digits[digits.len() - 4..].to_owned())
@@ -230,12 +228,12 @@ impl Label {
     }
 }
 
-/// The part of a label that names the other side.
+/// The part of a label that names the counterparty.
 struct Side<'w> {
     words: &'w [Word],
     /// Where the name begins, after the bank's words and titles.
     start: usize,
-    /// Nothing but a name stands here. Otherwise a purpose may follow it.
+    /// Whether the words are only a name. Otherwise a purpose may follow it.
     is_exact: bool,
 }
 
@@ -279,7 +277,7 @@ impl<'w> Side<'w> {
     }
 }
 
-/// Whether the owner's family name stands beside another given name.
+/// Whether the owner's family name appears next to another given name.
 fn names_relative(words: &[Word], owner: &Owner) -> bool {
     let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
     let is_name = |at: usize| {

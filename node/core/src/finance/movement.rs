@@ -1,11 +1,8 @@
-//! One row of a statement, and what part it plays in spending.
+//! Reads the rows of bank statements, and classifies each as spending, income or a transfer.
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::{
-    payee,
-    payee::{Payee, means, merged::Merged},
-};
+use allod_formats::payee::{self, Payee, means, merged::Merged};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
@@ -16,37 +13,37 @@ use super::{
     row::Row,
 };
 
-/// Each currency gets its own sums and chart, so their number is bounded, for own rows and foreign ones apart.
+/// The most currencies, since each gets its own sums and chart. The person's rows and companies' rows count separately.
 const CURRENCIES_MAX: usize = 48;
 
-/// What a movement is taken for.
+/// How a movement is classified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Spent,
     Refund,
-    /// Money that came in and is no refund.
+    /// A credit that is not a refund.
     Income,
     /// Either end of a transfer between the owner's accounts.
     Own,
-    /// Either end of a card's repayment, unless the card's own payments are here.
+    /// Either end of a card repayment, unless the card's own payments were imported.
     Repayment,
-    /// A repayment of payments that count themselves.
+    /// A repayment of card payments that are counted individually.
     Repaid,
 }
 
 pub(super) struct Movement {
-    /// Its amount is above zero in both directions.
+    /// Its amount is positive for both debits and credits.
     pub(super) payment: Payment,
     pub(super) is_credit: bool,
     pub(super) role: Role,
     pub(super) label: Label,
-    /// How it was paid, as far as that tells what the payee knows of the owner.
+    /// The means of payment, which shows what the payee knows about the owner.
     pub(super) paid_by: Option<means::Means>,
-    /// Its account, or its file where it names none: a place in [`Movements::ledgers`].
+    /// The index of its account or file in [`Movements::ledgers`].
     pub(super) ledger: usize,
     /// The company that listed it, if it comes from a gift or an answer.
     pub(super) company: Option<Arc<str>>,
-    /// The other side's account as a [`number`].
+    /// The counterparty's account as a [`number`].
     pub(super) other_account: String,
     /// The description as a [`number`], if it may hold the IBAN that a transfer went to.
     numbers: String,
@@ -60,16 +57,15 @@ impl Movement {
         self.company.as_deref() == Some(company) || self.payment.payee.as_ref().is_some_and(is_named)
     }
 
-    /// Whether both may be in one currency. A file often names none.
+    /// Whether the two may be in the same currency. A file often names none.
     pub(super) fn has_currency_of(&self, other: &Self) -> bool {
         let (one, other) = (&self.payment.currency, &other.payment.currency);
         one == other || one.is_empty() || other.is_empty()
     }
 }
 
-/// An account, or a file that names none.
 pub(super) struct Ledger {
-    /// As a [`number`]; empty for a file.
+    /// The account as a [`number`]. It is empty for a file.
     pub(super) account: String,
     /// The account as it is written, and the file that first showed it.
     pub(super) names: [String; 2],
@@ -79,7 +75,7 @@ pub(super) struct Ledger {
 pub(super) struct Movements {
     pub(super) all: Vec<Movement>,
     pub(super) ledgers: Vec<Ledger>,
-    /// Rows that were left out for one currency too many.
+    /// The number of rows that were left out because of [`CURRENCIES_MAX`].
     pub(super) skipped: u64,
     pub(super) merged: Merged,
     places: HashMap<String, usize>,
@@ -88,7 +84,7 @@ pub(super) struct Movements {
 }
 
 impl Movements {
-    /// Adds a row if it has an amount and a day. `company` is who listed it, unless a bank or the person did.
+    /// Adds a row if it has an amount and a day. `company` is set if a company listed it.
     pub(super) fn add(&mut self, row: &Row, company: Option<&str>, owner: &mut Owner, zone: &TimeZone) -> Option<()> {
         let signed = amount(row.label("amount")).filter(|amount| !amount.is_zero())?;
         let day = ["date", "at", "value_date"].iter().find_map(|field| day(row.label(field), zone))?;
@@ -105,7 +101,7 @@ impl Movements {
             .unwrap_or(if payee.as_ref().is_some_and(|payee| payee.is_transfer) { "transfers" } else { "other" });
         let is_charge = matches!(category, "cash" | "bank");
         let is_own = label.means != Means::Card && !is_charge && (label.party == Party::Owner || label.is_savings);
-        // QIF marks a transfer between the owner's accounts: the other one stands in brackets as the category.
+        // QIF marks a transfer between the owner's accounts with the other account in brackets as its category.
         let other = row.text("counterparty_account");
         let is_marked =
             company.is_none() && !other.is_empty() && row.text("category").starts_with(&format!("[{other}]"));
@@ -154,7 +150,7 @@ impl Movements {
         Some(currency)
     }
 
-    /// The place of a row's ledger. Its account is the owner's, unless a company listed the row.
+    /// Returns the index of a row's ledger. Its account is the owner's, unless a company listed the row.
     fn ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
         let written = if owner.is_some() { row.label("account") } else { "" };
         let account = number(written);

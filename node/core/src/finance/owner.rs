@@ -1,4 +1,4 @@
-//! The person whose books these are, as a bank would write them: their names and their accounts.
+//! Recognises the owner's names and accounts in bank labels.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use allod_formats::payee::key;
 
 use super::row::label;
 
-/// The shortest IBAN. A shorter number may stand in a label by chance.
+/// The length of the shortest IBAN. A shorter number may appear in a label by chance.
 const IBAN_MIN: usize = 15;
 /// A label is searched for this many of the owner's IBANs.
 const SEARCHED_MAX: usize = 100;
@@ -25,7 +25,7 @@ struct Name {
     family: Vec<String>,
 }
 
-/// One spelling for Müller, Muller and Mueller.
+/// Gives Müller, Muller and Mueller the same spelling.
 fn spelled(word: &str) -> String {
     let pairs = [("ß", "ss"), ("œ", "o"), ("æ", "a"), ("ø", "o"), ("ł", "l"), ("ue", "u"), ("oe", "o"), ("ae", "a")];
     pairs
@@ -43,7 +43,7 @@ pub(super) fn number(text: &str) -> String {
 }
 
 impl Owner {
-    /// Adds a whole name, given name first. One word alone is too little to know anybody by.
+    /// Adds a full name, given name first. A single word is ignored, since it identifies nobody.
     pub(super) fn add_name(&mut self, name: &str) {
         let mut words: Vec<&str> = label(name).split_whitespace().collect();
         let is_title = |word: &&str| matches!(key(word).as_str(), "m" | "mr" | "mme" | "mrs" | "ms" | "dr" | "prof");
@@ -66,7 +66,6 @@ impl Owner {
         !self.names.is_empty()
     }
 
-    /// Whether this [`number`] is one of the owner's accounts.
     pub(super) fn has_account(&self, account: &str) -> bool {
         self.accounts.contains(account)
     }
@@ -83,7 +82,7 @@ impl Owner {
         }
     }
 
-    /// How many of these words, from the first on, name the owner. That takes the family name, and the given name or
+    /// Returns how many of the leading words name the owner. They must include the family name, and the given name or
     /// its initial, in any order.
     pub(super) fn named_by(&self, words: &[&str]) -> Option<usize> {
         self.names.iter().filter_map(|name| name.begins(words)).max()

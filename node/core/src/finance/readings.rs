@@ -1,4 +1,6 @@
-//! What meters counted on each day. The same energy often comes several times: by half hour, by day and on a bill. It counts once.
+//! Sums meter readings by day.
+//!
+//! The same energy is often reported several times: by half hour, by day and on a bill. It is counted once.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -13,12 +15,12 @@ const DAY_SECONDS: i64 = 86_400;
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
 /// A reading over more days than this is left out.
 const DAYS_MAX: i64 = 800;
-/// A long reading becomes one share a day. This many are made in all: ten years of ten meters, in about 10 MB.
+/// The most daily shares into which long readings are split. That is ten years of ten meters, in about 10 MB.
 const SHARES_MAX: i64 = 36_500;
-/// Each group and unit gets its own sums and chart. There are at most this many.
+/// The most pairs of group and unit, since each gets its own sums and chart.
 const SERIES_MAX: usize = 32;
 
-/// One thing that was counted, over all meters.
+/// The daily totals of one quantity, over all meters.
 pub struct Usage {
     /// Such as `electricity`, `gas`, `fed_in` or `steps`.
     pub group: String,
@@ -28,19 +30,17 @@ pub struct Usage {
     pub sources: BTreeMap<String, (Date, Date)>,
 }
 
-/// The number that stands for a meter's or a source's name, so that no name is copied for each day.
+/// An interned name of a meter or a source, so that no name is copied for each day.
 type Name = usize;
-/// That of a meter without a name.
 const UNNAMED: Name = 0;
 
-/// The readings of one meter on one day.
 #[derive(Default)]
 struct Day {
-    /// By source. Rows of one source add up, as peak and off-peak hours do.
+    /// Whole-day readings by source. Rows of one source add up, as peak and off-peak hours do.
     whole: Vec<(Name, Decimal)>,
     /// Start and end in seconds, and the amount.
     intervals: Vec<(i64, i64, Decimal)>,
-    /// By source: this day's even share of longer readings.
+    /// This day's even share of longer readings, by source.
     shares: Vec<(Name, Decimal)>,
 }
 
@@ -72,7 +72,7 @@ struct Series {
     sources: BTreeMap<String, (Date, Date)>,
 }
 
-/// What some records have made so far.
+/// How much of the limits has been used.
 #[derive(Default)]
 struct Made {
     shares: i64,
@@ -84,7 +84,7 @@ pub(super) struct Meters {
     today: Date,
     series: BTreeMap<(String, String), Series>,
     names: HashMap<String, Name>,
-    /// By own records and by given ones. Each have the whole budget, so that no gift crowds out the person's own.
+    /// One budget for own records and one for given records, so that no gift crowds out the person's own.
     made: [Made; 2],
     /// Records that were left out because their budget was used up.
     pub(super) skipped: u64,
@@ -216,7 +216,7 @@ mod tests {
         assert!(meters.usage().iter().any(|usage| usage.group == "gas" && usage.days.len() == 790));
     }
 
-    /// The days' totals, where each reading comes from a source of its own.
+    /// Returns the daily totals, with each reading from a different source.
     fn totals(readings: &[&str]) -> String {
         let mut meters = Meters::until(TODAY);
         for (source, reading) in readings.iter().enumerate() {

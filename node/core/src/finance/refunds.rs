@@ -1,4 +1,4 @@
-//! Tells refunds from income, and gives each the company and the category of its purchase.
+//! Distinguishes refunds from income, and gives each refund the company and the category of its purchase.
 
 use std::collections::BTreeMap;
 
@@ -10,17 +10,17 @@ use super::{
     movement::{Movement, Role},
 };
 
-/// A credit that calls itself a refund may be for a purchase of this long ago, as a yearly bill's balance is. Days.
+/// A credit that is labelled as a refund may come this many days after the purchase, as a yearly bill's balance does.
 const NAMED_WITHIN: i64 = 400;
-/// Any other credit is only taken for a refund this soon after the purchase. Days.
+/// Any other credit counts as a refund only within this many days of the purchase.
 const UNNAMED_WITHIN: i64 = 120;
-/// The latest purchases of one payee that a credit is compared with, and the names that are like its payee's.
+/// A credit is compared with this many recent purchases of each payee, and with `ALIKE_MAX` longer payee names.
 const COMPARED_MAX: usize = 400;
 const ALIKE_MAX: usize = 16;
 
 /// Marks the refunds among movements that are sorted by day, with each day's debits first.
 pub(super) fn settle(all: &mut [Movement]) {
-    // By payee, and then each purchase with what has not come back of it.
+    // These hold the purchases by payee, and the amount of each that has not been refunded.
     let mut purchases: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     let mut left: Vec<Decimal> = all.iter().map(|one| one.payment.amount).collect();
     for at in 0..all.len() {
@@ -37,7 +37,7 @@ pub(super) fn settle(all: &mut [Movement]) {
             .flat_map(|places| places.iter().rev().take(COMPARED_MAX).copied())
             .filter(|place| days_between(all[*place].payment.day, one.payment.day) <= within)
             .filter(|place| all[*place].has_currency_of(one) && !left[*place].is_zero())
-            // What a company lists can take nothing off the purchases of another.
+            // A company's rows can't reduce the purchases from another company.
             .filter(|place| one.company.as_ref().is_none_or(|company| all[*place].is_from(company)))
             .collect();
         let amount = one.payment.amount;
@@ -49,7 +49,7 @@ pub(super) fn settle(all: &mut [Movement]) {
             false => left[*best] == amount || (left[*best] > amount && !is_transfer),
         };
         let Some(best) = earlier.first().copied().filter(fits) else {
-            // The purchase is older than the files. Only a shop's own word is taken for it: an insurer refunds too.
+            // The purchase may predate the files. Only a shop's labelled refund counts then, since insurers refund too.
             let is_shop = one.label.means == Means::Card || (!is_transfer && is_bought(one.payment.category));
             if one.label.is_refund && is_shop && one.company.is_none() {
                 all[at].role = Role::Refund;
@@ -75,8 +75,7 @@ fn is_bought(category: &str) -> bool {
     !matches!(category, "other" | "transfers" | "taxes" | "insurance" | "health" | "cash")
 }
 
-/// The purchases from a payee and from those whose name begins like it, since a refund may leave the town out or add
-/// it.
+/// Returns the purchases from a payee and from those whose names begin alike, since a refund may omit or add the town.
 fn alike<'p>(purchases: &'p BTreeMap<String, Vec<usize>>, key: &str) -> impl Iterator<Item = &'p Vec<usize>> {
     let shorter = key.match_indices(' ').map(|(end, _)| &key[..end]).chain([key]).filter_map(|key| purchases.get(key));
     // '!' is the character after the space.

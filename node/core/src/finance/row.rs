@@ -1,11 +1,11 @@
-//! A record as the books and queries read it.
+//! A record in the form that finance and SQL queries read.
 
 use allod_protocol::{
     model::{limits::LABEL_MAX_BYTES, value::Type},
     sharing::gift::ID_PREFIX,
 };
 
-/// A record with its values in their written form.
+/// A record with its values as text.
 #[derive(Default)]
 pub struct Row {
     pub id: String,
@@ -22,13 +22,13 @@ pub struct Cell {
 }
 
 impl Row {
-    /// A field's value; empty if there is none.
+    /// A field's value, or an empty text if the field is missing.
     #[must_use]
     pub fn text(&self, field: &str) -> &str {
         self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
     }
 
-    /// The same, cut as by the function [`label()`].
+    /// A field's value, shortened by the function [`label()`].
     #[must_use]
     pub fn label(&self, field: &str) -> &str {
         label(self.text(field))
@@ -41,7 +41,7 @@ impl Row {
     }
 }
 
-/// The first [`LABEL_MAX_BYTES`] of a text. The books copy their labels, so they take no more of any record.
+/// The first [`LABEL_MAX_BYTES`] of a text. Labels are copied, so this bounds the memory for each record.
 #[must_use]
 pub fn label(text: &str) -> &str {
     &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]

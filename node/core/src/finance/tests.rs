@@ -1,4 +1,4 @@
-//! What counts as spending, from small statements of an invented person.
+//! Tests what counts as spending, with small bank statements of an invented person.
 
 use super::{row::Cell, *};
 
@@ -215,7 +215,7 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         assert_eq!((spent(&both), left_out(&both)), ("370".into(), vec!["repaid 300".into()]), "{label}");
     }
     for (more, expected) in [
-        // Another card, a part of this one's debt, and a period that began before the card's file.
+        // These repay another card, a part of this card's debt, and a period that began before the card's file.
         ("11-05;-250;PRLV AMERICAN EXPRESS", "550"),
         ("11-05;-250;RELEVE CARTE X1234", "300"),
         ("11-05;-250;VIR 99\n11-06;250;PAYMENT RECEIVED - THANK YOU;account=4970 1234", "300"),

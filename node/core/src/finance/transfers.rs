@@ -1,4 +1,4 @@
-//! Money that stays with its owner: transfers between two of their accounts, and repayments of their cards.
+//! Detects money that stays with its owner: transfers between their accounts, and repayments of their cards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,19 +11,19 @@ use super::{
     movement::{Ledger, Movement, Role},
 };
 
-/// Two banks may book one transfer this far apart, over a long weekend. Days.
+/// Two banks may book one transfer this many days apart, over a long weekend.
 const ARRIVES_WITHIN: i64 = 5;
-/// Credits of one amount that are compared with a debit.
+/// The most credits of the same amount that are compared with a debit.
 const COMPARED_MAX: usize = 64;
-/// A card's period is at most this long, and the repayment comes at most as long after its end. Days.
+/// The most days in a card's billing period, and between its end and the repayment.
 const PERIOD_MAX: i64 = 35;
-/// A card's period is at least this long. Days.
+/// The fewest days in a card's billing period.
 const PERIOD_MIN: i64 = 26;
-/// Each repayment is compared with each ledger, so both are bounded: the latest repayments, and the first ledgers.
+/// Each repayment is compared with each ledger, so only the latest repayments and the first ledgers are used.
 const REPAYMENTS_MAX: usize = 2_000;
 const LEDGERS_MAX: usize = 512;
 
-/// Settles the roles of own movements, which are sorted by day.
+/// Marks transfers and card repayments among the person's own movements, which are sorted by day.
 pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
     let arrivals = pair(all, ledgers);
     let mut repayments: Vec<usize> =
@@ -49,7 +49,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
     }
 }
 
-/// Finds the credit in another ledger that each debit became. Returns that ledger for the debits that have one.
+/// Matches debits with credits in other ledgers. Returns the credit's ledger for each matched debit.
 fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     let mut credits: BTreeMap<Decimal, BTreeSet<(Date, usize)>> = BTreeMap::new();
     for (at, one) in all.iter().enumerate().filter(|(_, one)| one.is_credit && one.company.is_none()) {
@@ -57,7 +57,7 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     }
     let mut debits: Vec<usize> =
         (0..all.len()).filter(|at| !all[*at].is_credit && all[*at].company.is_none()).collect();
-    // What is known to stay with the owner takes its credit first, so that no payment of the same amount does.
+    // Known transfers are matched first, so that a purchase of the same amount can't take their credit.
     debits.sort_by_key(|at| all[*at].role == Role::Spent);
     let mut arrivals = BTreeMap::new();
     for at in debits {
@@ -79,8 +79,8 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     arrivals
 }
 
-/// Whether a debit and a credit of one amount are the two ends of one transfer. A purchase and a friend's transfer are
-/// not.
+/// Whether a debit and a credit of the same amount are the two ends of one transfer, rather than a purchase and a
+/// friend's transfer.
 fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> bool {
     if debit.ledger == credit.ledger || !debit.has_currency_of(credit) {
         return false;
@@ -125,10 +125,10 @@ fn shifted(day: Date, days: i64) -> Date {
 struct Card {
     ledger: usize,
     currency: String,
-    /// These are only the payments by card among an account's, as with a card that is debited once a month.
+    /// Whether these are only the card payments of a current account, as with a card that is debited once a month.
     is_part: bool,
     marks: BTreeSet<String>,
-    /// What was paid on each day, less what came back and what a repayment has taken already.
+    /// What was paid on each day, less refunds and what has been repaid.
     open: BTreeMap<Date, Decimal>,
 }
 
@@ -161,8 +161,8 @@ impl Card {
             && (self.currency == *currency || self.currency.is_empty() || currency.is_empty())
     }
 
-    /// Takes the days of one period if they add up to exactly this repayment. Of a card that is not known to be the
-    /// one, they must be all that it shows for a whole period, or some days of any busy account would add up by chance.
+    /// Marks one period as repaid if its days add up to exactly `amount`. Unless the card is known to be the right one,
+    /// the days must make a whole period. Otherwise some days of any busy account would add up by chance.
     fn take_period(&mut self, day: Date, amount: Decimal, is_known: bool) -> bool {
         let days: Vec<(Date, Decimal)> =
             self.open.range(shifted(day, -2 * PERIOD_MAX)..=day).map(|(day, owed)| (*day, *owed)).collect();
@@ -184,7 +184,8 @@ impl Card {
         true
     }
 
-    /// Takes the oldest open payments, as a repayment in part does. The card's rows must span the month before it.
+    /// Marks the oldest open payments as repaid, for a partial repayment. The card's rows must span the month before
+    /// it.
     fn take_oldest(&mut self, day: Date, mut amount: Decimal) -> bool {
         let (month_before, window) = (shifted(day, -30), shifted(day, -2 * PERIOD_MAX)..=day);
         let spans =

@@ -1,6 +1,7 @@
-//! Read-only SQL over own records: a table a kind, a column a field.
+//! Runs read-only SQL over the node's own records, with a table for each kind and a column for each field.
 //!
-//! Each query gets a database of its own in memory, with a copy of the kinds that it names. So it can neither see nor block the index.
+//! Each query gets its own in-memory database, with a copy of the kinds that it names. So it can neither see nor block
+//! the index.
 
 use std::{
     collections::BTreeMap,
@@ -26,10 +27,11 @@ use crate::finance::row::Cell;
 /// SQLite allows 2,000 columns, and one is `id`.
 const COLUMNS_MAX: usize = 1_999;
 const VALUE_MAX_BYTES: i32 = 1 << 20;
-/// An answer ends, with a cursor, after about this much.
+/// An answer is cut off, with a cursor, after about this size.
 const ANSWER_MAX_BYTES: usize = 8 << 20;
 const MEMORY_MAX_BYTES: u64 = 1 << 30;
-/// Steps of SQLite's virtual machine between two checks of the deadline. Few, since one step on a long text can be slow.
+/// Steps of SQLite's virtual machine between two checks of the deadline. Few, since one step on a long text can be
+/// slow.
 const STEPS_PER_LOOK: i32 = 20;
 /// Checking the memory reads a file, so it is done less often.
 const MEMORY_LOOK_EVERY: Duration = Duration::from_millis(10);
@@ -43,7 +45,7 @@ pub struct Query {
 }
 
 impl Index {
-    /// Copies what a query needs.
+    /// Prepares a query by copying the kinds that it names.
     pub fn query(&self, sql: &str) -> rusqlite::Result<Query> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch("PRAGMA temp_store = MEMORY; BEGIN")?;
@@ -55,7 +57,7 @@ impl Index {
         let mut own = self
             .tables
             .prepare_cached("SELECT 1 FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' AND NOT waits")?;
-        // A kind whose records all wait for a yes is an empty table, and only where it is named.
+        // A kind that has only unaccepted records becomes an empty table, and only if the query names it.
         kinds.retain(|kind| names.contains(kind) || (wants_all && own.exists([kind]).unwrap_or(true)));
         kinds.retain(|kind| !kind.starts_with("sqlite_"));
         kinds.extend(names.iter().filter(|name| !wants_all && schema(name).is_some()).cloned());
@@ -116,10 +118,10 @@ impl Index {
 }
 
 impl Query {
-    /// Some rows of the answer, and whether more follow.
+    /// Runs the query. Returns up to `limit` rows after `skip`, each as a JSON object, and whether more follow.
     ///
     /// # Errors
-    /// The query is not valid SQL, does more than read, takes too much time or memory, or `must_end` says so.
+    /// The query is not valid SQL, does more than read, or takes too much time or memory, or `must_end` returns true.
     pub fn run(
         mut self,
         skip: usize,
@@ -224,7 +226,7 @@ fn decimal(text: String) -> Value {
     text.parse().ok().filter(|real| digits(*real) == text).map_or(Value::Text(text), Value::Real)
 }
 
-/// The decimal that a float stands for: any of up to 15 digits comes back as it went in.
+/// Formats a float with 15 significant digits, so that any decimal of that length is unchanged.
 fn digits(real: f64) -> String {
     format!("{real:.14e}").parse().unwrap_or(real).to_string()
 }

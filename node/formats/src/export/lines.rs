@@ -1,6 +1,7 @@
-//! Contacts as vCard 3.0 (RFC 2426) and events as iCalendar (RFC 5545). Both are made of the same content lines.
+//! Writes contacts as vCard 3.0 (RFC 2426) and events as iCalendar (RFC 5545).
 //!
-//! Each field goes back into the property that the importer took it from. A field without a property becomes `X-NAME`.
+//! Both consist of the same content lines. Each field goes back into the property that the importer took it from. A
+//! field without a property becomes `X-NAME`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +14,7 @@ use super::texts;
 /// A longer line is folded.
 const LINE_MAX_BYTES: usize = 75;
 
-/// Property, the name that its label hangs on, and the fields that are its parts.
+/// Each vCard property, with the field name that carries its label and the fields that are its parts.
 const CARD: [(&str, &str, &[&str]); 19] = [
     ("ADR", "address", &["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"]),
     ("ORG", "organisation", &["organisation", "department"]),
@@ -79,13 +80,13 @@ pub(super) fn card(record: &Json) -> String {
     card.end("VCARD")
 }
 
-/// An event; nothing for one without a day, which a calendar can't hold. `exported` is RFC 3339.
+/// Writes an event, or returns `None` for one without a day, which a calendar can't hold. `exported` is RFC 3339.
 pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
     let mut event = Component::begin("VEVENT", record);
     let uid = Some(event.escaped("uid")).filter(|uid| !uid.is_empty());
     event.line("UID", &uid.unwrap_or_else(|| escape(record["record"].as_str().unwrap_or_default())));
     event.line("DTSTAMP", &exported.parse::<Timestamp>().ok()?.strftime("%Y%m%dT%H%M%SZ").to_string());
-    // A series keeps its hour over a change of the clocks only if it names its zone.
+    // A series keeps its local hour across daylight saving changes only if it names its zone.
     let name = event.take("from.zone").parse::<Tz>().ok().and_then(|zone| zone.name());
     let zone = name.and_then(|name| Some((TimeZone::get(&name).ok()?, format!(";TZID={name}"))));
     let mut time = |moment: &str, day: &str| {

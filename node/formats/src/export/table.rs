@@ -1,4 +1,4 @@
-//! Records of one kind as CSV (RFC 4180): a row for each record, a column for each field, `id` first.
+//! Writes records of one kind as CSV (RFC 4180), with a row for each record and a column for `id` and each field.
 
 use std::{
     collections::HashMap,
@@ -34,7 +34,7 @@ impl Table {
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        // Without this mark, Excel takes UTF-8 for its own old encoding.
+        // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         out.write_all("\u{feff}".as_bytes())?;
         let rank = |name: &str| self.schema?.fields.iter().position(|field| field.name.as_str() == name);
         let mut columns: Vec<(&str, usize)> = self.columns.iter().map(|(name, place)| (&**name, *place)).collect();
@@ -49,11 +49,12 @@ impl Table {
     }
 }
 
-/// Where a spreadsheet may begin a new cell or row: French ones split at semicolons, and then heed none of our quotes.
+/// The characters at which a spreadsheet may begin a new cell or row. French ones split at semicolons and ignore our
+/// quotes.
 const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
 
-/// Anybody who pays a cent chooses a text in a bank statement, and a spreadsheet would run it as a formula. So `'`
-/// goes before each part that could be one. Amounts and phone numbers stay.
+/// Puts `'` before each part that a spreadsheet could run as a formula, but leaves amounts and phone numbers alone.
+/// Anybody who pays a cent can choose a text in a bank statement.
 fn no_formula(cell: &str) -> String {
     let mut safe = String::with_capacity(cell.len());
     for part in cell.split_inclusive(SEPARATORS) {

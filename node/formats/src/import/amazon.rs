@@ -1,12 +1,16 @@
-//! Amazon's order history, with one record for each item. Orders are not transactions, since the bank's file already counts them.
+//! Reads Amazon's order history, with one record for each item.
+//!
+//! Orders are not transactions, since the bank's file already counts them.
 
 use allod_protocol::model::value::Date;
 
 use super::{
     Format, Hints, ImportError, Imported,
     cell_parsing::{Numbers, instant},
-    csv,
-    csv::entries::{Entries, Entry},
+    csv::{
+        self,
+        entries::{Entries, Entry},
+    },
     field_name,
 };
 

@@ -1,4 +1,6 @@
-//! The files inside a ZIP archive, one in memory at a time. Nothing is written to disk, so their names are only shown.
+//! Unpacks the files of a ZIP archive into memory, one at a time.
+//!
+//! Nothing is written to disk, so their names are never used as paths.
 
 pub(super) mod arriving;
 
@@ -13,7 +15,7 @@ use super::{
     mail::Survey,
 };
 
-/// How a ZIP file, and each of its entries, begins.
+/// The signature with which a ZIP file and each of its entries begin.
 pub const ZIP_ENTRY: &[u8] = b"PK\x03\x04";
 /// Members that mark a ZIP file as an office document.
 const OFFICE: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
@@ -25,7 +27,8 @@ pub struct Archive<R> {
     room: UnpackBudget,
 }
 
-/// How many more bytes may be unpacked from an archive. Mail is streamed and not kept, so only the compression ratio limits it.
+/// How many more bytes may be unpacked from an archive. Mail is streamed and not kept, so only the compression ratio
+/// limits it.
 pub struct UnpackBudget {
     kept: u64,
     all: u64,
@@ -38,7 +41,7 @@ impl UnpackBudget {
         Self { kept: ARCHIVE_MAX_BYTES, all: size_bytes.saturating_mul(RATIO_MAX) }
     }
 
-    /// Whether so much may be unpacked.
+    /// Whether this many bytes may still be unpacked.
     #[must_use]
     pub const fn allows(&self, size_bytes: u64) -> bool {
         size_bytes <= self.all
@@ -70,7 +73,7 @@ impl UnpackBudget {
     }
 }
 
-/// A file of an archive: its bytes, or why it is not worth unpacking.
+/// A file of an archive, with its bytes or the reason why it was not unpacked.
 pub struct Member {
     pub name: String,
     pub content: Result<Vec<u8>, LooksLike>,

@@ -1,6 +1,7 @@
-//! What a file may become. The readers count it while they work, and the node counts again what they send.
+//! Limits how much data an import may produce from a file.
 //!
-//! The unit is roughly a byte of memory, so that a million empty fields count like one long text.
+//! The readers count while they work, and the node counts again what they send. The unit is roughly a byte of memory,
+//! so that a million empty fields count like one long text.
 
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{
@@ -13,14 +14,14 @@ use super::{
     limits::{COLLECTED_RATIO_MAX, LABEL_MAX_BYTES, PRODUCED_BYTES},
 };
 
-/// What a record, and each text or value in it, takes beyond its own bytes.
+/// The overhead of a record, and of each text or value in it.
 const RECORD_BYTES: usize = 192;
 const PART_BYTES: usize = 32;
 
-/// The error of a file that becomes too much.
+/// The error for a file that exceeds its budget.
 pub(super) const TOO_MUCH: ImportError = ImportError::Stopped { file: String::new(), why: Stopped::Output };
 
-/// How much more a file may become.
+/// How much more a file may produce.
 pub struct Budget {
     /// `None` once it is exceeded.
     left_bytes: Option<u64>,
@@ -31,7 +32,8 @@ impl Budget {
         Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)) }
     }
 
-    /// The budget that all files in a collected file share. Nobody chose to import it, so it gets less than they would.
+    /// The budget that all members of a collected file share. Nobody chose to import it, so it is less than their
+    /// separate budgets.
     #[must_use]
     pub fn of_collected(file_bytes: u64) -> Self {
         Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes.saturating_mul(COLLECTED_RATIO_MAX))) }
@@ -70,7 +72,7 @@ impl Budget {
     }
 }
 
-/// A text that a file states once and each of its records repeats, such as an account. If it is cut, it ends in `…`.
+/// Shortens a text that each record of a file repeats, such as an account. A shortened one ends in `…`.
 pub(super) fn label(text: &str) -> String {
     if text.len() <= LABEL_MAX_BYTES {
         return text.to_owned();

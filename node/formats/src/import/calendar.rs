@@ -1,6 +1,7 @@
-//! iCalendar (RFC 5545): each `VEVENT` becomes an event. A series is one record with its rule, and each exception is one more.
+//! Reads iCalendar files (RFC 5545), and makes an event of each `VEVENT`.
 //!
-//! Events with the same `UID` and `RECURRENCE-ID` are versions of one event, and only the newest is taken.
+//! A series is one record with its rule, and each exception is one more. Events with the same `UID` and `RECURRENCE-ID`
+//! are versions of one event, and only the newest is taken.
 
 mod zones;
 
@@ -30,7 +31,7 @@ struct Property<'l> {
 /// A `VEVENT`, with what is read from it but not stored.
 struct Event {
     entry: Entry,
-    /// The `DTSTAMP`. It is the time of the export, which would change every event with every export.
+    /// The `DTSTAMP`. It is not stored, since it changes with every export.
     stamp: String,
     /// The `RECURRENCE-ID` as a moment, since two versions may write it in different zones.
     occurrence: Option<Moment>,
@@ -91,7 +92,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
     entries.finish(Format::Calendar)
 }
 
-/// Adds the newest version of each event, and names the others.
+/// Adds the newest version of each event, and lists the others as skipped.
 fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), ImportError> {
     let mut versions = HashMap::<_, Vec<usize>>::new();
     for (at, event) in events.iter().enumerate().filter(|(_, event)| !event.entry.get("uid").is_empty()) {
@@ -101,7 +102,7 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
     let mut replaced_by = HashMap::new();
     for ((uid, _), same) in versions {
         let Some(newest) = same.iter().copied().max_by_key(|at| events[*at].revision()) else { continue };
-        // Some programs give all events one UID. So where nothing tells which is newer, each title is an event.
+        // Some programs give all events the same UID. So among equally new versions, each title is a separate event.
         let revision = events[newest].revision();
         let tied = same.iter().copied().filter(|at| events[*at].revision() == revision);
         let taken: HashMap<String, usize> = tied.map(|at| (events[at].entry.get("title"), at)).collect();
@@ -124,7 +125,7 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
 }
 
 impl Event {
-    /// What orders the versions of an event. Both times are in UTC, so they sort as text.
+    /// The sort key of an event's versions. Both times are in UTC, so they sort as text.
     fn revision(&self) -> (u64, String, String) {
         let modified = Some(self.entry.get("last_modified")).filter(|time| !time.is_empty());
         let sequence = self.entry.get("sequence").parse().unwrap_or(0);
@@ -165,7 +166,7 @@ impl<'l> Property<'l> {
         Some(Self { name: name.trim().to_uppercase(), parameters, value })
     }
 
-    /// Adds it to an event. A time whose zone is not known stays text, and the error says so.
+    /// Adds the property to an event. A time with an unknown zone is kept as text, and reported as an error.
     fn add_to(&self, entry: &mut Entry, zones: &Zones) -> Result<(), Reason> {
         let (day, is_whole_day) = (compact_day(self.value), !self.value.contains('T'));
         if self.name == "DTSTART" {
@@ -201,7 +202,7 @@ impl<'l> Property<'l> {
         named.find(|(name, _)| name.eq_ignore_ascii_case("TZID")).map(|(_, zone)| zone.trim_matches('"').trim())
     }
 
-    /// The zone of its time, if the name alone tells it. calcard knows what Outlook and others call their zones.
+    /// The zone of its time, if the name alone identifies it. calcard knows the zone names of Outlook and others.
     fn known_zone(&self) -> Option<TimeZone> {
         if self.value.trim().ends_with('Z') {
             return Some(TimeZone::UTC);

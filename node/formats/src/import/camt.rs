@@ -1,5 +1,6 @@
-//! ISO 20022 statements (camt.053), reports (camt.052) and notices (camt.054), in any version: each booked `Ntry`
-//! becomes a transaction. A batch is one movement on the account, and has its parts as fields.
+//! Reads ISO 20022 statements (camt.053), reports (camt.052) and notices (camt.054) of any version.
+//!
+//! Each booked `Ntry` becomes a transaction. A batch is one movement on the account, and has its parts as fields.
 
 use allod_protocol::model::value::{Date, Decimal};
 
@@ -9,8 +10,7 @@ use super::{
     csv::entries::{Entries, Entry},
     limits::BATCH_PARTS_MAX,
     markup::{Document, Tree},
-    references,
-    references::{Differing, Overlaps, is_reference},
+    references::{self, Differing, Overlaps, is_reference},
     text::decode,
 };
 
@@ -59,7 +59,7 @@ fn amount(part: Tree<'_>) -> Option<Decimal> {
 }
 
 fn signed(size: &str, direction: &str) -> Option<Decimal> {
-    // The direction says it all. A bank that writes a minus as well does not mean the opposite.
+    // Only the direction counts. A bank that also writes a minus does not mean the opposite.
     let size = plain_number(size.trim_start_matches('-'))?;
     match direction {
         "DBIT" => Some(size.negated()),
@@ -103,7 +103,8 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     }
     for (number, details) in (1..).zip(batch.iter().take(BATCH_PARTS_MAX)) {
         let direction = Some(details.child("CdtDbtInd").own_text()).filter(|own| !own.is_empty()).unwrap_or(direction);
-        // From version 3 on a part has an amount of its own. Before, it stands among others, such as the one ordered.
+        // From version 3 on, a part has its own amount. Earlier versions list it among others, such as the instructed
+        // amount.
         let sizes = [details.child("Amt"), details.first("AmtDtls/TxAmt/Amt"), details.first("AmtDtls/InstdAmt/Amt")];
         let size = sizes.into_iter().find(|size| !size.own_text().is_empty()).unwrap_or_default();
         let (field, other) = (|name: &str| format!("split_{number}.{name}"), other(direction));

@@ -1,8 +1,8 @@
 //! Parses the numbers and dates in tables, but only if they are unambiguous.
 //!
-//! `1.234` may be about one or about a thousand, and `03/04/2026` may be in March or April. Unambiguous cells of the same column or file,
-//! such as `12,50` and `13/04/2026`, decide. Without any, the cell is not parsed. The text of a parsed number is not kept: its digits are
-//! exact, and a copy would outlive the field's removal.
+//! `1.234` may be about one or about a thousand, and `03/04/2026` may be in March or April. Unambiguous cells of the
+//! same column or file, such as `12,50` and `13/04/2026`, decide. Without any, the cell is not parsed. The text of a
+//! parsed number is not kept: its digits are exact, and a copy would outlive the field's removal.
 
 #[cfg(test)]
 mod tests;
@@ -14,9 +14,9 @@ use jiff::{fmt::strtime::BrokenDownTime, tz::TimeZone};
 
 use super::words::{Way, is_filler, measure, month};
 
-/// The longest number or date, with its prefix and suffix. Bytes.
+/// The longest number or date, with its prefix and suffix.
 const WRITTEN_MAX_BYTES: usize = 48;
-/// The longest prefix and suffix of a number together: sign, currency and direction. Bytes.
+/// The longest prefix and suffix of a number together, which hold its sign, currency and direction.
 const BESIDE_MAX_BYTES: usize = 20;
 
 /// The decimal separators that the cells have shown so far.
@@ -29,11 +29,11 @@ pub(super) struct Numbers {
 /// A parsed number with its sign, direction and unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Amount {
-    /// Without its sign.
+    /// The absolute value.
     pub(super) size: Decimal,
-    /// It has a minus or stands in parentheses.
+    /// Whether it has a minus or parentheses.
     pub(super) is_negative: bool,
-    /// `DR` or `CR` stands beside it.
+    /// The direction, from a `DR` or `CR` next to it.
     pub(super) way: Option<Way>,
     /// Its currency or unit.
     pub(super) measure: Option<&'static str>,
@@ -68,7 +68,7 @@ struct Beside {
 enum Says {
     /// There is no point or comma.
     Whole,
-    /// The point is this character.
+    /// The decimal separator is this character.
     Point(char),
     /// This character is a decimal or a thousands separator.
     Either(char),
@@ -121,7 +121,7 @@ impl Beside {
     }
 }
 
-/// A cell without its blanks, its marks of writing direction, and what keeps a spreadsheet from reformatting it.
+/// Strips whitespace, bidirectional marks, and the quoting that keeps a spreadsheet from reformatting a cell.
 fn unwrapped(text: &str) -> &str {
     let text = text.trim_matches(|letter: char| letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}'));
     text.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(text.trim_matches('\''))
@@ -134,7 +134,7 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     }
     let first = text.find(|letter: char| letter.is_ascii_digit())?;
     let end = text.rfind(|letter: char| letter.is_ascii_digit())? + 1;
-    // `.5`, but not `Fr.5`.
+    // Accept `.5`, but not `Fr.5`.
     let before = text[..first].strip_suffix(['.', ',']).filter(|before| !before.ends_with(char::is_alphabetic));
     let body = &text[before.map_or(first, str::len)..end];
     let fits = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',') || is_blank_or_apostrophe(letter);
@@ -143,7 +143,7 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     }
     let mut beside = Beside::default();
     beside.read(&text[..end - body.len()])?;
-    // `C12` is a seat.
+    // `C12` is a seat number, not a credit.
     if beside.way.is_some() && !body.contains(['.', ',']) {
         return None;
     }
@@ -166,7 +166,8 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     Some(Shape { body, says, beside })
 }
 
-/// Three digits behind one to three that do not begin with 0 may be thousands; anything else is a fraction.
+/// Classifies a single point or comma. It may separate thousands only if three digits follow and one to three precede
+/// it, without a leading 0.
 fn one_mark(body: &str, mark: char) -> Says {
     let (before, behind) = body.split_once(mark).expect("the mark was counted");
     let thousands = behind.len() == 3
@@ -261,9 +262,9 @@ impl Numbers {
 pub(super) struct Days {
     day_first: bool,
     month_first: bool,
-    /// Whether a person said that a year of two digits comes first.
+    /// Whether the user said that a two-digit year comes first.
     year_first: bool,
-    /// Whether a person said the order, which makes days of six digits readable.
+    /// Whether the user gave the order, which allows dates of six digits.
     is_said: bool,
 }
 
@@ -289,7 +290,7 @@ fn are_digits(text: &str, counts: &[usize]) -> bool {
     counts.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// `05 MAR 2021`, `May 23, 2023`, `1er août 2024`: day, month and year.
+/// Parses day, month and year from `05 MAR 2021`, `May 23, 2023` or `1er août 2024`.
 fn named(text: &str) -> Option<(&str, u8, &str)> {
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     if text.len() > WRITTEN_MAX_BYTES || !(3..=6).contains(&digits) {
@@ -380,8 +381,8 @@ impl Days {
         self.date(text, Some(20)).is_none() && orders.iter().any(|order| order.date(text, Some(20)).is_some())
     }
 
-    /// The day, if it can be read in one way only: with a named month, year first, day first with points, one part over 12, or what the
-    /// other cells say. A year of two digits needs the century that the field's schema knows.
+    /// Parses a date if it is unambiguous. It is if the month is named, the year comes first, points separate the
+    /// parts, one part exceeds 12, or other cells show the order. A two-digit year needs `century`.
     pub(super) fn date(self, text: &str, century: Option<u8>) -> Option<Date> {
         let text = unwrapped(text);
         // OFX writes the zone in brackets, and some banks copy that into their tables.
@@ -408,7 +409,8 @@ impl Days {
         let day_first = match (self.day_first, self.month_first) {
             _ if is_over_12(first) || first.trim_start_matches('0') == second.trim_start_matches('0') => true,
             _ if is_over_12(second) => false,
-            // Points mean that the day is first, unless other cells prove the opposite. An answer may be about slashes.
+            // Points mean that the day is first, unless other cells prove the opposite. The user's answer may be about
+            // slashes.
             (_, month_first) if mark == '.' => !month_first || self.is_said,
             (day_first, month_first) if day_first != month_first => day_first,
             _ => return None,
@@ -418,9 +420,9 @@ impl Days {
     }
 }
 
-/// Whether this is a day, however its parts are read.
+/// Whether this is a date in any order of its parts.
 pub(super) fn is_day(text: &str) -> bool {
-    // Most cells are texts and amounts, and end here.
+    // This quickly rejects texts and amounts, which most cells are.
     if text.len() > WRITTEN_MAX_BYTES
         || text.bytes().filter(u8::is_ascii_digit).count() < 3
         || are_digits(unwrapped(text), &[6, 12, 14])
@@ -460,7 +462,7 @@ pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
     Date::new(day.year(), day.month().unsigned_abs(), day.day().unsigned_abs())
 }
 
-/// A day between 2000 and 2060 as programs count it: the days of a spreadsheet, or Unix time in UTC.
+/// Parses a day between 2000 and 2060 from a spreadsheet's serial number or from Unix time in UTC.
 pub(super) fn counted_day(text: &str) -> Option<Date> {
     const SPREADSHEET_1970: i64 = 25_569;
     let seconds = match text.trim().parse::<i64>().ok()? {
@@ -480,7 +482,7 @@ pub(super) fn without_hour(text: &str) -> (&str, bool) {
     (day.trim_end_matches(|letter: char| letter == 'T' || letter == ',' || letter.is_whitespace()), true)
 }
 
-/// A moment that names its zone: RFC 3339, or as `2018-02-25 12:34:56 +0000` and `2018-02-25 12:34:56 UTC`. A time without a zone is none.
+/// Parses a time with a zone, in RFC 3339 or as `2018-02-25 12:34:56 +0000` or `2018-02-25 12:34:56 UTC`.
 pub(super) fn instant(text: &str) -> Option<Moment> {
     let text = text.trim();
     if let Some(moment) = Moment::parse(text) {
@@ -503,7 +505,7 @@ pub(super) fn compact_day(text: &str) -> Option<Date> {
     Date::parse(&format!("{}-{}-{}", text.get(..4)?, text.get(4..6)?, text.get(6..8)?))
 }
 
-/// A number of a format that has no thousands, with a point or a comma: `-6.60`, `107,`, `+.5`.
+/// Parses a number without thousands separators, such as `-6.60`, `107,` or `+.5`.
 pub(super) fn plain_number(text: &str) -> Option<Decimal> {
     let text = text.trim();
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);

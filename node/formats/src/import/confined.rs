@@ -1,4 +1,4 @@
-//! [`read`](super::read) in a child process, which is the only way in which the node calls it.
+//! Runs [`read`](super::read) in the sandbox, which is the only way in which the node calls it.
 //!
 //! The child sends the outcome as JSON, without the records. Then each record follows as one frame without its fields,
 //! and one frame for each field. Nothing is returned before the stream has ended, so a failed file imports nothing.
@@ -20,6 +20,7 @@ use super::{
     limits::{FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, RECORDS_MAX},
 };
 
+/// The sandbox job that reads a file into records.
 pub static RECORDS: Job = Job::new("records", READING, work);
 
 /// A record, and how many fields follow.
@@ -65,14 +66,14 @@ pub fn send(outcome: Result<Imported, ImportError>, frame: &mut dyn FnMut(&[u8])
     Ok(())
 }
 
-/// Reads and checks what a child says about a file of this size.
+/// Reads and validates a child's result for a file of this size.
 pub fn receive(
     mut stream: Stream<impl Read + Seek>,
     file_bytes: usize,
 ) -> Result<Result<Imported, ImportError>, Stopped> {
     let mut imported = match stream.json::<Result<Imported, ImportError>>(OUTCOME_MAX_BYTES)? {
         Ok(imported) => imported,
-        // A reader knows only its own budget. Any other word would let it choose whether the file is tried again.
+        // A reader can only exceed its budget. Accepting another cause would let it choose whether the file is retried.
         Err(ImportError::Stopped { .. }) => return Err(Stopped::Output),
         Err(error) => return stream.end().map(|()| Err(error)),
     };
@@ -118,7 +119,7 @@ mod tests {
         Hints::of("file", None, None)
     }
 
-    /// What the node makes of an honest outcome followed by these frames.
+    /// What the node returns for a valid outcome that is followed by these frames.
     fn received(frames: &[&[u8]]) -> Result<usize, Stopped> {
         let outcome = serde_json::to_vec(&import::read(TABLE, hints())).unwrap();
         let stream = RECORDS.replay(&sent(&[&[&outcome[..]], frames].concat()), TABLE);

@@ -1,10 +1,11 @@
-//! Tables: CSV as banks, meters and offices hand it out.
+//! Reads CSV tables from banks, meters and offices.
 //!
-//! No bank has a reader of its own. Known column titles are listed in `protocol/schemas` and `words.toml`. The rest is detected from the
-//! file: encoding, separator, header line, date and number formats, and sign convention. Each skipped line is reported with its reason.
+//! No bank has a reader of its own. Known column titles are listed in `protocol/schemas` and `words.toml`. The rest is
+//! detected from the file: encoding, separator, header line, date and number formats, and sign convention. Each skipped
+//! line is reported with its reason.
 //!
-//! What the file leaves open is guessed, so that there is something to show, but a table with a guess is not imported.
-//! The error says how it was understood ([`understood::Understood`]), and a [`map::TableMap`] is the person's answer.
+//! Anything ambiguous is guessed, so that there is a preview to show, but a table with a guess is not imported. The
+//! error describes the guess ([`understood::Understood`]), and a [`map::TableMap`] is the person's answer.
 //!
 //! The text is read twice: first to classify the columns, then to convert the rows.
 
@@ -46,7 +47,7 @@ use super::{
 /// The replacement for a character that could not be decoded.
 const BROKEN: char = '\u{fffd}';
 
-/// The first rows, by which the columns are compared with each other. Count.
+/// The number of leading rows by which the columns are compared with each other.
 const SAMPLE_ROWS: usize = 200;
 
 /// Whether this looks like a table: its lines have the same number of cells, or one of them names known columns.
@@ -58,7 +59,8 @@ pub(super) fn recognises(text: &str) -> bool {
     is_even || header::kind(text, &SEPARATORS).is_some()
 }
 
-/// The non-empty rows and their line numbers, for readers of a fixed layout. Rows with an unclosed quote are reported and skipped.
+/// The non-empty rows and their line numbers, for readers of a fixed layout. Rows with an unclosed quote are reported
+/// and skipped.
 pub(super) fn sound_rows(bytes: &[u8], separator: char, entries: &mut Entries) -> Vec<(u64, StringRecord)> {
     let mut rows = Vec::new();
     for row in Rows::new(&with_plain_line_ends(&decode(bytes).0), separator).filter(|row| filled(&row.cells) > 0) {
@@ -74,7 +76,7 @@ pub(super) fn sound_rows(bytes: &[u8], separator: char, entries: &mut Entries) -
     rows
 }
 
-/// The titles of a table with commas as field names, and the rows that fit below them.
+/// Reads a comma-separated table. Returns its titles as field names, and the rows that are not too wide for them.
 pub(super) fn titled_rows(bytes: &[u8], entries: &mut Entries) -> (Vec<String>, Vec<(u64, StringRecord)>) {
     let mut rows = sound_rows(bytes, ',', entries).into_iter();
     let titles: Vec<_> = rows.next().unwrap_or_default().1.iter().take(COLUMNS_MAX).map(super::field_name).collect();
@@ -110,7 +112,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     let titles = at.and_then(|at| rows().nth(at)).map(|row| row.cells).unwrap_or_default();
     let begin = at.map_or(0, |at| at + 1);
     let widths: Vec<_> = rows().skip(begin).take(HEADER_SEARCH_LINES).map(|row| filled(&row.cells)).collect();
-    // One row that is too wide has a separator in a text; if most are, the last columns have no title.
+    // A single row that is too wide has a separator in a text. If most rows are, the last columns have no title.
     let wider = widths.iter().filter(|width| **width > titles.len()).count() * 2 > widths.len();
     let width = if wider { most_common(&widths).max(titles.len()) } else { titles.len() };
     let named = filled(&titles).max(if wider { width } else { 0 });
@@ -218,7 +220,7 @@ fn kind_of(
     }
 }
 
-/// Whether the running balance shows that the amounts stand elsewhere than a map says, as in another bank's table.
+/// Whether the running balance shows that the amounts are not where the map says, as in another bank's table.
 fn is_disproved(map: &TableMap, columns: &Columns, sample: &[StringRecord]) -> bool {
     let of = |field: &str| columns.mapped(map.column(field)?).ok();
     roles::proven(columns, sample).is_some_and(|(amounts, _)| match amounts {
@@ -227,7 +229,7 @@ fn is_disproved(map: &TableMap, columns: &Columns, sample: &[StringRecord]) -> b
     })
 }
 
-/// A column that gives no day or no amount in most rows is the wrong one, even if a title or a map names it.
+/// Marks the date or the amount as unsure if most rows lack it, even if a title or a map names its column.
 fn doubt_unread(table: &mut Table<'_>, drafts: &[RowDraft], collected: &Collected, may_be_payments: bool) {
     let skipped = |reason: Reason| collected.skipped.iter().filter(|skipped| skipped.reason == reason).count();
     let mostly = |lacks: fn(&RowDraft) -> bool| drafts.iter().filter(|draft| lacks(draft)).count() * 2 > drafts.len();
@@ -243,7 +245,7 @@ fn doubt_unread(table: &mut Table<'_>, drafts: &[RowDraft], collected: &Collecte
     }
 }
 
-/// `sep=;`, as spreadsheets write it on a first line.
+/// Parses a first line such as `sep=;`, which spreadsheets write.
 fn named_separator(text: &str) -> Option<(char, &str)> {
     let rest = text.strip_prefix("sep=")?;
     let separator = rest.chars().next().filter(char::is_ascii)?;

@@ -9,7 +9,7 @@ use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, text, vcard};
 /// The part that makes a ZIP archive a workbook.
 pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
-/// The format of a file, or what it looks like if it is none of ours.
+/// Returns a file's format, or its apparent type if no reader supports it.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
     // This comes first, since a mail may contain a vCard or binary data.
     if super::mail::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {

@@ -14,7 +14,6 @@ impl Content {
         self.0.update(bytes);
     }
 
-    /// A JSON value, its members in order of name.
     pub(super) fn json(&mut self, json: &serde_json::Value) {
         match json {
             serde_json::Value::Array(items) => {
@@ -26,7 +25,6 @@ impl Content {
         }
     }
 
-    /// The members of a JSON object, in order of name.
     pub(super) fn members(&mut self, members: &Members) {
         self.part(format!("{{{}", members.len()).as_bytes());
         let mut sorted: Vec<_> = members.iter().collect();
@@ -42,7 +40,6 @@ impl Content {
     }
 }
 
-/// The digest of a record's content.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Digest([u8; 32]);
 
@@ -53,7 +50,8 @@ impl Digest {
         content.finish()
     }
 
-    /// Twelve digits: among a million records of one day, two share them once in 560 files, and then the second gets a number.
+    /// The first twelve hex digits. With a million records of one day, one file in 560 has a collision, and the second
+    /// record then gets a number.
     pub(super) fn short(&self) -> String {
         data_encoding::HEXLOWER.encode(&self.0[..6])
     }

@@ -1,7 +1,7 @@
 //! Records of a file that have no id yet.
 //!
-//! Ids are assigned after the whole file is read, in the order of the records' identities. So the order in the file does not decide which
-//! Jan Novak becomes `jan-novak` and which `jan-novak-2`.
+//! Ids are assigned after the whole file is read, in the order of the records' identities. So the order in the file
+//! does not decide which Jan Novak becomes `jan-novak` and which `jan-novak-2`.
 
 use std::collections::{HashMap, HashSet};
 
@@ -23,19 +23,17 @@ use super::{
 
 /// The fields that distinguish people with the same name, best first.
 const TELLING: [&str; 6] = ["email", "phone", "birthday", "birthday_text", "street", "organisation"];
-/// Digits at the end of a phone number that stay the same with and without the code of the country.
+/// The number of final digits of a phone number that are the same with and without the country code.
 pub(super) const PHONE_DIGITS: usize = 7;
 /// Metadata of the exporting program, which changes even if the record does not.
 const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
-/// The names that the versions of one card may have. An identifier with more stands for several people. Count.
+/// The most names among the versions of one card. An identifier with more names belongs to several people.
 const NAMES_OF_ONE_MAX: usize = 3;
-/// The length of a UUID as text. Bytes.
 const UUID_BYTES: usize = 36;
 
-/// A record and its position in the file.
 pub(super) struct Draft {
     pub(super) fields: Vec<(FieldName, Value)>,
-    /// An identifier that its writer gave it, as in [`Identity::given`].
+    /// The identifier that the source gave it, as in [`Identity::given`].
     pub(super) given: Option<String>,
     /// An identifier that is too short to be unique without the name.
     pub(super) number: Option<String>,
@@ -65,7 +63,6 @@ impl Draft {
     }
 }
 
-/// The drafts of one file.
 pub(super) struct Drafts<'k> {
     kind: &'k Kind,
     schema: Option<&'static Schema>,
@@ -85,7 +82,7 @@ impl<'k> Drafts<'k> {
         Ok(())
     }
 
-    /// Keeps the version of each card that was revised last, or else the last in the file, and names the others.
+    /// Keeps the last revised version of each card, or else the last in the file, and lists the others as skipped.
     pub(super) fn keep_newest(&mut self, collected: &mut Collected) {
         let mut bearers: HashMap<&str, Vec<(usize, &Draft)>> = HashMap::new();
         for (at, draft) in self.all.iter().enumerate() {
@@ -99,7 +96,7 @@ impl<'k> Drafts<'k> {
                 && names.len() <= NAMES_OF_ONE_MAX
                 && same.iter().all(|(_, draft)| draft.is_version_of(newest))
             {
-                // An equal card is named as such when the ids are assigned.
+                // Exact duplicates are reported later, when the ids are assigned.
                 let older = same.iter().filter(|(_, draft)| draft.content != newest.content);
                 replaced_by.extend(older.map(|(at, _)| (*at, line)));
             }
@@ -219,7 +216,7 @@ pub(super) fn name_of(fields: &[(FieldName, Value)]) -> String {
     words.join(" ")
 }
 
-/// The last digits of a phone number, without an extension; nothing if it hardly has any.
+/// The last digits of a phone number without its extension, or an empty text if it has fewer than three.
 fn digits(number: &str) -> String {
     let number = number.split([';', 'x', 'e']).next().unwrap_or_default();
     let digits: String = number.chars().filter(char::is_ascii_digit).skip_while(|digit| *digit == '0').collect();
@@ -227,7 +224,7 @@ fn digits(number: &str) -> String {
     if digits.len() > 2 { digits.to_owned() } else { String::new() }
 }
 
-/// `phone` of `phone_2`, `phone.label` of `phone_2.label`.
+/// Removes the number from a field name, so that `phone_2.label` becomes `phone.label`.
 fn base(name: &str) -> String {
     let (field, about) = name.split_once('.').map_or((name, None), |(field, about)| (field, Some(about)));
     let field = match field.rsplit_once('_') {

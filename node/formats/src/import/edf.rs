@@ -1,21 +1,21 @@
-//! EDF's half hours, newest first: a line with the day, then the end of each half hour with its mean power in watts.
+//! Reads the half-hourly readings of the French electricity supplier EDF.
 //!
-//! Some meters report in other steps, and a row between two steps is left out.
-//! EDF's file of whole days is an ordinary table.
+//! The file is newest first. A line with the day is followed by the end of each half hour with its mean power in watts.
+//! Some meters report at other intervals, and a row between two regular ones is skipped. EDF's file of whole days is an
+//! ordinary table.
 
 use jiff::{SignedDuration, civil::Time};
 
 use super::{
     Format, Hints, ImportError, Imported, Reason,
     cell_parsing::plain_number,
-    csv,
-    csv::entries::Entries,
+    csv::{self, entries::Entries},
     power::{FrenchClock, SortOrder, local_time},
 };
 
-/// The steps in which a meter may report, the usual one last. Minutes.
+/// The intervals in minutes at which a meter may report. The usual one is last.
 const STEPS: [i64; 4] = [60, 10, 15, 30];
-/// How often a day must show another step than the usual one. A stray row or a gap shows it twice. Count.
+/// How often an unusual interval must occur in a day to count. A stray row or a gap causes two.
 const STEP_SEEN_MIN: usize = 4;
 
 pub(super) fn recognises(text: &str) -> bool {
@@ -59,7 +59,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
     entries.finish(Format::Edf)
 }
 
-/// The most frequent step between the times of one day. Minutes.
+/// The most frequent interval in minutes between the times of one day.
 fn step(times: &[Time]) -> i64 {
     let seen = |minutes: i64| {
         let count =

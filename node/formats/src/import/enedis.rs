@@ -1,4 +1,6 @@
-//! Enedis: the sheets of its workbook, by day in kWh or by interval in mean kW, and its older table of mean watts.
+//! Reads the meter readings of the French grid operator Enedis.
+//!
+//! Its workbook has sheets by day in kWh and by interval in mean kW. Its older table has mean watts.
 
 use allod_protocol::model::value::Date;
 use jiff::{SignedDuration, Timestamp};
@@ -6,16 +8,14 @@ use jiff::{SignedDuration, Timestamp};
 use super::{
     Format, Hints, ImportError, Imported, Reason,
     cell_parsing::plain_number,
-    csv,
-    csv::entries::Entries,
+    csv::{self, entries::Entries},
     power::{FrenchClock, SortOrder, electricity, local_time},
 };
 
 const DAYS: [&str; 2] = ["Date", "Valeur (en kWh)"];
 const INTERVALS: [&str; 3] = ["Début", "Fin", "Valeur (en kW)"];
-/// Each time has its offset, and is the end of its interval.
+/// The titles of the older table. Each time there has its offset, and is the end of its interval.
 const OLD: [&str; 2] = ["Horodate", "Valeur"];
-/// The number of a meter (PRM). Digits.
 const METER_DIGITS: usize = 14;
 
 pub(super) fn recognises(text: &str) -> bool {
@@ -48,7 +48,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         } else if let Some((start, minutes)) = ending_at(rows, at).filter(|_| header.starts_with(&OLD)) {
             clock.reading(*line, start, minutes, plain_number(cell(1)), 1)
         } else if let Some((start, end)) = local_time(cell(0)).zip(local_time(cell(1))) {
-            // An interval has an hour at most: whole hours beyond that are the clock's change.
+            // An interval is at most an hour long, so any further hours come from a daylight saving change.
             let minutes = (end.duration_since(start).as_mins() - 1).rem_euclid(60) + 1;
             let Some(start) = clock.next(start, SortOrder::OldestFirst) else {
                 entries.skip(*line, Reason::SameRow {});
@@ -65,7 +65,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     entries.finish(Format::Enedis)
 }
 
-/// Start and minutes of the interval that ends with this row. It is as long as the step from the row before, or else to the next one.
+/// Start and minutes of the interval that ends with this row. It is as long as the step from the row before, or else to
+/// the next one.
 fn ending_at(rows: &[(u64, Vec<&str>)], at: usize) -> Option<(Timestamp, i64)> {
     let end = |at: usize| rows.get(at)?.1.first()?.parse::<Timestamp>().ok();
     let step = |to: usize| Some(end(to)?.duration_since(end(to.checked_sub(1)?)?).as_mins());

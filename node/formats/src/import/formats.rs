@@ -1,4 +1,6 @@
-//! The table of readers. A new format is one file beside this one and one line here.
+//! The table of file formats and their readers.
+//!
+//! A new format needs one module in `import` and one line here.
 
 use std::fmt;
 
@@ -9,7 +11,7 @@ use super::{
     ofx, qif, vcard, xlsx,
 };
 
-/// `Name = its word, whether a text begins like it, its reader, the export that it comes from`.
+/// Each line is `Variant = name, detector, reader, export instructions;`.
 macro_rules! formats {
     ($( $(#[$doc:meta])* $name:ident = $word:literal, $recognises:expr, $read:expr, $export:expr; )*) => {
         /// A file format.
@@ -17,12 +19,12 @@ macro_rules! formats {
         pub enum Format { $( $(#[$doc])* $name, )* }
 
         impl Format {
-            /// All of them, in the order in which they are tried.
+            /// All formats, in the order in which they are tried.
             pub const ALL: &'static [Self] = &[ $( Self::$name, )* ];
-            /// Their words on the command line and in JSON, in the same order.
+            /// Their names on the command line and in JSON, in the same order.
             pub const WORDS: &'static [&'static str] = &[ $( $word, )* ];
 
-            /// Where a person gets such a file: one of [`EXPORTS`].
+            /// The entry of [`EXPORTS`] that tells a person where to get such a file.
             #[must_use]
             pub const fn export(self) -> Option<&'static str> {
                 match self { $( Self::$name => $export, )* }
@@ -80,13 +82,13 @@ const fn never(_: &str) -> bool {
 }
 
 impl Format {
-    /// The word for it on the command line and in JSON.
+    /// The format's name on the command line and in JSON.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         Self::WORDS[self as usize]
     }
 
-    /// The format of that word.
+    /// Returns the format with this name.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|format| format.as_str() == word)

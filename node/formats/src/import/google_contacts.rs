@@ -1,4 +1,6 @@
-//! Google's table of contacts, of 2024 and before: `Phone 1 - Label` says what `Phone 1 - Value` is, and ` ::: ` joins several values.
+//! Reads the CSV export of Google Contacts, in the layouts of 2024 and before.
+//!
+//! `Phone 1 - Label` describes `Phone 1 - Value`, and ` ::: ` joins several values.
 
 use allod_protocol::model::{
     path::Kind,
@@ -16,7 +18,7 @@ use super::{
 };
 
 const BETWEEN: &str = " ::: ";
-/// How the numbered columns of lists begin, and their fields.
+/// The prefix of each numbered group of columns, with its field.
 const LISTS: [(&str, &str); 3] = [("e_mail_", "email"), ("phone_", "phone"), ("website_", "url")];
 
 pub(super) fn recognises(text: &str) -> bool {

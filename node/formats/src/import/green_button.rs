@@ -1,4 +1,6 @@
-//! Green Button (NAESB ESPI): an Atom feed whose links lead from each block of readings to its unit and its meter.
+//! Reads Green Button meter data (NAESB ESPI).
+//!
+//! The file is an Atom feed whose links lead from each block of readings to its unit and its meter.
 
 use std::collections::HashMap;
 
@@ -70,7 +72,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
 /// The entries of one sort, by their links.
 struct Linked<'d> {
     by_link: HashMap<&'d str, Tree<'d>>,
-    /// Many suppliers leave the links out where the feed has only one.
+    /// The only entry, if there is just one. Many suppliers then omit the links.
     only: Option<Tree<'d>>,
 }
 

@@ -1,11 +1,15 @@
-//! JSON: an object, an array of objects, one object a line, an object that holds the list, or our own export.
+//! Reads records from JSON.
 //!
-//! Only one record at a time is parsed into a JSON tree. Nested objects become dotted names (`venue.location.city`), arrays of scalars
-//! become lists, and anything deeper stays JSON text. A number that neither an integer nor a decimal holds exactly (`1e400`) stays text.
-//! `null` is omitted. A duplicate member name gets a number, like a duplicate column title.
+//! The file may be an object, an array of objects, one object on each line, an object that wraps the list, or our own
+//! export.
 //!
-//! `{"version":3,"items":[…]}` and `{"data":{"items":[…]}}` are wrappers, and their items are the records. An object with an id, a name or
-//! fields of the schema is itself a record that contains a list.
+//! Only one record at a time is parsed into a JSON tree. Nested objects become dotted names (`venue.location.city`),
+//! arrays of scalars become lists, and anything deeper stays JSON text. A number that neither an integer nor a decimal
+//! holds exactly (`1e400`) stays text. `null` is omitted. A duplicate member name gets a number, like a duplicate
+//! column title.
+//!
+//! `{"version":3,"items":[…]}` and `{"data":{"items":[…]}}` are wrappers, and their items are the records. An object
+//! with an id, a name or fields of the schema is itself a record that contains a list.
 
 use std::{collections::HashMap, fmt};
 
@@ -40,9 +44,8 @@ use crate::{
 
 /// The depths to which objects are flattened. The next is tried if one gives too many fields.
 const DEPTHS: [usize; 3] = [usize::MAX, 2, 1];
-/// Levels of arrays and objects within each other.
 const LEVELS_MAX: usize = 128;
-/// Levels of objects around a list.
+/// The most levels of wrapper objects around a list.
 const WRAPPINGS_MAX: usize = 6;
 /// Common names of identifiers, most reliable first. `id_str` keeps the digits that floating point would lose.
 const IDENTIFIERS: [&str; 6] = ["uid", "uuid", "guid", "id_str", "id", "_id"];
@@ -53,7 +56,6 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with(['{', '['])
 }
 
-/// Reads JSON.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
     let kind = hints.kind;
     let (text, encoding) = decode(bytes);
@@ -131,7 +133,7 @@ impl<'t> Reader<'t, '_> {
                 self.item(item)?;
                 continue;
             }
-            // The items of several vaults are one list.
+            // Lists with the same last name count as one, such as the `items` of a password manager's several vaults.
             let taken = best.name.clone();
             for list in lists {
                 if last_word(&list.name) == last_word(&taken) {
@@ -145,8 +147,8 @@ impl<'t> Reader<'t, '_> {
         Ok(())
     }
 
-    /// Collects the lists of objects inside an object, and returns whether the object is only a wrapper. Unless `all` is set, the search
-    /// stops as soon as the object turns out to be a record.
+    /// Collects the lists of objects inside an object, and returns whether the object is only a wrapper. Unless `all`
+    /// is set, the search stops as soon as the object turns out to be a record.
     fn lists(
         &self,
         json: &'t RawValue,
@@ -192,7 +194,6 @@ impl<'t> Reader<'t, '_> {
             || ((word == "items" || list.fits > self.fits(object)?) && is_bare()?))
     }
 
-    /// How many fields of the schema an object has.
     fn fits(&self, json: &'t RawValue) -> Result<usize, ImportError> {
         let members = if begins(json) == b'{' { self.pairs(json)? } else { Vec::new() };
         let plain = members.iter().filter_map(|(name, _)| plain_name(name, ""));
@@ -213,7 +214,7 @@ impl<'t> Reader<'t, '_> {
         elements.map_err(|error| self.unreadable(json, &error))
     }
 
-    /// The parser's complaint about the file.
+    /// Converts the parser's syntax error.
     fn broken(&self, broken: &serde_json::Error) -> ImportError {
         let (line, column) = (broken.line(), broken.column());
         let before: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
@@ -244,7 +245,7 @@ impl<'t> Reader<'t, '_> {
         ImportError::Broken { line, column, fault }
     }
 
-    /// One member of the file, which should be an object.
+    /// Imports one item, which should be an object.
     fn item(&mut self, raw: &'t RawValue) -> Result<(), ImportError> {
         self.items += 1;
         if raw.get().len() > JSON_ITEM_MAX_BYTES {
@@ -280,7 +281,6 @@ impl<'t> Reader<'t, '_> {
         drafts.push(Draft { fields, given, number, content: content.finish(), place })
     }
 
-    /// The records of our own export.
     fn export(&mut self, version: &RawValue, members: &[(String, &'t RawValue)]) -> Result<(), ImportError> {
         self.is_export = true;
         if version.get() != VERSION.to_string() {
@@ -298,7 +298,6 @@ impl<'t> Reader<'t, '_> {
         Ok(())
     }
 
-    /// One record of our own export.
     fn exported(&mut self, json: &Json) -> Result<(), ImportError> {
         self.items += 1;
         let item = self.items;
@@ -316,7 +315,7 @@ impl<'t> Reader<'t, '_> {
         let mut fields = Vec::with_capacity(members.len());
         let mut left_out = None;
         for (name, member) in members {
-            // An export from before gifts were accepted does not say whether one was. Naming its kind then does.
+            // Older exports don't say whether a gift was accepted. The user accepts such gifts by naming their kind.
             let is_given = member["source"].as_str().is_some_and(|source| source.starts_with(SOURCE_PREFIX));
             match member[ACCEPTED].as_bool() {
                 Some(false) => left_out = Some(Reason::WaitingGift {}),
@@ -355,7 +354,6 @@ fn identifier(members: &Members) -> (Option<String>, Option<String>) {
     if stands_alone { (Some(uid(&text)), None) } else { (None, Some(format!("id:{text}"))) }
 }
 
-/// `items` of `data.items`.
 fn last_word(path: &str) -> &str {
     path.rsplit('.').next().unwrap_or_default()
 }
@@ -369,7 +367,7 @@ fn begins_with_object(array: &RawValue) -> bool {
     array.get()[1..].trim_start().starts_with('{')
 }
 
-/// The JSON of a record. Of two members with one name, both are kept: `phone` and `phone_2`.
+/// Parses a record. Two members with the same name are both kept, as `phone` and `phone_2`.
 fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
     let fault = |error: serde_json::Error| JsonFault::of(&error.to_string());
     let below = levels.checked_sub(1).ok_or(JsonFault::TooDeep)?;
@@ -443,7 +441,7 @@ fn flatten(members: &Members) -> Vec<(String, &Json)> {
 
 fn flatten_into<'j>(flat: &mut Vec<(String, &'j Json)>, above: &str, members: &'j Members, depth: usize) {
     for (name, json) in members {
-        // A name without Latin letters is known by its digest, since its place may change.
+        // A name without Latin letters is replaced by its digest, since its position may change.
         let plain = plain_name(name, "").unwrap_or_else(|| format!("member_{}", digits_of(name)));
         let path = if above.is_empty() { plain } else { format!("{above}.{plain}") };
         match json {
@@ -454,7 +452,7 @@ fn flatten_into<'j>(flat: &mut Vec<(String, &'j Json)>, above: &str, members: &'
     }
 }
 
-/// The value of a member: of the schema's type if it reads as that, else of the type that JSON gives it.
+/// Converts a member to the schema's type if possible, or else to the type that JSON gives it.
 fn value(field: Option<&Field>, json: &Json) -> Value {
     if let Some(field) = field {
         match (field.value_type, json) {

@@ -1,7 +1,8 @@
-//! Mail archives: who wrote, how often and when. Only headers are read, and neither a subject nor a text is kept.
+//! Summarises mail archives by who wrote, how often and when.
 //!
-//! An mbox can have gigabytes, so it is not sent to the node like other files. A child process streams it through
-//! [`Survey::read`], and the node gets one [`Sender`] for each company.
+//! Only headers are read, and neither subjects nor bodies are kept. An mbox can have gigabytes, so it is not sent to
+//! the node like other files. A child process streams it through [`Survey::read`], and the node gets one [`Sender`] for
+//! each company.
 
 mod headers;
 #[cfg(test)]
@@ -47,7 +48,8 @@ pub struct Sender {
 }
 
 impl Sender {
-    /// Merges the result of another survey. If the periods overlap, both may have seen the same mails, so the larger count is kept.
+    /// Merges the result of another survey. If the periods overlap, both may have seen the same mails, so the larger
+    /// count is kept.
     pub fn merge(&mut self, other: Self) {
         let before = |one: &Self, next: &Self| !one.last.is_empty() && one.last < next.first;
         let are_apart = before(self, &other) || before(&other, self);
@@ -148,7 +150,7 @@ impl Survey {
     }
 
     fn add_sender(&mut self, sender: Sender, is_one_mail: bool) {
-        // Unconfirmed senders get half of the room, so that years of spam cannot crowd out a real company.
+        // Unconfirmed senders may fill only half of the list, so that years of spam cannot crowd out a real company.
         let has_room = self.senders.len() < if sender.proven { SENDERS_MAX } else { SENDERS_MAX / 2 };
         match self.senders.get_mut(&sender.sender) {
             Some(known) if is_one_mail => known.join(sender, u32::saturating_add),

@@ -1,4 +1,6 @@
-//! XML, and the SGML of old bank files, as a flat list of elements. No entity of a document type is ever expanded.
+//! Parses XML, and the SGML of old bank files, into a flat list of elements.
+//!
+//! Entities that a document type declares are never expanded.
 
 use quick_xml::{Reader, escape::resolve_predefined_entity, events::Event};
 
@@ -26,7 +28,7 @@ pub(super) struct Document {
 #[derive(Clone, Copy, Default)]
 pub(super) struct Tree<'d>(&'d [Element]);
 
-/// How far an end tag looks back for its start, past elements that SGML leaves open. Count.
+/// How many elements that SGML left open an end tag may skip to find its start tag.
 const LEFT_OPEN_MAX: usize = 64;
 
 impl Document {
@@ -85,7 +87,7 @@ impl Document {
 }
 
 impl<'d> Tree<'d> {
-    /// The outermost elements of one of these names, at any depth. One that is never closed holds no others.
+    /// The outermost elements with one of these names, at any depth. One that is never closed has no descendants.
     pub(super) fn all(self, names: &[&str]) -> Vec<Self> {
         let (mut rest, mut found) = (self.0.get(1..).unwrap_or_default(), Vec::new());
         while let Some(at) = rest.iter().position(|element| names.contains(&element.name.as_str())) {
@@ -96,12 +98,11 @@ impl<'d> Tree<'d> {
         found
     }
 
-    /// The first element on a path such as `Acct/IBAN`; steps between the named ones are free.
+    /// The first element on a path such as `Acct/IBAN`. Other elements may lie between the named ones.
     pub(super) fn first(self, path: &str) -> Self {
         path.split('/').fold(self, |tree, name| tree.all(&[name]).first().copied().unwrap_or_default())
     }
 
-    /// The first element of this name that is directly in it.
     pub(super) fn child(self, name: &str) -> Self {
         let mut rest = self.0.get(1..).unwrap_or_default();
         while let Some(first) = rest.first() {
@@ -114,7 +115,6 @@ impl<'d> Tree<'d> {
         Self::default()
     }
 
-    /// The text of the element itself.
     pub(super) fn own_text(self) -> &'d str {
         self.0.first().map_or("", |element| element.text.trim())
     }

@@ -1,4 +1,7 @@
-//! SWIFT MT940: each `:61:` becomes a transaction, with the `:86:` behind it as its text. Closing balances check the import.
+//! Reads SWIFT MT940 statements.
+//!
+//! Each `:61:` becomes a transaction, with the following `:86:` as its text. The closing balances are checked against
+//! the payments.
 
 mod details;
 
@@ -8,8 +11,7 @@ use super::{
     Format, Hints, ImportError, Imported, Reason,
     cell_parsing::{compact_day, plain_number},
     csv::entries::{Entries, Entry},
-    references,
-    references::{Differing, Overlaps},
+    references::{self, Differing, Overlaps},
     text::decode,
 };
 
@@ -21,7 +23,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
     let text = decode(bytes).0;
     let mut entries = Entries::of_payments(bytes);
     let (mut account, mut currency, mut sum) = ("", "", None);
-    // A statement is known by its number and its opening balance.
+    // A statement is identified by its number and its opening balance.
     let (mut number, mut opening, mut overlaps) = ("", (0, ""), Overlaps::default());
     let mut tags = tags(&text).into_iter().peekable();
     while let Some((line, tag, lines)) = tags.next() {
@@ -86,12 +88,13 @@ fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     tags
 }
 
-/// `C260608EUR820,15`.
+/// Parses a balance such as `C260608EUR820,15`.
 fn balance(text: &str) -> Option<Decimal> {
     plain_number(text.get(10..)?).map(|size| if text.starts_with('D') { size.negated() } else { size })
 }
 
-/// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type, references), and returns the amount.
+/// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type, references), and returns the
+/// amount.
 fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let (days, rest) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit())?);
     let value_date = compact_day(&format!("{}{}", century(days), days.get(..6)?));
@@ -102,7 +105,7 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let (own, banks) = references.split_once("//").unwrap_or((references, ""));
     entry.text("reference", own.trim_start_matches("NONREF")).text("bank_reference", banks);
     entry.text("reversal", if direction.trim().starts_with('R') { "yes" } else { "" });
-    // R in front is a reversal. A letter behind is the third one of the currency.
+    // A leading R marks a reversal. A trailing letter is the third letter of the currency.
     match direction.trim().as_bytes() {
         [b'D', ..] | [b'R', b'C', ..] => plain_number(size).map(Decimal::negated),
         [b'C', ..] | [b'R', b'D', ..] => plain_number(size),
@@ -110,7 +113,7 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     }
 }
 
-/// SWIFT's type behind the amount, such as `NDDT`, and the German business code in front of the text, as `GVC105`.
+/// Returns SWIFT's type after the amount, such as `NDDT`, and the German business code before the text, as `GVC105`.
 fn type_code(movement: &str, text: &str) -> String {
     let behind = movement.split_once(',').map(|(_, rest)| rest.trim_start_matches(|one: char| one.is_ascii_digit()));
     let german = text.trim_start().split_once('?').filter(|(code, _)| code.len() == 3);

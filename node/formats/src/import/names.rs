@@ -18,8 +18,8 @@ use super::{
 /// The field that holds a file's own `id`, since that name is reserved for the record's id.
 pub(super) const SOURCE_ID: &str = "source_id";
 
-/// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`. Characters in `keep` are preserved. A
-/// long name is truncated and gets a digest. Returns `None` if no letter or digit remains.
+/// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`. Characters in `keep`
+/// are preserved. A long name is truncated and gets a digest. Returns `None` if no letter or digit remains.
 pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     let mut plain = String::new();
     // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes it (`kWh`, `eMail`).
@@ -59,7 +59,6 @@ pub(super) fn fitting(plain: String, made_from: &str) -> String {
     format!("{}_{digits}", &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1])
 }
 
-/// A few digits of the digest of a name.
 pub(super) fn digits_of(name: &str) -> String {
     Digest::of([name]).short()
 }
@@ -80,7 +79,7 @@ pub(super) fn slug(name: &str) -> Option<String> {
     (!slug.is_empty()).then(|| slug.to_owned())
 }
 
-/// The fields that columns or members become, under a schema or without one.
+/// Maps column titles or member names to fields, with or without a schema.
 pub(super) struct Naming<'s> {
     by_name: HashMap<&'s str, &'s Field>,
     by_other: HashMap<&'s str, &'s Field>,
@@ -95,12 +94,12 @@ impl<'s> Naming<'s> {
         }
     }
 
-    /// Whether the schema has a field for this plain name.
     pub(super) fn knows(&self, plain: &str) -> bool {
         self.by_name.contains_key(plain) || self.by_other.contains_key(plain)
     }
 
-    /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second of two equal names gets a number.
+    /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second of two equal names
+    /// gets a number.
     pub(super) fn assign(&self, plain: &[String]) -> Vec<(FieldName, Option<&'s Field>)> {
         let mut taken: HashSet<String> = HashSet::new();
         let mut assigned: Vec<Option<(String, Option<&'s Field>)>> = vec![None; plain.len()];
@@ -196,7 +195,6 @@ fn named_by(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     })
 }
 
-/// The first date among a record's fields.
 pub(super) fn first_day(fields: &[(FieldName, Value)]) -> Option<String> {
     fields.iter().find_map(|(_, value)| day_of(value))
 }

@@ -1,4 +1,6 @@
-//! OFX and QFX: each `STMTTRN` becomes a transaction. The sign of the amount counts, unless no debit has one.
+//! Reads OFX and QFX statements.
+//!
+//! Each `STMTTRN` becomes a transaction. The amount's sign gives the direction, unless no debit has a minus.
 
 use std::collections::{HashMap, HashSet};
 
@@ -14,7 +16,7 @@ use super::{
     text_of,
 };
 
-/// A shorter `FITID` is a counter, which the next download may start again. Characters.
+/// The shortest `FITID` that is trusted. A shorter one is a counter, which the next download may restart.
 const IDENTIFIER_MIN: usize = 8;
 /// The values of `TRNTYPE` that mean money out where amounts have no sign.
 const DEBITS: [&str; 9] = ["DEBIT", "DIRECTDEBIT", "POS", "ATM", "CASH", "CHECK", "FEE", "SRVCHG", "REPEATPMT"];
@@ -45,8 +47,9 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
         *counts.entry(mark).or_default() += 1;
     }
     for mut entry in payments {
-        // Some banks renew every FITID at each download. So each FITID is an identifier type of its own: an equal one matches the payment,
-        // and a different one does not rule it out. Equal payments of one day are numbered instead.
+        // Some banks renew every FITID at each download. So each FITID is its own identifier type. An equal one then
+        // matches the payment, and a different one does not rule it out. Equal payments of one day are numbered
+        // instead.
         let id = entry.get("fitid");
         let stands_alone = id.len() >= IDENTIFIER_MIN && marks(&entry).iter().all(|mark| counts[mark] == 1);
         entry.given = stands_alone.then(|| (format!("fitid {}", id.replace(':', " ")), id));
@@ -85,7 +88,7 @@ fn corrected(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
     payments
 }
 
-/// The line of the first debit, if the file has one above zero and nothing below zero but credits.
+/// The line of the first non-zero debit, if only credits in this file have a minus.
 fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
     let has_minus = |entry: &Entry| entry.get("amount").starts_with('-') && entry.get("booking_text") != "CREDIT";
     let is_debit = |entry: &&Entry| entry.get("booking_text") == "DEBIT" && !matches!(&*entry.get("amount"), "" | "0");

@@ -1,7 +1,7 @@
-//! The first look at a file, in a child process: it unpacks an archive, sums up mail, and names any other file.
+//! Opens a file in the sandbox to unpack it if it is an archive, summarise it if it is mail, or else detect its type.
 //!
-//! The child sends a [`Look`]. Mail follows it as a count, then one frame for each sender and person. An archive
-//! follows as an [`Entry`] for each member, with its bytes or its mail behind it.
+//! The child sends a [`Look`]. For mail, a count follows, and then one frame for each sender and person. For an
+//! archive, an [`Entry`] follows for each member, and then that member's bytes or mail.
 
 use std::io::{self, Read, Seek, SeekFrom};
 
@@ -15,9 +15,10 @@ use super::{
     mail::{self, Sender, Survey},
 };
 
+/// The sandbox job that opens a file.
 pub static OPEN: Job = Job::new("open", OPENING, work);
 
-/// A frame of JSON with a member's name, all of whose bytes may be escaped. Bytes.
+/// The largest JSON frame with a member's name, in which every byte may be escaped.
 const NOTE_MAX_BYTES: usize = 8 * MEMBER_NAME_MAX_BYTES;
 
 #[derive(Serialize, Deserialize)]
@@ -40,15 +41,15 @@ enum Entry {
     LeftOut(String, LooksLike),
 }
 
-/// What a file is.
+/// What a file turned out to be.
 pub enum Inside<F> {
-    /// A file for the readers, or what it looks like if none would take it.
+    /// An ordinary file. It has its apparent type if no reader supports it.
     Plain(Option<LooksLike>),
     Mail(Survey),
     Archive(Members<F>),
 }
 
-/// Looks at the files of one command, form or folder, one after the other.
+/// Opens the files of one command, form or folder in turn, with one child.
 #[derive(Clone)]
 pub struct Opener(Sandbox);
 
@@ -59,10 +60,10 @@ impl Default for Opener {
 }
 
 impl Opener {
-    /// Looks at a file. This blocks.
+    /// Opens a file. This blocks.
     ///
-    /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. Of an mbox, only the mails after
-    /// `known_bytes` are.
+    /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. In an mbox, the first `known_bytes`
+    /// are skipped.
     pub fn open<F: Read + Seek>(
         &self,
         name: &str,
@@ -88,7 +89,7 @@ impl<F: Read + Seek> Iterator for Members<F> {
     }
 }
 
-/// Reads and checks what a child says about a file.
+/// Reads and validates a child's result for a file.
 pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Inside<F>, Stopped> {
     let inside = match stream.json(NOTE_MAX_BYTES)? {
         Look::Plain(what) => Inside::Plain(what),
@@ -109,7 +110,7 @@ fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member
 }
 
 fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopped> {
-    // The count of mails is this narrow so that no sum of them overflows.
+    // The count of mails is a `u32`, so that no sum of them overflows.
     let (mails, senders, people): (u32, usize, usize) = stream.json(NOTE_MAX_BYTES)?;
     if senders.max(people) > SENDERS_MAX {
         return Err(Stopped::Output);
@@ -160,7 +161,7 @@ fn work(parent: &Parent) -> io::Result<()> {
 }
 
 fn send_member(parent: &Parent, Member { mut name, content, mail }: Member) -> io::Result<()> {
-    // The end of a name says more than its folders.
+    // Shorten a long name from the front, since its end says more than its folders.
     name.drain(..name.ceil_char_boundary(name.len().saturating_sub(MEMBER_NAME_MAX_BYTES)));
     match (mail, content) {
         (Some(survey), _) => parent.send_json(&Entry::Mail(name)).and_then(|()| send_survey(parent, &survey)),

@@ -1,4 +1,5 @@
-//! Shared code for French electricity files, which give local times without an offset, and mean power instead of energy.
+//! Shared code for French electricity files, which give local times without an offset, and mean power instead of
+//! energy.
 
 use std::collections::HashSet;
 
@@ -7,13 +8,11 @@ use jiff::{SignedDuration, Timestamp, civil::DateTime, tz::TimeZone};
 
 use super::csv::entries::Entry;
 
-/// The clock of mainland France.
 pub(super) struct FrenchClock {
     zone: TimeZone,
     seen: HashSet<Timestamp>,
 }
 
-/// In which order a file lists its readings.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum SortOrder {
     OldestFirst,
@@ -25,7 +24,8 @@ impl FrenchClock {
         Self { zone: TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").expect("this is a rule"), seen: HashSet::new() }
     }
 
-    /// The moment of a local time, or nothing if the file had it before. At the end of October one hour comes twice.
+    /// Converts a local time, or returns `None` if the file has already used it. At the end of October one hour comes
+    /// twice.
     pub(super) fn next(&mut self, time: DateTime, order: SortOrder) -> Option<Timestamp> {
         let moments = self.zone.to_ambiguous_timestamp(time);
         let mut both = [moments.compatible().ok()?, moments.later().ok()?];
@@ -61,7 +61,7 @@ pub(super) fn electricity(line: u64, day: Option<Date>) -> Entry {
     entry
 }
 
-/// Exact for quarters and halves of an hour, and cut after six more places for sixths.
+/// Converts power to energy. It is exact for quarter and half hours, and is cut after six more places for ten minutes.
 fn kilowatt_hours(power: Decimal, watt_minutes: i64) -> Option<Decimal> {
     let text = power.to_string();
     let places = text.split_once('.').map_or(0, |(_, fraction)| fraction.len());
@@ -69,7 +69,7 @@ fn kilowatt_hours(power: Decimal, watt_minutes: i64) -> Option<Decimal> {
     Some(Decimal::new(millionths, u8::try_from(places + 6).ok().filter(|scale| *scale < 30)?))
 }
 
-/// `25/10/2026 02:30:00`, or the same as a spreadsheet's date.
+/// Parses `25/10/2026 02:30:00`, or the same time as a spreadsheet's date.
 pub(super) fn local_time(text: &str) -> Option<DateTime> {
     let forms = ["%d/%m/%Y %H:%M:%S", "%d/%m/%Y %H:%M", "%d/%m/%Y"];
     forms.iter().find_map(|form| DateTime::strptime(form, text).ok()).or_else(|| text.parse().ok())

@@ -1,4 +1,6 @@
-//! Quicken Interchange Format: the payments of bank, cash and card accounts. A split payment is one record, with its parts as fields.
+//! Reads the payments of bank, cash and card accounts from the Quicken Interchange Format.
+//!
+//! A split payment is one record, with its parts as fields.
 
 use super::{
     Format, Hints, ImportError, Imported, Reason, Topic, Understood,
@@ -9,7 +11,7 @@ use super::{
 
 /// The sections that hold payments.
 const PAYMENTS: [&str; 5] = ["type:bank", "type:cash", "type:ccard", "type:oth a", "type:oth l"];
-/// What programs call the entry that gives an account its first balance, in small letters.
+/// The lowercase names that programs give an account's opening balance.
 const OPENINGS: [&str; 9] = [
     "opening balance",
     "starting balance",
@@ -66,7 +68,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         entry.text("counterparty_account", payment.other_account().unwrap_or_default());
         let (mut split, mut of_split) = (0, Vec::new());
         for (letter, text) in payment.parts {
-            // A part without a category has no `S`, and begins where a letter comes again.
+            // A split without a category has no `S`, so it begins where a letter repeats.
             if matches!(letter, "S" | "E" | "$") {
                 if letter == "S" || split == 0 || of_split.contains(&letter) {
                     (split, of_split) = (split + 1, Vec::new());
@@ -127,12 +129,12 @@ impl<'t> Payment<'t> {
         self.parts.iter().find(|(letter, _)| *letter == wanted).map(|(_, text)| text.trim())
     }
 
-    /// `1/ 1' 5` is `1/01/05`.
+    /// The date in normal form, so that `1/ 1' 5` becomes `1/01/05`.
     fn day(&self) -> String {
         self.part("D").unwrap_or_default().replace('\'', "/").replace("/ ", "/0")
     }
 
-    /// Takes out the first of two payments between which the `^` is missing, and leaves the beginning of the second.
+    /// Splits two payments between which the `^` is missing. Returns the first, and becomes the second.
     fn end_early(&mut self, line: u64) -> Self {
         let mut days = self.parts.iter().enumerate().filter(|(_, (letter, _))| *letter == "D");
         let second = days.nth(1).map_or(self.parts.len(), |(at, _)| at);
@@ -147,7 +149,7 @@ impl<'t> Payment<'t> {
         (self.parts.iter().filter(|(letter, _)| *letter == "$").count() < 2).then_some(name)
     }
 
-    /// It is called so, or it is a transfer from the account to itself.
+    /// Whether it is named as an opening balance, or is a transfer from the account to itself.
     fn is_opening_balance(&self) -> bool {
         let is_called_so = self.part("P").is_some_and(|payee| OPENINGS.contains(&payee.to_lowercase().as_str()));
         is_called_so || self.other_account().is_some_and(|other| other == self.account.trim())

@@ -141,13 +141,13 @@ allod_protocol::refusals! {
     NoColon { } = "import-skip-no-colon";
     /// A property whose value cannot be decoded.
     Unreadable { property: Text } = "import-skip-unreadable";
-    /// A property for which its record has no room.
+    /// A property that does not fit because its record has too many fields.
     RecordFull { property: Text, most: Number } = "import-skip-record-full";
-    /// Records about somebody who is no peer.
+    /// Records about somebody who is not a peer.
     NoPeer { records: Number } = "import-skip-no-peer";
-    /// Rows about a name that the company is not known to have chosen. The peer `id` has it.
+    /// Rows about a name that the company is not known to have chosen itself. The peer `id` has that name.
     NotChosen { records: Number, id: Text } = "import-skip-not-chosen";
-    /// Rows about a word that several relationships have.
+    /// Rows about a name that matches several relationships.
     SeveralPeers { records: Number, fits: Text } = "import-skip-several-peers";
     /// A row whose record is about somebody else.
     AboutOther { record: Text, about: Text } = "import-skip-about-other";
@@ -163,7 +163,7 @@ allod_protocol::refusals! {
     CutOff { } = "import-skip-cut-off";
     /// A part of the file that holds things of another sort, such as securities or tasks.
     OtherThing { what: Text } = "import-skip-other-thing";
-    /// A time without a known zone; it came in as text.
+    /// A time without a known zone. It is imported as text.
     NoZone { } = "import-skip-no-zone";
     /// An event or a card of which the file holds a later version.
     OlderVersion { later_line: Number } = "import-skip-older-version";
@@ -195,7 +195,7 @@ impl Skipped {
         self.reason.id()
     }
 
-    /// The facts of both: of the place and of the reason.
+    /// The message arguments of both the position and the reason.
     #[must_use]
     pub fn facts(&self) -> Vec<(&'static str, Fact)> {
         let mut facts = self.place.facts();
@@ -211,10 +211,10 @@ macro_rules! words {
         pub enum $type { $( $(#[$doc])* $name, )* }
 
         impl $type {
-            /// All of them.
+            /// All variants.
             pub const ALL: &'static [Self] = &[ $( Self::$name, )* ];
 
-            /// The word that chooses the sentence in the catalogues.
+            /// The name by which a message selects its sentence.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $( Self::$name => $word, )* }
@@ -270,7 +270,6 @@ words! {
 }
 
 impl JsonFault {
-    /// Classifies an error message of serde_json.
     pub(super) fn of(sentence: &str) -> Self {
         const BEGINNINGS: [(&str, JsonFault); 14] = [
             ("expected value", JsonFault::Value),

@@ -1,7 +1,7 @@
-//! The reference that a bank gives a booked payment, in camt and MT940.
+//! Identifies camt and MT940 payments by the bank's reference.
 //!
-//! It finds a payment again in a file that says more about it. Banks use references again, and some write the same one
-//! everywhere. A booked payment keeps its day and its amount, so a reference counts only together with both.
+//! The reference matches a payment in a later file that has more details. Banks reuse references, and some write the
+//! same one everywhere. A booked payment keeps its day and its amount, so a reference counts only together with both.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -12,7 +12,7 @@ use super::{ImportItem, digest::Digest, text_of};
 pub(super) enum Differing {
     /// Statements overlap, and some banks renew their references at each download.
     SaysNothing,
-    /// A notice tells of each payment once.
+    /// A notice reports each payment only once, so they are different payments.
     TwoPayments,
 }
 
@@ -21,7 +21,7 @@ pub(super) fn is_reference(text: &str) -> bool {
     text.contains(|letter| matches!(letter, '1'..='9'))
 }
 
-/// Lets each payment be found by its `bank_reference`, unless another one of the file would be found by it too.
+/// Adds the `bank_reference` to each payment's identity, unless it would match another payment of the file too.
 pub(super) fn identify(payments: &mut [ImportItem], differing: Differing) {
     let marks: Vec<_> = payments.iter().map(marks_of).collect();
     let mut counts = HashMap::<&str, usize>::new();
@@ -51,7 +51,7 @@ fn marks_of(payment: &ImportItem) -> BTreeSet<String> {
 pub(super) struct Overlaps(HashMap<Digest, u64>);
 
 impl Overlaps {
-    /// Whether another statement had a payment of this description. Equal payments within one statement are several.
+    /// Whether another statement had this payment. Equal payments within one statement are not repeats.
     pub(super) fn is_repeated(&mut self, payment: [&str; 5], statement: u64) -> bool {
         *self.0.entry(Digest::of(payment)).or_insert(statement) != statement
     }

@@ -1,7 +1,8 @@
-//! From bytes to text: which character encoding a file has.
+//! Detects a file's character encoding, and decodes it.
 //!
-//! A byte order mark decides. Otherwise the file is UTF-8 if it is mostly valid as that, or else the encoding is guessed: banks and phones
-//! still write Latin-1, Windows-125x and Shift JIS. The encoding is reported, to explain any wrong letters.
+//! A byte order mark decides. Otherwise the file is UTF-8 if it is mostly valid as that. If not, the encoding is
+//! guessed, since banks and phones still write Latin-1, Windows-125x and Shift JIS. The encoding is reported, to
+//! explain any wrong letters.
 
 use std::borrow::Cow;
 
@@ -11,7 +12,8 @@ use serde::{Deserialize, Deserializer};
 
 use super::limits::ENCODING_SAMPLE_MAX_BYTES;
 
-/// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language, so it can't judge these alone.
+/// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language, so it can't judge
+/// these alone.
 const SIGNS: [u8; 11] = [0x80, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xA3, 0xA7, 0xB0];
 
 /// The name of an encoding in the WHATWG standard, or empty.
@@ -22,7 +24,7 @@ pub(super) fn encoding_name<'de, D: Deserializer<'de>>(from: D) -> Result<Encodi
     Ok(Encoding::for_label(String::deserialize(from)?.as_bytes()).map_or("", Encoding::name))
 }
 
-/// The encoding of `bytes`, and how many bytes of mark come before the text.
+/// The encoding of `bytes`, and the length of their byte order mark.
 pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
     if let Some(marked) = Encoding::for_bom(bytes) {
         return marked;
@@ -45,13 +47,11 @@ fn is_utf_8(bytes: &[u8]) -> bool {
     broken == 0 || letters > broken
 }
 
-/// The text of `bytes`, and its encoding.
 pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, &'static Encoding) {
     let (encoding, mark) = encoding(bytes);
     (encoding.decode_without_bom_handling(&bytes[mark..]).0, encoding)
 }
 
-/// The old encoding that `bytes` look like.
 fn guess(bytes: &[u8]) -> &'static Encoding {
     if bytes.iter().filter(|byte| !byte.is_ascii()).all(|byte| SIGNS.contains(byte)) {
         return WINDOWS_1252;

@@ -1,24 +1,25 @@
-//! vCards of versions 2.1, 3.0 and 4.0.
+//! Reads vCards of versions 2.1, 3.0 and 4.0.
 //!
-//! The file is cut into cards and properties here ([`cards`]), so that every skip has its line and a card that is cut off is known as
-//! such; calcard reads one property at a time: folding, quoted-printable, Base64, escapes, structure.
+//! [`cards`] splits the file into cards and properties, so that every skip has its line and a truncated card is
+//! noticed. [`property`] then decodes one property at a time, with the help of calcard.
 //!
 //! | property | fields |
 //! |---|---|
 //! | FN | `name` |
 //! | N | `family_name given_name additional_names name_prefix name_suffix` |
 //! | ADR | `post_office_box address_extra street city region postcode country` |
-//! | EMAIL TEL URL NOTE TITLE ROLE NICKNAME GENDER LANG | `email phone url note title role nickname gender language` |
+//! | EMAIL TEL URL NOTE TITLE ROLE | `email phone url note title role` |
+//! | NICKNAME GENDER LANG | `nickname gender language` |
 //! | ORG | `organisation department` |
-//! | BDAY ANNIVERSARY REV | `birthday anniversary revised`; as `birthday_text` and so on if it is no whole date or moment |
+//! | BDAY ANNIVERSARY REV | `birthday anniversary revised`, or `birthday_text` and so on if incomplete |
 //! | CATEGORIES | `categories`, a list |
 //! | PHOTO LOGO SOUND KEY | bytes, or the address as `photo_url` and so on |
 //! | VERSION | `vcard_version` |
-//! | any other | its own name in small letters; behind `vcard-` if the schema means something else by it |
+//! | any other | its lowercase name, after `vcard-` if the schema means something else by it |
 //!
-//! A second email address is `email_2`. Its types and its group's label go into `email_2.label` (`work, fax`, `Boat`), other parameters
-//! into `email_2.property` (`EMAIL;LANGUAGE=fr`), and a media type into `photo.media_type`. The value itself is stored only once, so
-//! removing a field leaves no copy.
+//! A second email address is `email_2`. Its types and its group's label go into `email_2.label` (`work, fax`, `Boat`),
+//! other parameters into `email_2.property` (`EMAIL;LANGUAGE=fr`), and a media type into `photo.media_type`. The value
+//! itself is stored only once, so removing a field leaves no copy.
 
 mod cards;
 mod property;
@@ -46,9 +47,7 @@ use super::{
     text, text_of,
 };
 
-/// The fields for the parts of N, in order.
 const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
-/// The fields for the parts of ADR, in order.
 const ADDRESS_PARTS: [&str; 7] =
     ["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"];
 
@@ -56,7 +55,6 @@ pub(super) fn recognises(text: &str) -> bool {
     text.lines().any(begins_card)
 }
 
-/// Reads a file of vCards.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
     let kind = hints.kind;
     let (encoding, mark) = text::encoding(bytes);
@@ -152,7 +150,7 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
     properties.retain(|(_, property)| match &property.group {
         Some(group) if is_label(property) && groups.contains(group) => {
             let Some(Held::Text(text)) = property.content(None) else { return true };
-            // Apple marks its own words: `_$!<Anniversary>!$_`.
+            // Apple wraps its built-in labels, as in `_$!<Anniversary>!$_`.
             let text = text.trim().trim_start_matches("_$!<").trim_end_matches(">!$_").to_owned();
             if !text.is_empty() {
                 labels.insert(group.clone(), text);
@@ -164,7 +162,6 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
     labels
 }
 
-/// A record while its card is read.
 #[derive(Default)]
 struct Reading {
     schema: Option<&'static Schema>,
@@ -177,7 +174,6 @@ struct Reading {
 }
 
 impl Reading {
-    /// The fields that a property becomes.
     fn fields_of(&mut self, property: &Property, held: Held) -> Vec<(FieldName, Value)> {
         let known = known(&property.name);
         let base = known.map_or_else(|| self.own_name(&property.name), str::to_owned);
@@ -211,7 +207,7 @@ impl Reading {
         loop {
             *number += 1;
             let names: Vec<_> = fields.iter().map(|(name, _)| number_within(name, *number)).collect();
-            // A property may be called `EMAIL_2` or `PHOTO_URL` by itself.
+            // A property may itself be called `EMAIL_2` or `PHOTO_URL`, so the name may be taken.
             if names.iter().all(|name| !self.taken.contains(name)) {
                 self.taken.extend(names.iter().cloned());
                 let name = |name: String| FieldName::parse(&name).expect("made of plain names, and short");
@@ -228,7 +224,7 @@ impl Reading {
         if means_another { fitting(format!("vcard-{plain}"), name) } else { plain }
     }
 
-    /// Cards of version 2.1 may have no FN: the name is then its parts, as people say them.
+    /// Builds the name from its parts if the card has no FN, which version 2.1 allows.
     fn name_from_parts(&mut self) {
         let name = joined_name(&self.fields);
         if !name.is_empty() && text_of(&self.fields, "name").is_none() && self.fields.len() < FIELDS_PER_RECORD_MAX {
@@ -343,7 +339,7 @@ fn named_parts(names: &[&str], parts: Vec<String>) -> Vec<(String, Value)> {
     filled.map(|(name, part)| ((*name).to_owned(), Value::text(part))).collect()
 }
 
-/// A whole day: `1977-11-09`, `19771109`, or with a midnight behind it.
+/// Parses a complete date such as `1977-11-09` or `19771109`, which a time of midnight may follow.
 fn date_of(text: &str) -> Option<allod_protocol::model::value::Date> {
     let (day, clock) = text.trim().split_once('T').unwrap_or((text.trim(), ""));
     let midnight = clock.chars().all(|letter| matches!(letter, '0' | ':' | 'Z'));

@@ -1,4 +1,4 @@
-//! The words of `words.toml`, looked up by their plain form.
+//! Looks up column titles, cell values, currencies and month names in `words.toml`.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use super::names::plain_name;
 
-/// The longest cells that are looked up as a direction, as a placeholder and as a balance. Bytes.
+/// The longest cells that are looked up as a direction, as a placeholder and as a balance.
 const WORD_MAX_BYTES: usize = 24;
 const NOTHING_MAX_BYTES: usize = 8;
 const BALANCE_MAX_BYTES: usize = 32;
@@ -85,7 +85,6 @@ struct Dates {
     fillers: HashSet<String>,
 }
 
-/// Which way money goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Way {
     Out,
@@ -93,7 +92,7 @@ pub(super) enum Way {
 }
 
 impl Way {
-    /// `DR`, `Haben`, `-`.
+    /// Parses a direction marker such as `DR`, `Haben` or `-`.
     pub(super) fn of(cell: &str) -> Option<Self> {
         match cell.trim() {
             "-" | "−" => return Some(Self::Out),
@@ -120,7 +119,6 @@ impl Way {
 }
 
 impl Words {
-    /// Whether amounts in this currency usually have a fraction.
     pub(super) fn has_cents(&self, currency: &str) -> bool {
         !self.measures.without_cents.contains(currency)
     }
@@ -133,19 +131,19 @@ impl Words {
 }
 
 impl Cells {
-    /// `Totals:`, `Summe Januar`.
+    /// Whether a cell begins a total, as `Totals:` and `Summe Januar` do.
     pub(super) fn begins_total(&self, cell: &str) -> bool {
         let plain = plain_name(cell, "").unwrap_or_default();
         let first = plain.split('_').next().unwrap_or_default();
         self.total.contains(first) || self.total.contains(&plain) || self.balance.contains(&plain)
     }
 
-    /// `Solde précédent`, and nothing else.
+    /// Whether the whole cell names a balance, such as `Solde précédent`.
     pub(super) fn is_balance(&self, cell: &str) -> bool {
         cell.len() <= BALANCE_MAX_BYTES && plain_name(cell, "").is_some_and(|plain| self.balance.contains(&plain))
     }
 
-    /// `DECLINED`, `storniert`.
+    /// Whether it is the state of a payment that never took place, such as `DECLINED` or `storniert`.
     pub(super) fn is_undone(&self, cell: &str) -> bool {
         plain_name(cell, "").is_some_and(|plain| self.undone.contains(&plain))
     }
@@ -160,12 +158,12 @@ impl Cells {
         plain_name(cell, "").is_some_and(|plain| self.memo.contains(&plain))
     }
 
-    /// Whether the small letters of a text are those with which a card issuer books a repayment.
+    /// Whether a text, reduced to lowercase letters, is how a card issuer labels a repayment.
     pub(super) fn is_repayment(&self, letters: &str) -> bool {
         self.repayment.iter().any(|words| letters.contains(words))
     }
 
-    /// Blank, `-`, `n/a`.
+    /// Whether a cell is blank or a placeholder such as `-` or `n/a`.
     pub(super) fn is_nothing(&self, cell: &str) -> bool {
         let cell = cell.trim();
         cell.len() <= NOTHING_MAX_BYTES
@@ -199,13 +197,12 @@ pub(super) fn measure(written: &str) -> Option<&'static str> {
     of(written).or_else(with_dollar).or_else(|| of(written.strip_suffix('.')?))
 }
 
-/// Whether this is a code of ISO 4217, and no sign.
 pub(super) fn is_code(measure: &str) -> bool {
     measure.len() == 3 && measure.bytes().all(|byte| byte.is_ascii_uppercase())
 }
 
-/// A column's plain name without the currency in its title, and that currency or else its unit: `Betrag (€)`,
-/// `Montant en €`, `EUR Amount`.
+/// Splits a title such as `Betrag (€)` or `EUR Amount` into its plain name without the currency, and its currency or
+/// unit.
 pub(super) fn titled_measure(title: &str, plain: &str) -> (String, Option<&'static str>) {
     let words = title.split(|letter: char| letter.is_whitespace() || "()[]{},:_/".contains(letter));
     let found = words.rev().find_map(|word| {
@@ -222,7 +219,7 @@ pub(super) fn titled_measure(title: &str, plain: &str) -> (String, Option<&'stat
     (plain_name(&format!("{before} {behind}"), "").unwrap_or_else(|| plain.to_owned()), Some(currency))
 }
 
-/// The currency or unit behind a column's plain name, and the name without it: `amount_eur`, `solde_en_euros`.
+/// Splits a plain name such as `amount_eur` or `solde_en_euros` into the name and its currency or unit.
 pub(super) fn measured(plain: &str) -> (&str, Option<&'static str>) {
     let Some((name, last)) = plain.rsplit_once('_') else { return (plain, None) };
     match PLAIN_MEASURES.get(last) {
@@ -231,7 +228,6 @@ pub(super) fn measured(plain: &str) -> (&str, Option<&'static str>) {
     }
 }
 
-/// Whether this is a currency, and no unit of something else.
 pub(super) fn is_currency(measure: &str) -> bool {
     !WORDS.measures.units.iter().any(|unit| unit == measure)
 }

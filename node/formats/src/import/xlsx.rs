@@ -1,4 +1,6 @@
-//! Workbooks (Office Open XML). Each sheet is written out as a table and read like one, so a row's number is its line.
+//! Reads Excel workbooks (Office Open XML).
+//!
+//! Each sheet is converted to CSV and read like a table, so a row's number is its line.
 
 use std::io::{self, Cursor, Read};
 
@@ -45,7 +47,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
             (Err(error), _) => left_out.push((table.len(), name, error)),
         }
     }
-    // A sheet that only may be payments, such as a summary, does not hold up the others.
+    // A sheet that merely might hold payments, such as a summary, does not block the others.
     let waits = |error: &ImportError| match error {
         ImportError::Unsure(table) => all.is_none() || !table.unsure.contains(&Topic::Kind),
         ImportError::NoColumn { .. } => hints.map.is_some(),
@@ -69,7 +71,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     Ok(all)
 }
 
-/// Counts what the parts really unpack to, whatever sizes they claim.
+/// Fails if the parts really unpack to too much, whatever sizes they claim.
 fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
     let mut room = FILE_MAX_BYTES as u64;
@@ -81,7 +83,8 @@ fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
     Ok(())
 }
 
-/// A sheet as text of at most `room` bytes, with `;` between cells. It is read cell by cell: two far corners must not fill the memory.
+/// Converts a sheet to text of at most `room` bytes, with `;` between cells. It is read cell by cell, so that two
+/// distant cells can't fill the memory.
 fn table(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str, room: usize) -> Result<String, ImportError> {
     // A chart is a sheet without cells.
     let Ok(mut cells) = workbook.worksheet_cells_reader(name) else { return Ok(String::new()) };

@@ -1,5 +1,6 @@
-//! How a payment was made, which decides what it proves. A direct debit or a salary needs the person's bank account.
-//! A card or a wallet such as PayPal hides it.
+//! Detects the means of a payment, which decides what it proves.
+//!
+//! A direct debit or a salary needs the person's bank account. A card or a wallet such as PayPal hides it.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -9,7 +10,7 @@ use utoipa::ToSchema;
 
 use super::{Payee, key};
 
-/// A bank's own words stand at the start of a label. What follows may be anybody's. Words.
+/// How many leading words of a label are searched. The bank writes those, and anybody may have written the rest.
 const LEADING_WORDS: usize = 4;
 /// The fields in which a file names the type of a payment.
 const TYPE_FIELDS: [&str; 6] = ["type_code", "booking_text", "type", "mutatiesoort", "vorgang", "payment_method"];
@@ -50,7 +51,8 @@ pub enum Means {
 }
 
 impl Means {
-    /// `field` gives the text of a payment's field. Money that came in has a means only if it is a salary.
+    /// Detects the means from the payment's fields, whose texts `field` gives. Money in has a means only if it is a
+    /// salary.
     pub fn of<'t>(field: impl Fn(&str) -> &'t str, payee: &Payee, is_income: bool) -> Option<Self> {
         let types = key(&TYPE_FIELDS.map(&field).join(" "));
         let labels = [key(field("counterparty")), key(field("description"))];
@@ -67,7 +69,7 @@ impl Means {
         if is_income {
             return (typed(Self::Salary) || has(&whole, &PHRASES.salary)).then_some(Self::Salary);
         }
-        // The wallet has the account, and the shop behind it does not.
+        // The wallet knows the account, but the shop behind it does not.
         if has(&whole, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets) {
             return Some(Self::Online);
         }
@@ -85,13 +87,14 @@ impl Means {
         })
     }
 
+    /// Whether such a payment shows that the company knows the person's bank account.
     #[must_use]
     pub fn proves_account(self) -> bool {
         matches!(self, Self::DirectDebit | Self::Salary)
     }
 }
 
-/// Whether one of the phrases stands in a text, as whole words. Both are written as [`key`] writes them.
+/// Whether a text contains one of the phrases as whole words. Both must be normalised by [`key`].
 fn has(text: &str, phrases: &[String]) -> bool {
     phrases.iter().any(|phrase| text.match_indices(phrase).any(|(at, _)| is_whole(text, at, phrase)))
 }
@@ -101,7 +104,7 @@ fn is_whole(text: &str, at: usize, phrase: &str) -> bool {
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
 }
 
-/// The means that the start of a label names first. The longest phrase wins: "debit card" is no debit.
+/// The first means that the start of a label names. The longest phrase wins, so "debit card" is a card.
 fn leading(label: &str) -> Option<Means> {
     let starts = std::iter::once(0).chain(label.match_indices(' ').map(|(at, _)| at + 1));
     starts.take(LEADING_WORDS).find_map(|at| {
@@ -111,7 +114,7 @@ fn leading(label: &str) -> Option<Means> {
     })
 }
 
-/// The payments of one means, with one payee.
+/// The count and period of the payments with one payee by one means.
 #[derive(Clone, Copy)]
 pub struct Run {
     pub payments: u64,

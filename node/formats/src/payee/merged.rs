@@ -1,4 +1,4 @@
-//! The payees that the person said are one company. They share one name in all sums.
+//! Gives one name in all sums to payees that the person has merged into one company.
 
 use std::collections::HashMap;
 
@@ -12,19 +12,20 @@ pub const FIELD: &str = "merged";
 pub struct Merged(HashMap<String, String>);
 
 impl Merged {
-    /// `parts` is the JSON list in [`FIELD`]. Any other text adds nothing.
+    /// Adds a merged company. `parts` is the JSON list in [`FIELD`], and any other text adds nothing.
     pub fn add(&mut self, name: &str, parts: &str) {
         for part in serde_json::from_str::<Vec<String>>(parts).unwrap_or_default() {
             self.0.entry(letters(&part)).or_insert_with(|| name.to_owned());
         }
     }
 
-    /// The name under which this one counts.
+    /// The name of the merged company that includes this name, or else the name itself.
     #[must_use]
     pub fn name<'n>(&'n self, name: &'n str) -> &'n str {
         if self.0.is_empty() { name } else { self.0.get(&letters(name)).map_or(name, String::as_str) }
     }
 
+    /// Renames a payee to its merged company, if it has one.
     #[must_use]
     pub fn payee(&self, payee: Payee) -> Payee {
         let name = self.name(&payee.name).to_owned();

@@ -1,4 +1,4 @@
-//! [`read`](super::read()) in a child process, since anybody may have made the picture.
+//! Runs [`read`](super::read()) in the sandbox, since anybody may have made the picture.
 
 use std::io::{self, Cursor};
 
@@ -6,7 +6,7 @@ use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
 
 use super::ReadError;
 
-/// The largest code holds 7,089 digits, and JSON may write six bytes for one. Bytes.
+/// The largest code holds 7,089 digits, and JSON may write six bytes for one character.
 const ANSWER_MAX_BYTES: usize = 64 * 1024;
 
 /// A small file can hold the largest picture, so these don't grow with it. That picture takes about 800 MiB.
@@ -17,6 +17,7 @@ const LIMITS: Limits = Limits {
     children: 2,
 };
 
+/// The sandbox job that reads a QR code from a picture.
 pub static PICTURE: Job = Job::new("picture", LIMITS, work);
 
 /// Returns the text of the QR code in a picture file. This blocks.

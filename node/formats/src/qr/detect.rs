@@ -1,7 +1,7 @@
 //! Searches one greyscale picture for a code, with bounded work.
 //!
-//! rxing's own entry point tries every triple of finder patterns, so a small file that is tiled with them takes minutes. This module calls
-//! its steps one by one and limits each. A panic counts as no result.
+//! rxing's own entry point tries every triple of finder patterns, so a small file that is tiled with them takes
+//! minutes. This module calls its steps one by one and limits each. A panic counts as no result.
 
 use std::{
     cell::Cell,
@@ -20,7 +20,7 @@ use rxing::{
 };
 use zeroize::Zeroizing;
 
-/// Rows in which finder patterns are sought at once; the time this takes grows with the square of what is found.
+/// The number of rows that are searched for finder patterns at once. The time is quadratic in the patterns found.
 const BAND_ROWS: u32 = 768;
 
 /// The overlap of two bands. A larger finder pattern on their border is found at a smaller scale.
@@ -35,10 +35,9 @@ const CANDIDATES_MAX: usize = 20_000;
 /// Side of a finder pattern, by the standard.
 const FINDER_PATTERN_MODULES: f32 = 7.0;
 
-/// The result of one search.
 pub(super) enum Look {
     Text(Zeroizing<String>),
-    /// Three finder patterns lie like those of a code; modules have about this size.
+    /// Three finder patterns are arranged like a code, but it could not be decoded.
     Unread {
         module_pixels: f32,
     },
@@ -90,7 +89,7 @@ impl Effort {
     }
 }
 
-/// The finder patterns of a picture, or nothing when there are too many.
+/// The finder patterns of a picture, or `None` if there are too many.
 fn finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
     let height = modules.height();
     let mut patterns: Vec<ConcentricPattern> = Vec::new();
@@ -114,7 +113,7 @@ fn finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
     }
 }
 
-/// Some rows of a picture as a picture (the crate's own `crop` is right from the first row only).
+/// Copies some rows of a picture. rxing's own `crop` is correct only if it starts at the first row.
 fn band(modules: &BitMatrix, top: u32, rows: u32) -> Option<BitMatrix> {
     let mut band = BitMatrix::new(modules.width(), rows).ok()?;
     for row in 0..rows {
@@ -127,7 +126,7 @@ thread_local! {
     static PANIC_IS_CAUGHT: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Runs a decoder; a panic in it is `None` and prints nothing, since a strange picture is no fault of this program.
+/// Runs a decoder. A panic gives `None` and prints nothing, since a strange picture is no fault of this program.
 pub(super) fn unless_it_panics<T>(decoder: impl FnOnce() -> T) -> Option<T> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
@@ -176,7 +175,7 @@ mod tests {
     fn a_picture_tiled_with_finder_patterns_is_given_up_at_once() {
         assert!(finder_patterns(&modules(&tiled(270, 270))).is_some_and(|found| found.len() > 800));
         assert_eq!(finder_patterns(&modules(&tiled(360, 360))), None);
-        // Compared by threes this one would take days.
+        // Trying every triple of this picture would take days.
         let began = Instant::now();
         let mut effort = Effort::of_pixels(u64::MAX);
         assert!(matches!(effort.look(&tiled(4_000, 3_000)), Look::Nothing));
@@ -214,7 +213,8 @@ mod tests {
 
     #[test]
     fn the_size_of_unread_modules_is_told() {
-        // A third of the side in the middle is wiped out: more than is corrected, and no finder pattern.
+        // Erase a central square of a third of the side. That exceeds the error correction, and spares the finder
+        // patterns.
         let mut code = drawn(&"A".repeat(250));
         let (third, white) = (code.width() / 3, Luma([255]));
         for (x, y) in (0..third).flat_map(|x| (0..third).map(move |y| (x, y))) {

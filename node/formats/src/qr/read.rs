@@ -1,8 +1,9 @@
 //! Reads the text of a QR code from the bytes of a PNG or JPEG file.
 //!
-//! The file is untrusted: its size is checked before decoding, and a panic in a decoder counts as no code. The detector finds only dark
-//! codes on a light background, within a range of size and sharpness. So each picture is also tried inverted (for screenshots of dark
-//! terminals), scaled, blurred and sharpened. The budget counts pixels, not time, so every machine gets the same result.
+//! The file is untrusted: its size is checked before decoding, and a panic in a decoder counts as no code. The detector
+//! finds only dark codes on a light background, within a range of size and sharpness. So each picture is also tried
+//! inverted (for screenshots of dark terminals), scaled, blurred and sharpened. The budget counts pixels, not time, so
+//! every machine gets the same result.
 
 use std::io::Cursor;
 
@@ -33,13 +34,13 @@ const ENLARGED_PIXELS_MAX: u64 = 8_500_000;
 /// This blur removes grain and keeps modules of 3 pixels.
 const SOFTENED_BY_PIXELS: f32 = 1.2;
 
-/// Size of a module while a picture is sharpened; the most of 400 distorted pictures were read at 6.
+/// The size of a module while a picture is sharpened. Of 400 distorted pictures, this size read the most.
 const SHARPENED_MODULE_PIXELS: f32 = 6.0;
 
 /// Radius in modules and strength of each sharpening, found with the same 400 pictures.
 const SHARPENINGS: [(f32, f32); 2] = [(0.5, 6.0), (0.6, 3.0)];
 
-/// Below this a side holds no code: 21 modules are the smallest.
+/// The shortest side that can hold a code, since the smallest code has 21 modules.
 const SIDE_MIN_PIXELS: u32 = 21;
 
 /// Why a picture gave no text.
@@ -85,7 +86,7 @@ fn decode(file: &[u8]) -> Result<DynamicImage, ReadError> {
     DynamicImage::from_decoder(decoder).map_err(|_| ReadError::NotAPicture)
 }
 
-/// The picture in grey. One with transparent parts, as editors export codes, is laid on white and on black.
+/// Converts a picture to greyscale. One with transparency, as editors export codes, is laid on white and on black.
 fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
     if !picture.color().has_alpha() {
         return vec![picture.into_luma8()];
@@ -101,17 +102,15 @@ fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
     vec![laid_on(255), laid_on(0)]
 }
 
-/// A search in one grey picture.
 struct Search<'a> {
     grey: &'a GrayImage,
     effort: &'a mut Effort,
     unread: Option<Unread>,
 }
 
-/// A code that was found and could not be read.
 #[derive(Clone, Copy)]
 struct Unread {
-    /// Side of its modules in the picture as it came.
+    /// The size of its modules in the original picture.
     module_pixels: f32,
     polarity: Polarity,
 }
@@ -153,8 +152,8 @@ impl<'a> Search<'a> {
         self.once(grey, scale, Polarity::Picture).or_else(|| self.once(&negative(grey), scale, Polarity::Negative))
     }
 
-    /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns give the module size, and so the radius
-    /// for an unsharp mask.
+    /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns give the module
+    /// size, and so the radius for an unsharp mask.
     fn sharpened(&mut self) -> Option<Zeroizing<String>> {
         let Unread { module_pixels, polarity } = self.unread?;
         let scale = SHARPENED_MODULE_PIXELS / module_pixels;
@@ -192,7 +191,7 @@ impl<'a> Search<'a> {
         if too_large || width.min(height) < SIDE_MIN_PIXELS {
             return None;
         }
-        // Means of whole pixels need no memory beside their result, which counts when a picture is large.
+        // `thumbnail` averages whole pixels and needs no extra memory, which matters for large pictures.
         Some(if scale < 1.0 {
             imageops::thumbnail(self.grey, width, height)
         } else {

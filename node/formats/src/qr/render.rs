@@ -1,18 +1,19 @@
-//! Draws a QR code with the quiet zone of 4 that the standard asks for, or of 2 where a terminal has no room for more.
+//! Draws a QR code as terminal text, PNG or SVG.
 //!
-//! In a terminal, two rows of modules share one line of half blocks. Where colour is allowed, both colours are set: a code in the
-//! colours of a dark terminal is a negative, which many phones can't read. A code must never be wrapped or cut, so callers ask
-//! [`Code::fits`] first and offer a picture otherwise.
+//! The quiet zone has the standard's 4 modules, or 2 if the terminal is too small. In a terminal, two rows of modules
+//! share one line of half blocks. Both colours are set where that is allowed, because a dark terminal's own colours
+//! give a negative, which many phones can't read. A code must never be wrapped or cut, so callers check [`Code::fits`]
+//! first and offer a picture otherwise.
 
 use std::{fmt, io::Cursor};
 
 use image::{ImageFormat, Luma};
 use qrcode::{Color, EcLevel, QrCode, render::svg};
 
-/// Side of a module in a PNG: 57 modules and the quiet zone are 520 pixels, which fits a chat without being scaled.
+/// The side of a module in a PNG. 57 modules and the quiet zone make 520 pixels, which a chat shows without scaling.
 const PNG_MODULE_PIXELS: u32 = 8;
 
-/// Black on white from the fixed part of the 256 colours: themes change the first 16 and leave these alone.
+/// Black on white from the fixed part of the 256 colours, since themes change only the first 16.
 const BLACK_ON_WHITE: &str = "\x1b[38;5;16;48;5;231m";
 const RESET: &str = "\x1b[0m";
 
@@ -38,7 +39,6 @@ pub enum Margin {
 }
 
 impl Margin {
-    /// Modules on each side.
     const fn modules(self) -> usize {
         match self {
             Self::Standard => 4,
@@ -55,10 +55,10 @@ pub struct TooLong {
 }
 
 impl Code {
-    /// The smallest code for the text, with as much error correction as that size has room for.
+    /// Makes the smallest code for the text, with as much error correction as fits into that size.
     ///
     /// # Errors
-    /// [`TooLong`] beyond the largest code: 4,296 characters of Base32, fewer of other text.
+    /// [`TooLong`] beyond 4,296 characters of Base32, or fewer of other text.
     pub fn of(text: &str) -> Result<Self, TooLong> {
         let smallest =
             QrCode::with_error_correction_level(text, EcLevel::L).map_err(|_| TooLong { size_bytes: text.len() })?;
@@ -131,7 +131,7 @@ impl Code {
         self.0.width() + 2 * margin.modules()
     }
 
-    /// The module at a place that counts the quiet zone; light everywhere outside the code.
+    /// The module at a position that includes the quiet zone. Everything outside the code is light.
     fn module(&self, margin: Margin, column: usize, row: usize) -> Color {
         let inside = |place: usize| place.checked_sub(margin.modules()).filter(|place| *place < self.0.width());
         match (inside(column), inside(row)) {

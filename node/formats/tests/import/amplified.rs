@@ -1,9 +1,6 @@
-//! Small files that repeat a long text in each of their records.
+//! Tests of small files that repeat a long text in each of their records.
 
-use allod_formats::{
-    import,
-    import::{Hints, ImportError, Imported, Reason},
-};
+use allod_formats::import::{self, Hints, ImportError, Imported, Reason};
 use allod_platform::sandbox::Stopped;
 
 use crate::value;

@@ -1,4 +1,4 @@
-//! Zones that a calendar defines itself, and several versions of one event or card in one file.
+//! Tests of time zones that a calendar defines itself, and of several versions of an event or card in one file.
 
 use allod_formats::import::{Imported, Reason};
 

@@ -1,4 +1,4 @@
-//! Exports of banks, meters, calendars and shops, each recognised without a name or a kind.
+//! Tests that exports of banks, meters, calendars and shops are recognised without a name or a kind.
 
 use std::{
     fs,
@@ -6,10 +6,7 @@ use std::{
     path::Path,
 };
 
-use allod_formats::{
-    import,
-    import::{Archive, Format, Hints, ImportError, Imported, LooksLike, Position, Reason},
-};
+use allod_formats::import::{self, Archive, Format, Hints, ImportError, Imported, LooksLike, Position, Reason};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 fn bytes_of(sample: &str) -> Vec<u8> {

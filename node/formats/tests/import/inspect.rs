@@ -1,11 +1,8 @@
-//! Looks at the records that a reader returned.
+//! Test helpers that check the records that a reader returned.
 
 use std::collections::BTreeMap;
 
-use allod_formats::{
-    import,
-    import::{Hints, ImportError, ImportItem, Imported, TableMap},
-};
+use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported, TableMap};
 use allod_protocol::model::{
     path::Kind,
     value::{Type, Value},
@@ -50,7 +47,8 @@ pub fn lacks(record: &ImportItem, field: &str) -> bool {
     record.fields.iter().all(|(name, _)| name.as_str() != field)
 }
 
-/// The same table with its rows and columns in another order, in another encoding, with other line ends and another separator.
+/// The same table with its rows and columns in another order, in another encoding, with other line ends and another
+/// separator.
 fn rewritten(bytes: &[u8], seed: usize) -> Vec<u8> {
     let encoding = if std::str::from_utf8(bytes).is_ok() { encoding_rs::UTF_8 } else { encoding_rs::WINDOWS_1252 };
     let text = encoding.decode(bytes).0.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\r', "\n");

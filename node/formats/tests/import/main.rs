@@ -1,4 +1,4 @@
-//! The importers, and how these tests look at what was read.
+//! Tests of the importers.
 
 mod amplified;
 mod calendars;

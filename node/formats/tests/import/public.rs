@@ -1,6 +1,6 @@
-//! The importers over files that other programs wrote.
+//! Tests of the importers on files that other programs wrote.
 //!
-//! These files belong to other projects, and some name real people. So they lie outside the repository, in
+//! These files belong to other projects, and some name real people. So they are outside the repository, in
 //! `../shared/samples`, and nothing here quotes them but counts, days and amounts. Their `expected.json` says what an
 //! independent reader found in them.
 
@@ -217,7 +217,7 @@ fn damaged_public_files_are_named_by_line() {
 #[test]
 fn public_statements_may_be_rewritten_or_cut_off() {
     let Some(samples) = Samples::found() else { return };
-    // The rewriting knows no windows-1250, in which this one table is.
+    // This table is in windows-1250, which the rewriting does not support.
     for (name, ..) in STATEMENTS.into_iter().filter(|(name, ..)| *name != "csv/latin1-semicolon.csv") {
         if name.starts_with("csv/") {
             is_the_same_when_rewritten(name, &samples.bytes(name), "transaction");

@@ -1,11 +1,8 @@
-//! The importers over the cards, tables and JSON files of `tests/samples`.
+//! Tests of the importers on the cards, tables and JSON files of `tests/samples`.
 
 use std::{fs, path::PathBuf};
 
-use allod_formats::{
-    import,
-    import::{Format, Hints, Imported},
-};
+use allod_formats::import::{self, Format, Hints, Imported};
 use allod_protocol::model::value::Type;
 
 use crate::{holds, kind, lacks, paths};

@@ -1,4 +1,4 @@
-//! Statements and meter files in which an amount, a day or a name could go wrong in silence.
+//! Tests of statements and meter files in which an amount, a day or a name could silently go wrong.
 
 use std::{fs, path::Path};
 

@@ -1,4 +1,4 @@
-//! Reading QR codes. These tests are many times faster with `--release`.
+//! Tests of reading QR codes, which are many times faster with `--release`.
 
 mod pictures;
 mod terminals;

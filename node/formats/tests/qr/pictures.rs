@@ -1,4 +1,4 @@
-//! Pictures that other programs made, and damaged or hostile ones.
+//! Tests of pictures that other programs made, and of damaged or hostile ones.
 
 use std::{
     fs,
@@ -13,7 +13,7 @@ fn pictures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/pictures")
 }
 
-/// Name and bytes of each picture whose name begins so, in the order of names.
+/// The name and bytes of each picture whose name `wanted` accepts, sorted by name.
 fn pictures_named(wanted: impl Fn(&str) -> bool) -> Vec<(String, Vec<u8>)> {
     let mut found: Vec<_> = fs::read_dir(pictures())
         .expect("the pictures are beside the crates")
@@ -122,7 +122,7 @@ fn a_small_file_that_claims_a_huge_picture_is_refused_by_its_header() {
         file.extend(crc32(b"IDAT").to_be_bytes());
         file
     };
-    // The last is within the pixels and beyond the memory: each takes eight bytes.
+    // The last is within the pixel limit but over the memory limit, since each pixel takes eight bytes.
     for (width, height) in [(65_000, 65_000), (8_001, 6_250), (8_000, 6_250)] {
         assert_eq!(read(&claim(width, height)), Err(ReadError::TooLarge { width, height }));
     }

@@ -1,4 +1,4 @@
-//! A code that was drawn in a terminal is read from a screenshot.
+//! Tests that a code drawn in a terminal can be read from a screenshot.
 
 use std::io::Cursor;
 

@@ -1,8 +1,8 @@
-//! What the driver does when this machine's network has changed.
+//! Reacts to a change of this machine's network.
 //!
-//! The engine is told, so that it dials without its backoff, and open dials begin anew. Links are only doubted, since
-//! most changes leave them alive. But a dead one would swallow a revocation until the request times out, so a doubted
-//! link has little time for its next answer.
+//! The engine is told, so that it dials without its backoff, and open attempts restart. Links are only marked as
+//! doubted, since most changes leave them alive. But a dead link would delay a revocation until the request times out,
+//! so a doubted link gets little time for its next answer.
 
 use std::time::Instant;
 
@@ -13,12 +13,12 @@ use super::SwarmLoop;
 use crate::{Channel, NetworkEvent, limits};
 
 impl SwarmLoop {
-    /// When to look for a change, if anything waits for the network.
+    /// When to check for a change, if anything waits for the network.
     pub(super) fn look_at(&self) -> Option<Instant> {
         self.watch.next_at(!self.requests.is_empty() || self.dialling.is_busy())
     }
 
-    /// Acts on a change, if there is one. Follow with [`Self::dial_due`].
+    /// Acts on a change, if there is one. Call [`Self::dial_due`] afterwards.
     pub(super) fn look_for_change(&mut self, now: Instant) {
         if !self.watch.has_changed(now) {
             return;
@@ -36,7 +36,7 @@ impl SwarmLoop {
         }
     }
 
-    /// A message came from a peer, so its link is alive.
+    /// Notes that a peer sent a message, which proves that its link is alive.
     pub(super) fn heard_from(&mut self, peer: &PeerId) {
         if let Some(state) = self.links.of_peer(peer) {
             state.is_doubted = false;
@@ -44,13 +44,13 @@ impl SwarmLoop {
         }
     }
 
-    /// Ends the doubted links whose time is up. The engine hears of it at once, since closing a dead connection takes
-    /// seconds.
+    /// Ends the doubted links that did not answer in time. The engine is told at once, since closing a dead connection
+    /// takes seconds.
     pub(super) fn give_up_silent_links(&mut self, now: Instant) {
         let silent: Vec<_> = self.on_trial.extract_if(|_, until| *until <= now).collect();
         for (link, _) in silent {
             if let Some((peer, _)) = self.links.of_link(link) {
-                // Err: it is gone already.
+                // This fails only if the peer is already disconnected.
                 let _ = self.swarm.disconnect_peer_id(peer);
                 self.on_closed(peer);
             }

@@ -5,7 +5,8 @@ use std::time::Instant;
 use libp2p::{
     PeerId,
     gossipsub::{self, MessageAcceptance},
-    request_response::{self as rr, InboundRequestId, OutboundFailure, OutboundRequestId, ResponseChannel},
+    request_response as rr,
+    request_response::{InboundRequestId, OutboundFailure, OutboundRequestId, ResponseChannel},
     swarm::{ConnectionId, SwarmEvent},
 };
 use tracing::debug;
@@ -221,7 +222,7 @@ impl SwarmLoop {
         let gossipsub::Event::Message { propagation_source, message_id, message } = event else { return };
         let verdict = self.judge_hint(&propagation_source, message);
         let gossip = &mut self.swarm.behaviour_mut().gossip;
-        // False: the message has left gossipsub's memory, and is not passed on.
+        // This returns false if gossipsub has already dropped the message, which is then not forwarded.
         let _ = gossip.report_message_validation_result(&message_id, &propagation_source, verdict);
     }
 
@@ -290,7 +291,7 @@ mod tests {
         }
         let (sender, _events) = mpsc::channel(8);
         let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
-        // As it was between two networks.
+        // Simulate the state between two networks.
         driver.routes = Routes::default();
         let address = "/ip4/192.168.7.7/tcp/1".parse().unwrap();
         driver.on_swarm(SwarmEvent::NewListenAddr { listener_id: ListenerId::next(), address });
@@ -306,7 +307,7 @@ mod tests {
         let (sender, mut events) = mpsc::channel(8);
         let config = NetworkConfig { listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()], ..NetworkConfig::default() };
         let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();
-        // As it was when the machine had just got its address.
+        // Simulate a machine that has just got its address and has no route yet.
         driver.routes = Routes::default();
         let outbound_id = OutboundId(1);
         driver.on_command(NetworkCommand::Dial { outbound_id, addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()] });

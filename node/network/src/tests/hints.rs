@@ -1,4 +1,4 @@
-//! Gossip: hints that arrive, and floods that do not.
+//! Tests that hints arrive and that floods are stopped.
 
 use super::{raw::Raw, wire::Wire, *};
 
@@ -14,7 +14,6 @@ impl Node {
         .await
     }
 
-    /// Hints until none comes any more.
     async fn all_hints(&mut self) -> Vec<(u8, u16)> {
         let mut hints = Vec::new();
         while let Ok(hint) = tokio::time::timeout(Duration::from_millis(500), self.next_hint()).await {
@@ -24,7 +23,7 @@ impl Node {
     }
 }
 
-/// Publishes, again and again until one arrives: a subscription takes a moment to be known, and no event tells.
+/// Publishes until a hint arrives. A subscription takes a moment to spread, and no event reports it.
 async fn hint_arrives(from: &mut Node, to: &mut Node, topic: u8) {
     for mark in 0..100 {
         from.publish(topic, 10_000 + mark).await;
@@ -36,7 +35,7 @@ async fn hint_arrives(from: &mut Node, to: &mut Node, topic: u8) {
     panic!("no hint in ten seconds");
 }
 
-/// A node that listens to all topics, and a raw peer that knows it.
+/// A node that subscribes to all topics, and a raw peer that has seen the subscription.
 async fn carrier_and_raw() -> (Node, Link, Raw) {
     let mut node = Node::carrier(TCP).await;
     let mut raw = Raw::connected(&node.addresses[0]).await;
@@ -179,7 +178,7 @@ async fn hints_over_a_neighbours_rate_are_ignored_and_others_are_heard() {
     }
     let heard = node.all_hints().await.len();
     let refilled = (started.elapsed().as_secs() as usize + 1) * limits::HINTS_PER_SECOND as usize;
-    // The driver keeps half of the event channel for what matters more: under a flood some within the rate go too.
+    // Half of the event channel is reserved for other events, so a flood also loses some hints within the rate.
     assert!(heard <= burst as usize + refilled, "{heard} heard");
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed("/allod/mail/02").await;
@@ -194,7 +193,7 @@ async fn hints_over_a_neighbours_rate_are_not_passed_on() {
     let started = std::time::Instant::now();
     let mut far = Raw::connected(&node.addresses[0]).await;
     far.subscribe(topic.to_owned());
-    // Until the carrier knows that somebody listens there.
+    // Repeat until the carrier knows of the subscriber.
     let mut tries = 0..100;
     while tokio::time::timeout(Duration::from_millis(100), far.hint()).await.is_err() {
         loud.publish(topic, hint(10_000 + tries.next().expect("passed on within ten seconds")));
@@ -271,7 +270,7 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
     let seats = Seats { hints: Pace { burst: many * 2, per_second: 0 }, ..Seats::default() };
     let mut node = Node::seated(config, seats).await;
     let mut peers = Vec::new();
-    // One that says a little, one that says much, and one that says as much and is proven.
+    // These are a quiet stranger, a loud stranger and an equally loud proven peer.
     for proven in [false, false, true] {
         let mut raw = Raw::connected(&node.addresses[0]).await;
         let link = node.link_up().await;
@@ -285,7 +284,7 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
     for (number, raw) in [heavy, proven].into_iter().enumerate() {
         for mark in 0..many as u16 {
             raw.publish("/allod/mail/01", hint(mark + number as u16 * 1_000));
-            // One by one: the driver keeps half of the event channel for what matters more.
+            // Receive them one by one, since half of the event channel is reserved for other events.
             node.until("hint", |event| matches!(event, NetworkEvent::Hint { .. }).then_some(())).await;
         }
     }

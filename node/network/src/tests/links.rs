@@ -1,4 +1,4 @@
-//! Connecting, staying connected, and leaving.
+//! Tests of connecting, staying connected and disconnecting.
 
 use super::{
     raw::{Noticed, Raw},
@@ -6,7 +6,7 @@ use super::{
     *,
 };
 
-/// Over this link, and back.
+/// Sends a request over this link, and its answer back.
 async fn speak(from: &mut Node, link: Link, to: &mut Node) {
     let outbound_id = from.request(link, Channel::Session, vec![1]).await;
     let (_, exchange, _, bytes) = to.asked().await;
@@ -43,7 +43,7 @@ async fn a_name_is_looked_up_and_dialled() {
 #[tokio::test]
 async fn dials_that_failed_leave_their_places_to_others() {
     let mut node = Node::listening(&[]).await;
-    // A port that is taken, and nobody listens.
+    // This port is bound, but nobody listens on it.
     let mute = tokio::net::TcpSocket::new_v4().unwrap();
     mute.bind("127.0.0.1:0".parse().unwrap()).unwrap();
     let gone = format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port());
@@ -74,7 +74,7 @@ async fn a_dead_address_before_a_live_one_is_no_obstacle() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
-    // One round in five shows it where nothing refuses the slower one.
+    // Without the refusal of the slower connection, one round in five would fail.
     for _ in 0..24 {
         let mut shop = Node::listening(&[TCP, QUIC]).await;
         let mut alice = Node::listening(&[]).await;
@@ -90,7 +90,8 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
                 shop.answer(exchange, bytes).await;
             }
         });
-        // Requests always wait for the driver, also when the slower one comes; those over the window are refused on this side.
+        // Keep requests queued, so that some are pending when the slower connection arrives. Those over the window fail
+        // locally.
         let commands = alice.commands.clone();
         let flood = tokio::spawn(async move {
             for outbound_id in (1_000..).map(OutboundId) {
@@ -159,7 +160,7 @@ async fn two_companies_never_see_one_key_of_a_customer() {
     }
 }
 
-/// A node at an address that another node of this process just left. QUIC gives its socket up a moment after the end.
+/// Starts a node at an address that another node has just left. QUIC releases its socket a moment after shutdown.
 async fn restarted(listen: &[String]) -> Node {
     let config = NetworkConfig { listen: listen.to_vec(), ..NetworkConfig::default() };
     tokio::time::timeout(DEADLINE, async {
@@ -273,8 +274,8 @@ async fn an_address_that_cannot_be_listened_on_is_named() {
     }
 }
 
-/// QUIC writes the secrets of each connection to the file that the variable names, so the variable stops the start. In
-/// a process of its own: the environment is the process's.
+/// QUIC would write the secrets of each connection to the file that the variable names. The test runs in a child
+/// process, since it needs its own environment.
 #[test]
 fn a_node_does_not_start_while_sslkeylogfile_is_set() {
     const INNER: &str = "tests::links::start_under_sslkeylogfile";

@@ -1,4 +1,4 @@
-//! A peer below libp2p's swarm: a connection, and streams on it that say only what the test says.
+//! Tests with a peer that bypasses libp2p's swarm and writes raw bytes to its streams.
 
 use std::{future::poll_fn, task::Poll};
 
@@ -22,7 +22,7 @@ use super::{
 
 type Stream = <yamux::Muxer<libp2p::noise::Output<tcp::tokio::TcpStream>> as libp2p::core::StreamMuxer>::Substream;
 
-/// So many streams on a new connection, each with one byte sent so that the other side has it.
+/// Opens streams on a new connection, and sends one byte on each so that the other side sees it.
 async fn silent_streams(address: &str, count: usize) -> Vec<Stream> {
     let key = Keypair::generate_ed25519();
     let mut yamux = yamux::Config::default();
@@ -38,7 +38,7 @@ async fn silent_streams(address: &str, count: usize) -> Vec<Stream> {
     for _ in 0..count {
         streams.push(poll_fn(|cx| muxer.poll_outbound_unpin(cx)).await.unwrap());
     }
-    // Kept and left unanswered: a stream that is dropped tells the node that its ping failed.
+    // Keep the node's streams open and unanswered, since dropping one would make its ping fail.
     let mut theirs = Vec::new();
     tokio::spawn(poll_fn(move |cx| {
         while let Poll::Ready(Ok(stream)) = muxer.poll_inbound_unpin(cx) {
@@ -58,7 +58,7 @@ async fn silent_streams(address: &str, count: usize) -> Vec<Stream> {
     streams
 }
 
-/// What both sides say first on each stream.
+/// The multistream-select header, which both sides send first on each stream.
 const HELLO: &[u8] = b"\x13/multistream/1.0.0\n";
 
 #[tokio::test]
@@ -83,7 +83,7 @@ async fn streams_that_never_agree_on_a_protocol_hide_no_other() {
     let mut last = streams.pop().unwrap();
     last.write_all(&HELLO[1..]).await.unwrap();
     last.flush().await.unwrap();
-    // libp2p gives up on those before it after ten seconds.
+    // libp2p would drop the earlier streams after ten seconds.
     let mut heard = [0; HELLO.len()];
     let read = tokio::time::timeout(Duration::from_secs(5), last.read_exact(&mut heard)).await;
     read.expect("the last is looked at beside all others").unwrap();
@@ -96,7 +96,7 @@ async fn a_peer_leaves_no_more_than_a_window_unread_over_quic() {
     let mut transport = quic::tokio::Transport::new(quic::Config::new(&Keypair::generate_ed25519()));
     let options = DialOpts { role: Endpoint::Dialer, port_use: PortUse::New };
     let (_, mut muxer) = transport.dial(node.addresses[0].parse().unwrap(), options).unwrap().await.unwrap();
-    // Nothing here waits, so that the node reads nothing meanwhile: this is what it lets a peer send at once.
+    // Nothing here awaits, so the node reads nothing meanwhile. This measures how much a peer may send at once.
     let mut streams = Vec::new();
     while let Some(stream) = poll_fn(|cx| muxer.poll_outbound_unpin(cx)).now_or_never() {
         streams.push(stream.unwrap());
@@ -118,7 +118,7 @@ async fn a_peer_leaves_no_more_than_a_window_unread_over_quic() {
 async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
     for (transport, other_way) in [(TCP, QUIC), (QUIC, TCP)] {
         let listen = vec![transport.to_owned(), other_way.to_owned()];
-        // Nothing is added while the test runs: what is left is what the streams left.
+        // The buckets don't refill, so only the streams change them.
         let address = Pace { per_second: 0, ..Seats::default().address };
         let streams = Pace { per_second: 0, ..Seats::default().streams };
         let seats = Seats { address, streams, ..Seats::default() };

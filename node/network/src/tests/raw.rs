@@ -1,4 +1,4 @@
-//! A peer that keeps none of our rules: libp2p without limits, frames and hints as the test makes them.
+//! A test peer that ignores our rules. It uses libp2p without limits, and sends any frame or hint.
 
 use std::io;
 
@@ -6,8 +6,8 @@ use futures::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, StreamExt};
 use libp2p::{
     Multiaddr, PeerId, StreamProtocol, Swarm, SwarmBuilder,
     gossipsub::{self, MessageAuthenticity, MessageId, ValidationMode},
-    identify, noise, ping,
-    request_response::{self as rr, OutboundRequestId},
+    identify, noise, ping, request_response as rr,
+    request_response::OutboundRequestId,
     swarm::{NetworkBehaviour, StreamUpgradeError, SwarmEvent, dial_opts::DialOpts},
     tcp, yamux,
 };
@@ -18,7 +18,7 @@ use super::*;
 #[derive(Debug)]
 pub(super) struct Written {
     bytes: Vec<u8>,
-    /// Leave the stream open and say nothing more.
+    /// Whether to leave the stream open without sending more.
     hold: bool,
 }
 
@@ -102,22 +102,21 @@ fn behaviour(key: &libp2p::identity::Keypair) -> RawBehaviour {
 
 type Order = Box<dyn FnOnce(&mut Swarm<RawBehaviour>) + Send>;
 
-/// What the raw peer noticed.
 #[derive(Debug, PartialEq)]
 pub(super) enum Noticed {
     Up(PeerId),
-    /// A connection ended, and so many are left.
+    /// A connection ended. The number says how many are left.
     Down(u32),
     /// All bytes that came before the end of the stream.
     Answer(OutboundRequestId, Vec<u8>),
     Failed(OutboundRequestId),
     Subscribed(String),
     Listening(String),
-    /// The other side was asked who it is.
+    /// The result of an identify request to the other side.
     Identify {
         is_spoken: bool,
     },
-    /// What the other side said itself, or passed on.
+    /// A hint that the other side published or forwarded.
     Hint(Vec<u8>),
 }
 
@@ -130,7 +129,6 @@ pub(super) struct Raw {
 }
 
 impl Raw {
-    /// A raw peer that is connected to this address.
     pub(super) async fn connected(address: &str) -> Self {
         let raw = Self::started();
         raw.dial(address);
@@ -231,24 +229,23 @@ impl Raw {
         given.await.unwrap()
     }
 
-    /// A frame as it should be.
     pub(super) async fn request(&self, channel: Channel, body: Vec<u8>) -> OutboundRequestId {
         let mut bytes = u32::try_from(body.len()).unwrap().to_be_bytes().to_vec();
         bytes.extend(body);
         self.write(channel, bytes, false).await
     }
 
-    /// A frame that announces a length and brings nothing.
+    /// Announces a length and sends no body.
     pub(super) async fn announce(&self, channel: Channel, length: u32) -> OutboundRequestId {
         self.write(channel, length.to_be_bytes().to_vec(), false).await
     }
 
-    /// The same, with the stream left open.
+    /// Announces a length, sends no body, and leaves the stream open.
     pub(super) async fn hold(&self, channel: Channel, length: u32) -> OutboundRequestId {
         self.write(channel, length.to_be_bytes().to_vec(), true).await
     }
 
-    /// The body of the answer, nothing if the node declined, an error if the stream broke.
+    /// Returns the answer's body, `None` if the node declined, or an error if the stream broke.
     pub(super) async fn answer(&mut self, ours: OutboundRequestId) -> Result<Option<Vec<u8>>, ()> {
         self.until(|noticed| match noticed {
             Noticed::Answer(id, bytes) if *id == ours => Some(Ok(bytes.get(4..).map(<[u8]>::to_vec))),
@@ -263,7 +260,6 @@ impl Raw {
         self.until(|noticed| matches!(noticed, Noticed::Subscribed(name) if name == topic).then_some(())).await;
     }
 
-    /// The next hint that reaches it.
     pub(super) async fn hint(&mut self) -> Vec<u8> {
         self.until(|noticed| match noticed {
             Noticed::Hint(bytes) => Some(bytes.clone()),

@@ -1,4 +1,4 @@
-//! Limits on connections, each taken to its edge and past it.
+//! Tests each connection limit at and beyond its value.
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
@@ -15,7 +15,7 @@ async fn dialers(count: usize) -> Vec<Node> {
     nodes
 }
 
-/// A stranger that found no seat has one now, and is served.
+/// Asserts that a stranger that was refused can now connect and is served.
 async fn takes_the_seat(stranger: &mut Node, node: &mut Node) {
     let link = stranger.dial(&node.addresses).await.expect("the proven peer left its seat");
     let here = node.link_up().await;
@@ -53,7 +53,7 @@ async fn handshakes_that_came_to_nothing_leave_their_places_to_others() {
         gone.shutdown().await.unwrap();
         let mut rest = Vec::new();
         let end = tokio::time::timeout(DEADLINE, gone.read_to_end(&mut rest));
-        // Cut off, whether with an end or with an error.
+        // The connection is closed, either cleanly or with an error.
         let _ = end.await.expect("in time");
     }
     let mut stranger = Node::listening(&[]).await;
@@ -80,7 +80,7 @@ async fn who_was_proven_is_a_stranger_when_it_comes_again() {
 
 #[tokio::test]
 async fn a_dial_more_than_the_limit_fails_at_once() {
-    // Accepts by its backlog, and never says a word.
+    // This listener accepts through its backlog and never answers.
     let mute = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port());
     let mut node = Node::listening(&[]).await;
@@ -103,7 +103,7 @@ async fn a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_i
         links.push(node.link_up().await);
     }
     let last = strangers.last_mut().unwrap();
-    // It sees a connection and then its end: that is why a backoff is reset by a hello only.
+    // The dialler sees a connection that then ends. That is why only a hello resets the backoff.
     let link = last.dial(&address).await.expect("looks established");
     last.link_down(link).await;
     node.protect(links[0]).await;

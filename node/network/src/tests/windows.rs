@@ -1,11 +1,11 @@
-//! Limits on requests, streams and the memory of frames.
+//! Tests of the limits on requests, streams and frame memory.
 
 use super::{
     raw::{Noticed, Raw},
     *,
 };
 
-/// Long enough to say that nothing more comes.
+/// How long to wait before concluding that nothing more arrives.
 const QUIET: Duration = Duration::from_millis(300);
 
 async fn node_and_raw(transport: &str) -> (Node, Link, Raw) {
@@ -16,7 +16,6 @@ async fn node_and_raw(transport: &str) -> (Node, Link, Raw) {
 }
 
 impl Node {
-    /// Requests until none comes any more.
     async fn all_asked(&mut self) -> Vec<Exchange> {
         let mut exchanges = Vec::new();
         while let Ok((_, exchange, _, _)) = tokio::time::timeout(QUIET, self.asked()).await {
@@ -25,7 +24,7 @@ impl Node {
         exchanges
     }
 
-    /// So many requests or answers, as they lie in the channel of an engine that is behind.
+    /// Collects requests or answers without taking their bytes, as if the engine were behind.
     async fn untaken(&mut self, count: usize) -> Vec<NetworkEvent> {
         let mut untaken = Vec::new();
         while untaken.len() < count {
@@ -143,7 +142,7 @@ async fn a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served() {
 
 #[tokio::test]
 async fn a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not() {
-    // Each request is a stream; these are bounded apart.
+    // Each request is a stream, and streams have a separate limit.
     let mut node = Node::for_everybody().await;
     let mut raw = Raw::connected(&node.addresses[0]).await;
     let link = node.link_up().await;
@@ -197,7 +196,7 @@ async fn large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by() {
         }
         let mut asked = node.all_asked().await;
         assert_eq!(asked.len(), fits);
-        // From the same peer over the same connection, and from another.
+        // Send from the same peer over the same connection, and from another peer.
         let mut other = Raw::connected(&node.addresses[0]).await;
         node.link_up().await;
         for raw in [&greedy, &other] {
@@ -206,7 +205,7 @@ async fn large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by() {
             assert_eq!(bytes.len(), limits::SESSION_OWN_BYTES);
             asked.push(exchange);
         }
-        // Its own room is full as well: even one byte waits.
+        // Its own budget is used up too, so even one byte waits.
         let small = other.request(Channel::Session, vec![3]).await;
         assert!(node.all_asked().await.is_empty());
         node.answer(asked.pop().unwrap(), vec![]).await;
@@ -230,7 +229,7 @@ async fn slow_strangers_that_fill_the_strangers_room_do_not_hold_up_a_proven_pee
     node.protect(link).await;
     friend.dial(&node.addresses[0]);
     friend.until(|noticed| matches!(noticed, Noticed::Up(_)).then_some(())).await;
-    // One over each of its connections: they take turns.
+    // Send one over each of its connections, which libp2p uses in turn.
     for _ in 0..2 {
         let request = friend.request(Channel::Session, vec![7; 1 << 20]).await;
         let (over, exchange, _, bytes) = node.asked().await;
@@ -338,7 +337,7 @@ async fn pairing_frames_have_a_small_room_for_each_peer() {
 #[tokio::test]
 async fn commands_wait_in_a_channel_that_ends() {
     let node = Node::listening(&[]).await;
-    // One thread, and no await: the driver cannot take any meanwhile.
+    // With one thread and no await, the driver can't take any command meanwhile.
     for link in 0..limits::COMMANDS_WAITING as u64 {
         node.commands.try_send(NetworkCommand::Close { link: Link(link) }).expect("there is a place");
     }
@@ -351,7 +350,7 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
     let config = NetworkConfig { listen: vec![TCP.to_owned()], ..NetworkConfig::default() };
     let commands = start(in_company(config), sender).unwrap();
     let Some(NetworkEvent::Listening { addresses }) = events.recv().await else { panic!("listens") };
-    // Each of these brings an event that the engine must get.
+    // Each of these causes an event that must not be dropped.
     let count = (limits::EVENTS_KEPT + limits::COMMANDS_WAITING * 2) as u64;
     let speaks = async {
         for outbound_id in (0..count).map(OutboundId) {
@@ -379,7 +378,7 @@ async fn an_engine_that_is_behind_costs_peers_a_refusal_and_no_link() {
     let commands = start(in_company(config), sender).unwrap();
     let Some(NetworkEvent::Listening { addresses }) = events.recv().await else { panic!("listens") };
     let mut raw = Raw::connected(&addresses[0]).await;
-    // The engine takes nothing: its channel fills with what comes, and then requests are declined.
+    // The engine takes no events, so its channel fills up and further requests are declined.
     let mut declined = 0;
     for _ in 0..6 {
         raw.request(Channel::Session, vec![1]).await;

@@ -1,4 +1,4 @@
-//! A TCP line that a test can hold back until it lets go, and freeze: bytes stop, connections stay.
+//! A proxy with which a test can delay or freeze traffic while the connections stay open.
 
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
@@ -13,14 +13,14 @@ pub(super) struct Wire {
 }
 
 impl Wire {
-    /// A line to `/ip4/127.0.0.1/tcp/PORT`.
+    /// A proxy to `/ip4/127.0.0.1/tcp/PORT`.
     pub(super) async fn to(address: &str) -> Self {
         let wire = Self::held(address).await;
         wire.let_go();
         wire
     }
 
-    /// One that takes connections and carries nothing until it is let go.
+    /// A proxy that accepts connections but forwards nothing until it is released.
     pub(super) async fn held(address: &str) -> Self {
         let port: u16 = address.rsplit('/').next().unwrap().parse().unwrap();
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -42,7 +42,7 @@ impl Wire {
         Self { address: format!("/ip4/127.0.0.1/tcp/{own}"), open, frozen }
     }
 
-    /// The same for datagrams, to `/ip4/127.0.0.1/udp/PORT/quic-v1`, for one caller.
+    /// Like [`Self::held`], for one caller's datagrams to `/ip4/127.0.0.1/udp/PORT/quic-v1`.
     pub(super) async fn held_quic(address: &str) -> Self {
         let port: u16 = address.rsplit('/').nth(1).unwrap().parse().unwrap();
         let (near, far) =

@@ -1,6 +1,6 @@
-//! Starting a node when the person logs in: a systemd user unit, a launchd agent, or an XDG autostart entry where there is neither.
+//! Starts a node at login, through a systemd user unit, a launchd agent or an XDG autostart entry.
 //!
-//! The node starts with `--locked`, since nobody is there to type a passphrase, unless a file holds it.
+//! Unless a file holds the passphrase, the node starts with `--locked`, since nobody can type it then.
 
 use std::{
     fs, io,
@@ -21,7 +21,7 @@ pub enum Manager {
     Xdg,
 }
 
-/// How one home is started at login.
+/// The autostart entry of one home.
 pub struct Autostart {
     pub manager: Manager,
     pub name: String,
@@ -30,7 +30,8 @@ pub struct Autostart {
 }
 
 impl Autostart {
-    /// The entry that this home has, or would get. Homes other than the usual one are told apart by the id of their `node`.
+    /// The entry that this home has, or would get. Homes other than the default one are distinguished by their `node`
+    /// id.
     #[must_use]
     pub fn of(home: &Path, node: &str) -> Option<Self> {
         let folders = etcetera::choose_base_strategy().ok()?;
@@ -49,7 +50,8 @@ impl Autostart {
         Some(Self { manager, file: file(manager), name, home: std::path::absolute(home).ok()? })
     }
 
-    /// The entry that the page makes by itself: only for the usual home, on a desktop, and if there is none yet.
+    /// The entry that the page installs unasked. There is one only for the default home on a desktop, if none exists
+    /// yet.
     #[must_use]
     pub fn on_desktop(home: &Path) -> Option<Self> {
         (is_usual(home) && super::has_display()).then(|| Self::of(home, ""))?.filter(|entry| !entry.file.exists())

@@ -1,11 +1,12 @@
-//! A home's passphrase in the desktop's keyring, through the Secret Service. Every call blocks, and may show the keyring's own dialog.
+//! Stores a home's passphrase in the desktop's keyring, through the Secret Service.
+//!
+//! Every call blocks, and may show the keyring's own dialog.
 
 use std::collections::HashMap;
 
 use dbus_secret_service::{EncryptionType, Error, SecretService};
 use zeroize::Zeroizing;
 
-/// How long a person has for the keyring's dialog.
 const DIALOG_SECONDS: u64 = 60;
 
 fn with<T>(node: &str, work: impl FnOnce(&SecretService, HashMap<&str, &str>) -> Result<T, Error>) -> Option<T> {
@@ -16,7 +17,7 @@ fn with<T>(node: &str, work: impl FnOnce(&SecretService, HashMap<&str, &str>) ->
     done.inspect_err(|error| tracing::warn!(why = %error, "the keyring can't be used")).ok()
 }
 
-/// Keeps a passphrase, or with `None` removes it. Returns whether that was done.
+/// Stores a passphrase, or removes it if given `None`. Returns whether that succeeded.
 #[must_use]
 pub fn set(node: &str, passphrase: Option<&str>) -> bool {
     let done = with(node, |service, attributes| {
@@ -35,7 +36,7 @@ pub fn set(node: &str, passphrase: Option<&str>) -> bool {
     done.is_some()
 }
 
-/// The passphrase that is kept.
+/// Returns the stored passphrase, or `None` if there is none or the keyring can't be used.
 #[must_use]
 pub fn get(node: &str) -> Option<Zeroizing<String>> {
     let secret = with(node, |service, attributes| {

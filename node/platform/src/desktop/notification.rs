@@ -1,4 +1,6 @@
-//! Desktop notifications, sent over the session bus. A helper program would show their text to every user, on its command line.
+//! Sends desktop notifications over the session bus.
+//!
+//! A helper program would show their text to every user on its command line.
 
 use std::time::{Duration, Instant};
 
@@ -6,7 +8,6 @@ use dbus::{arg::PropMap, blocking::Connection};
 
 const SERVICE: &str = "org.freedesktop.Notifications";
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
-/// How long a click on a notification is waited for.
 const CLICK_WITHIN: Duration = Duration::from_secs(24 * 3_600);
 
 /// A notification that is shown.
@@ -16,7 +17,8 @@ pub struct Notification {
 }
 
 impl Notification {
-    /// Shows one, which can be clicked if it has an `action`. None if the desktop does not take it.
+    /// Shows a notification, which can be clicked if it has an `action`. Returns `None` if the desktop does not accept
+    /// it.
     #[must_use]
     pub fn show(title: &str, line: &str, action: Option<&str>) -> Option<Self> {
         let bus = super::has_bus().then(Connection::new_session)?.ok()?;
@@ -32,7 +34,7 @@ impl Notification {
         Some(Self { bus, id })
     }
 
-    /// Blocks until it is clicked or gone.
+    /// Blocks until the notification is clicked or closed, for a day at most.
     #[must_use]
     pub fn is_clicked(&self) -> bool {
         let (shown, channel) = (Instant::now(), self.bus.channel());

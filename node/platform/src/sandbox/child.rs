@@ -1,6 +1,6 @@
-//! The child's side: it confines itself, and then does its job for each file that the node gives it.
+//! The child's side of the sandbox, which confines itself and then runs its job on each file.
 //!
-//! The node first sends the limit of memory in eight bytes. The child answers with one byte, and frames follow.
+//! The node first sends the memory limit in eight bytes. The child answers with one byte, and frames follow.
 
 use std::{
     cell::RefCell,
@@ -26,12 +26,13 @@ pub(super) const UNCONFINED: u8 = 0;
 /// What Rust writes to standard error before it aborts for lack of memory.
 pub(super) const OUT_OF_MEMORY: &str = "memory allocation of";
 
-/// The first block of a file: enough to tell its format. Bytes.
+/// The size of a file's first block, which is enough to detect its format.
 const FIRST_BLOCK_BYTES: u32 = 128 * 1024;
-/// The block after a jump, as between the entries of an archive. Each block that follows on is twice as long. Bytes.
+/// The size of the first block after a seek, as between the entries of an archive. Each following block is twice as
+/// long.
 const JUMP_BLOCK_BYTES: u32 = 16 * 1024;
 
-/// Is the child of the job with this name, until the node hangs up.
+/// Runs this process as the child of the named job, until the node disconnects.
 pub fn serve(jobs: &[&Job], name: &str) -> ! {
     // The message of a panic may hold a value.
     std::panic::set_hook(Box::new(|_| ()));
@@ -59,7 +60,7 @@ fn work(job: &Job) -> io::Result<()> {
     }
 }
 
-/// The node, as a job sees it.
+/// A job's connection to the node.
 pub struct Parent {
     socket: RefCell<BufWriter<File>>,
     order: Vec<u8>,
@@ -67,13 +68,14 @@ pub struct Parent {
 }
 
 impl Parent {
-    /// What the node said about this file.
+    /// The parameters that the node sent with this file.
     pub fn order<T: DeserializeOwned>(&self) -> io::Result<T> {
         let (IgnoredAny, order) = serde_json::from_slice(&self.order)?;
         Ok(order)
     }
 
-    /// The size of the file, unless it is still arriving. Then it can only be read once, from front to back.
+    /// The size of the file. It is `None` for a file that is still arriving, which can only be read once, from front to
+    /// back.
     #[must_use]
     pub const fn size_bytes(&self) -> Option<u64> {
         self.size_bytes
@@ -109,13 +111,13 @@ impl Parent {
     }
 }
 
-/// The file that the node holds, with the block that came last.
+/// A reader of the file that the node holds. It caches the last block.
 struct Remote<'p> {
     parent: &'p Parent,
     position: u64,
     block: Vec<u8>,
     block_at: u64,
-    /// How long a block was asked for.
+    /// The length of the last requested block.
     block_bytes: u32,
 }
 

@@ -1,10 +1,10 @@
-//! What the node and a child say to each other, and the node's reading of it.
+//! The frames that the node and a child exchange, and the node's reader for them.
 //!
 //! A frame is one byte for its kind, its length in four bytes (little-endian), and that many bytes.
 //!
 //! | kind | from the node | from the child |
 //! |---|---|---|
-//! | [`DATA`] | the order, or the wanted part of the file | a piece of its result |
+//! | [`DATA`] | the parameters, or the requested part of the file | a piece of its result |
 //! | [`WANT`] | | an offset of eight bytes and a length of four |
 //! | [`END`] | the file cannot be read there | its result is complete |
 
@@ -28,7 +28,6 @@ pub(super) fn write_frame(to: &mut (impl Write + ?Sized), kind: u8, bytes: &[u8]
     to.write_all(bytes)
 }
 
-/// The kind and the length of the next frame.
 pub(super) fn read_head(from: &mut (impl Read + ?Sized)) -> io::Result<(u8, usize)> {
     let mut head = [0; HEAD_BYTES];
     from.read_exact(&mut head)?;
@@ -36,21 +35,20 @@ pub(super) fn read_head(from: &mut (impl Read + ?Sized)) -> io::Result<(u8, usiz
     Ok((kind, u32::from_le_bytes(length) as usize))
 }
 
-/// The way to a child.
+/// The node's connection to a child.
 pub(super) trait Channel: Read + Write + Send {
-    /// The file has at least this size.
+    /// Raises the limits to those for a file of this size.
     fn allow_for(&mut self, _size_bytes: u64) {}
 
-    /// The child's result is complete, so it may take another file.
+    /// Notes that the child's result is complete, so it may take another file.
     fn finish(&mut self) {}
 
-    /// Why a read or a write failed.
     fn why_broken(&mut self) -> Stopped {
         Stopped::Crashed
     }
 }
 
-/// Bytes in the place of a child.
+/// Recorded bytes that stand in for a child.
 pub(super) struct Recorded(pub(super) io::Cursor<Vec<u8>>);
 
 impl Channel for Recorded {}
@@ -71,7 +69,7 @@ impl Write for Recorded {
     }
 }
 
-/// What a child sends about one file. While the node waits for a frame, it hands over the parts that are asked for.
+/// The frames that a child sends about one file. Reading them also serves the child's requests for parts of the file.
 ///
 /// Dropping it before its end kills the child.
 pub struct Stream<F> {
@@ -92,7 +90,7 @@ impl<F: Read + Seek> Stream<F> {
         Self { channel, file, position: Some(0), size_bytes, is_size_known, budget, received_bytes: 0 }
     }
 
-    /// The next frame, or `None` at the end of the result. Nothing is allocated for one of more than `most_bytes`.
+    /// Reads the next frame, or `None` at the end. A frame over `most_bytes` fails before anything is allocated.
     pub fn frame(&mut self, most_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
         loop {
             match read_head(&mut self.channel).map_err(|_| self.channel.why_broken())? {
@@ -116,7 +114,7 @@ impl<F: Read + Seek> Stream<F> {
         }
     }
 
-    /// The next frame, which must be there.
+    /// Reads the next frame, and fails if the result has ended.
     pub fn bytes(&mut self, most_bytes: usize) -> Result<Vec<u8>, Stopped> {
         self.frame(most_bytes)?.ok_or(Stopped::Crashed)
     }
@@ -126,12 +124,12 @@ impl<F: Read + Seek> Stream<F> {
         self.frame(most_bytes)?.map(|bytes| serde_json::from_slice(&bytes).map_err(|_| Stopped::Crashed)).transpose()
     }
 
-    /// The next frame as JSON, which must be there.
+    /// Reads the next frame as JSON, and fails if the result has ended.
     pub fn json<T: DeserializeOwned>(&mut self, most_bytes: usize) -> Result<T, Stopped> {
         self.next_json(most_bytes)?.ok_or(Stopped::Crashed)
     }
 
-    /// Requires the end of the result.
+    /// Fails unless the result ends here.
     pub fn end(&mut self) -> Result<(), Stopped> {
         self.frame(0)?.map_or(Ok(()), |_| Err(Stopped::Crashed))
     }

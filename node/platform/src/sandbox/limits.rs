@@ -1,30 +1,31 @@
-//! The limits that each job states, and those that hold for all children.
+//! The limits of each job, and those that hold for all children.
 
 use std::time::Duration;
 
 pub const MIB: u64 = 1024 * 1024;
 
-/// How often the node looks at a child that says nothing.
+/// How often the node checks a silent child.
 pub(super) const TICK: Duration = Duration::from_millis(250);
 /// A child never waits for anything but the node. One that gets no processor time for this long is stuck.
 pub(super) const STANDSTILL_MAX: Duration = Duration::from_secs(15);
-/// The node waits this many times a child's processor time, since the machine may be busy. Ratio.
+/// The node waits this many times a child's limit of processor time, since the machine may be busy.
 pub(super) const WALL_FACTOR: u32 = 10;
-/// The kernel ends a child after this much processor time, also while the node is not watching. Seconds.
+/// The kernel ends a child after this much processor time, even while the node is not watching.
 pub(super) const PROCESSOR_MAX_SECONDS: u64 = 3_600;
-/// The part of a file that a child gets at once. Bytes.
+/// The largest part of a file that a child gets at once.
 pub(super) const BLOCK_MAX_BYTES: u32 = 512 * 1024;
 
-/// What a job may take for one file.
+/// The resources that a job may use for one file.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
     /// The child's address space, of which the program itself takes up to 200 MiB.
     pub memory_bytes: Allowance,
-    /// Leave room for the unoptimised program on a slow machine: it has the same limits.
+    /// The processor time. It must suffice for an unoptimised build on a slow machine.
     pub processor_seconds: Allowance,
-    /// All frames together.
+    /// The total size of all frames.
     pub output_bytes: Allowance,
-    /// Children at once. Further files wait. Each job counts its own, so one may run while another is open.
+    /// The most simultaneous children. Further files wait. Each job counts its own, so one may run while another is
+    /// open.
     pub children: usize,
 }
 

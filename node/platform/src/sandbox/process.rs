@@ -1,4 +1,4 @@
-//! The node's hold on a child: starting it, watching its time, and killing it.
+//! Starts sandbox children, limits their time, and kills them.
 
 use std::{
     io::{self, BufReader, Read, Write},
@@ -22,7 +22,7 @@ use super::{
 
 static IS_STOPPING: AtomicBool = AtomicBool::new(false);
 
-/// Gives up every file that is being read, so that the program can end without waiting for a child.
+/// Aborts every file that is being read, so that the program can end without waiting for a child.
 pub fn stop_all() {
     IS_STOPPING.store(true, Ordering::Relaxed);
 }
@@ -31,7 +31,6 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Counts the children of one job.
 pub(super) struct Slots {
     taken: Mutex<usize>,
     freed: Condvar,
@@ -151,11 +150,10 @@ impl Drop for Process {
     }
 }
 
-/// The place of a child between two files.
 #[derive(Default)]
 pub(super) struct Idle(Mutex<Option<BufReader<Process>>>);
 
-/// A child while it has a file.
+/// A child that is working on a file.
 pub(super) struct Lease {
     job: &'static Job,
     /// `None` once the child has finished the file.
@@ -166,7 +164,7 @@ pub(super) struct Lease {
 impl Lease {
     pub(super) fn take(job: &'static Job, idle: &Arc<Idle>, size_bytes: u64) -> Result<Self, Stopped> {
         let mut known = locked(&idle.0).take();
-        // A child that was killed between two files says nothing about the next one.
+        // If the idle child has died, the next file is not to blame and gets a new one.
         known.take_if(|process| !matches!(process.get_mut().child.try_wait(), Ok(None)));
         let is_new = known.is_none();
         let mut process = match known {
@@ -178,7 +176,7 @@ impl Lease {
         let mut lease = Self { job, process: Some(process), idle: Arc::clone(idle) };
         lease.allow_for(size_bytes);
         if is_new {
-            // The child has seen no file yet, so its answer is true.
+            // The child has seen no file yet, so its answer can be trusted.
             let (memory, mut answer) = (job.limits.memory_bytes.of(size_bytes).to_le_bytes(), [0]);
             lease.write_all(&memory).and_then(|()| lease.read_exact(&mut answer)).map_err(|_| lease.why_broken())?;
             if answer == [UNCONFINED] {

@@ -1,4 +1,4 @@
-//! All that the sandbox asks of the operating system. This is the version for Linux.
+//! The system calls that start and confine a sandbox child on Linux.
 
 #![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
 
@@ -19,7 +19,8 @@ use super::limits::{PROCESSOR_MAX_SECONDS, TICK};
 /// The node's end of the connection. Its reads and writes give up after [`TICK`].
 pub(super) type Socket = UnixStream;
 
-/// The only system calls of a confined child: its open descriptors, its memory, its own signal handlers, and its end.
+/// The only system calls that a confined child may make. They cover its open descriptors, its memory, its signal
+/// handlers and its exit.
 const ALLOWED: [libc::c_long; 19] = [
     libc::SYS_read,
     libc::SYS_write,
@@ -56,13 +57,12 @@ pub(super) fn spawn(arguments: &[&str]) -> io::Result<(Child, Socket)> {
     // This link leads to the running program even after an update replaced its file.
     let running = PathBuf::from("/proc/self/exe");
     let mut command = Command::new(if running.exists() { running } else { std::env::current_exe()? });
-    // In a group of its own, Ctrl-C in the node's terminal does not look like a crash of the reader.
+    // The child gets its own process group, so that Ctrl-C in the node's terminal does not look like a crash.
     command.arg0("allod").args(arguments).env_clear().current_dir("/").process_group(0);
     let child = command.stdin(OwnedFd::from(theirs)).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
     Ok((child, ours))
 }
 
-/// The processor time that a child has used.
 pub(super) fn processor_time(child: &Child) -> Option<Duration> {
     let (process, mut clock) = (child.id().try_into().ok()?, 0);
     let mut time = libc::timespec { tv_sec: 0, tv_nsec: 0 };
@@ -73,7 +73,8 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
     is_known.then_some(Duration::new(time.tv_sec.try_into().ok()?, time.tv_nsec.try_into().ok()?))
 }
 
-/// In the child, before anything is opened: closes what it inherited, and returns its end of the connection.
+/// Closes the descriptors that the child inherited, and returns its end of the connection. Call it before opening
+/// anything.
 pub(super) fn connection() -> io::Result<File> {
     // SAFETY: nothing in this process owns a descriptor above standard error yet.
     unsafe {
@@ -87,9 +88,9 @@ pub(super) fn connection() -> io::Result<File> {
     Ok(io::stdin().as_fd().try_clone_to_owned()?.into())
 }
 
-/// In the child: sets its limits, ties its life to the node's, and forbids all system calls but [`ALLOWED`] for good.
+/// Sets the child's limits, makes it die with the node, and permanently forbids all system calls but [`ALLOWED`].
 pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
-    // If the machine runs out of memory, the kernel ends this process first. Not every container allows that wish.
+    // Ask the kernel to kill this process first when memory runs out. Not every container allows that.
     let _ = fs::write("/proc/self/oom_score_adj", "1000");
     for (resource, most) in
         [(libc::RLIMIT_AS, memory_bytes), (libc::RLIMIT_CPU, PROCESSOR_MAX_SECONDS), (libc::RLIMIT_CORE, 0)]

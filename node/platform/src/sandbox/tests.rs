@@ -1,4 +1,4 @@
-//! Real children that misbehave, and streams that lie.
+//! Tests of the sandbox with misbehaving children and forged streams.
 
 use std::{
     fs::File,

@@ -1,4 +1,4 @@
-//! Two nodes with the protocol's own engine, driven through their control sockets alone.
+//! Tests of two nodes with the real engine, driven only through their control sockets.
 
 use std::time::Duration;
 
@@ -74,7 +74,7 @@ impl Running {
     }
 }
 
-/// Pairs two nodes: the second is `name` to the first, and the other way round.
+/// Pairs two nodes. `names` are the petnames that they give each other.
 async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
     let invited = inviter.done("POST", "/v1/invitations", json!({})).await;
     let accepted = json!({ "text": invited["invitation"], "name": names.0 });
@@ -209,7 +209,7 @@ async fn an_invitation_is_good_for_two_minutes_unless_it_is_said_for_how_long() 
         let before = now();
         let invited = alice.done("POST", "/v1/invitations", request).await;
         let expires = parse_rfc3339(invited["expires"].as_str().unwrap()).unwrap();
-        // It names whole seconds.
+        // The expiry is in whole seconds.
         let earliest = before.after(Duration::from_secs(seconds - 1));
         assert!(earliest <= expires && expires <= now().after(Duration::from_secs(seconds)), "{invited}");
     }

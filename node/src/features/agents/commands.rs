@@ -1,4 +1,4 @@
-//! `agent`, the answer to an assistant's ask, and the question for the passphrase that comes before other commands.
+//! The `agent` command, and the passphrase prompt that precedes other commands while an assistant is connected.
 
 use allod_platform::{process, terminal};
 use allod_protocol::model::refusal::{Code, Refusal};
@@ -8,12 +8,16 @@ use serde_json::json;
 use super::routes::{AgentJson, HERE};
 use crate::{
     api::gate::NEEDED,
-    cli::{CliError, Done, Screen, Session, answers, asking, asking::passphrase_question, forms},
+    cli::{
+        CliError, Done, Screen, Session, answers,
+        asking::{self, passphrase_question},
+        forms,
+    },
     client::Url,
     messages::{Facts, for_shell},
 };
 
-/// Verbs that are not preceded by the question: five that need no passphrase, those that ask for a secret in their own way, and `mcp`.
+/// Commands without that prompt: five that need no passphrase, those that ask for a secret themselves, and `mcp`.
 const UNASKED: [&str; 11] =
     ["status", "stop", "lock", "decline", "revoke", "open", "unlock", "passphrase", "init", "restore", "mcp"];
 
@@ -41,7 +45,8 @@ enum Action {
     },
 }
 
-/// Asks for the passphrase if the node will want it for this verb. This is a courtesy: the node checks each request itself.
+/// Asks for the passphrase if the node will require it for this command. This is only a convenience, since the node
+/// checks each request itself.
 pub async fn before(session: &Session, verb: &str) -> Done {
     if UNASKED.contains(&verb) || super::sockets::folders(&session.home).next().is_none() {
         return Ok(());
@@ -131,7 +136,7 @@ fn show(screen: &Screen, agent: &AgentJson) -> Done {
     screen.say("agent-sandbox", &Facts::none().text("socket", &agent.socket))
 }
 
-/// Where the values go that an assistant reads.
+/// Returns the sentence that says where the values read by an assistant are sent.
 pub fn goes_to(screen: &Screen, runs_at: &str) -> String {
     screen.text(
         if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" },

@@ -1,6 +1,7 @@
-//! `mcp`: the Model Context Protocol server that an assistant's program starts. It describes four tools and passes their calls on.
+//! The `mcp` command: a Model Context Protocol server that describes four tools and forwards their calls to the node.
 //!
-//! It holds no keys, decides nothing, and touches nothing of the home but one socket. Its texts are for a model, and are not translated.
+//! An assistant's program starts it. It holds no keys, decides nothing, and uses only one socket in the home. Its texts
+//! are for a model, and are not translated.
 
 use std::path::{Path, PathBuf};
 

@@ -1,4 +1,4 @@
-//! Assistants on the page: connecting one, what it has and has read, and ending it.
+//! Screens that connect an assistant, show what it holds and has read, and remove it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -41,13 +41,14 @@ pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, Trouble> {
     context.items(&Url::new("/v1/agents")).await
 }
 
-/// One that was removed keeps its history under Companies.
+/// Finds an assistant by name. If it was removed, redirects to its history under Companies.
 async fn named(context: &PageContext, name: &str) -> Result<AgentJson, Trouble> {
     let found = all(context).await?.into_iter().find(|agent| agent.agent == name);
     found.ok_or_else(|| go(&company_path(name)).into())
 }
 
-/// What an assistant has now, and what it read in the last seven days. The reads are those of `allod used NAME --since 7d`.
+/// What an assistant has now, and what it read in the last seven days. The reads are those of
+/// `allod used NAME --since 7d`.
 struct Week {
     has: BTreeSet<String>,
     until: Option<Timestamp>,
@@ -75,7 +76,7 @@ impl Week {
         locale.say("agent-has", [("count", self.has.len().into()), ("until", until.into())])
     }
 
-    /// A line for each ask under which it read, and for each that the person refused; newest first.
+    /// Returns a line for each ask under which the assistant read and for each declined ask, newest first.
     fn days(&self, locale: &Locale, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
         let mut by_grant: BTreeMap<&str, Vec<&UsedJson>> = BTreeMap::new();
         self.reads.iter().for_each(|read| by_grant.entry(&read.grant).or_default().push(read));
@@ -132,7 +133,7 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
 
 async fn new(context: PageContext) -> Shown {
     let (locale, name) = (&context.locale, context.locale.text("agent-my", []));
-    // Without the passphrase this connects nothing, and tells whether this home can have an assistant.
+    // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.
     let tried = context.try_post(&Url::new("/v1/agents"), json!({ "name": name, "runs_at": HERE })).await;
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return Ok(form(&context, &Sent::of(&[("name", &name)]), None));

@@ -1,4 +1,6 @@
-//! An assistant's ask on the page: the exact values, its reason, where its model runs, and the passphrase.
+//! Screen on which the person answers an assistant's ask.
+//!
+//! It shows the exact values, the reason and where the model runs, and it asks for the passphrase.
 
 use std::time::Duration;
 
@@ -31,7 +33,7 @@ fn runs_at(detail: &AskDetailJson) -> &str {
     detail.agent.as_ref().map_or("", |agent| &agent.runs_at)
 }
 
-/// The longer time on offer: what it asked for, or else the rest of the day.
+/// Returns the end of the longer loan on offer: the time that was asked for, or else the end of the day.
 fn longer(locale: &Locale, detail: &AskDetailJson) -> Option<Timestamp> {
     let now = time_text::now();
     if wished(detail) > AGENT_LOAN {
@@ -45,7 +47,7 @@ fn value<'a>(detail: &'a AskDetailJson, path: &str) -> Option<&'a str> {
     detail.values.iter().find(|value| value.path == path).map(|value| value.value.as_text())
 }
 
-/// The question. After a mistake, `sent` keeps what the person had unticked.
+/// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
 pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent, Markup)>) -> Response {
     let (locale, ask, id, runs_at) = (&context.locale, &detail.ask, &detail.ask.ask, runs_at(detail));
     let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
@@ -124,7 +126,7 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
     context.question(Tab::Companies, &locale.text("agent-asks", title()), &content)
 }
 
-/// The second step, before more than an hour. Nothing is lent yet.
+/// Renders the second confirmation, which a loan of more than an hour needs. Nothing is lent yet.
 fn once_more(
     context: &PageContext,
     detail: &AskDetailJson,

@@ -1,4 +1,4 @@
-//! `/v1/agents`: connects, lists and removes assistants.
+//! Routes under `/v1/agents`, which connect, list and remove assistants.
 
 use std::sync::PoisonError;
 
@@ -9,7 +9,7 @@ use allod_core::{
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, refusal::Refusal},
-    sharing::{agent, agent::AgentId},
+    sharing::agent::{self, AgentId},
     step::command::{self, AskView},
 };
 use axum::{Extension, Json};
@@ -29,7 +29,7 @@ use crate::{
 
 /// `runs_at` of an assistant whose model runs on this computer.
 pub const HERE: &str = "this machine";
-/// What people type for that.
+/// Words that people may type for [`HERE`].
 const WORDS_FOR_HERE: [&str; 7] = [HERE, "this computer", "here", "local", "cet ordinateur", "cette machine", "ici"];
 
 pub fn routes() -> Routes {
@@ -67,7 +67,8 @@ pub struct AgentJson {
 }
 
 impl AgentJson {
-    /// The settings of Claude Desktop, Cursor and LM Studio, those of VS Code, and the commands for Claude Code and Codex.
+    /// Returns four setup snippets: the settings for Claude Desktop, Cursor and LM Studio, the settings for VS Code,
+    /// the command for Claude Code, and the command for Codex.
     pub fn lines(&self) -> [String; 4] {
         let file = |top: &str, kind: &str| {
             let server = format!("{kind}\"command\": {},\n      \"args\": {}", json!(self.command), json!(self.args));
@@ -95,7 +96,7 @@ pub async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
         // Linux adds this word after an update has replaced the program.
         command: command.trim_end_matches(" (deleted)").to_owned(),
         socket: sockets::path(home, AgentId::of(&agent.name)).display().to_string(),
-        // Clients start their servers with few variables, so the home is always named.
+        // Clients start their servers with few environment variables, so the home is always named.
         args: vec!["mcp".into(), agent.name, "--home".into(), home.display().to_string()],
     };
     Ok(api.run(agent::List).await?.0.into_iter().map(json).collect())
@@ -106,7 +107,7 @@ async fn named(api: &Api, name: &str) -> Result<AgentJson, Failure> {
     found.ok_or_else(|| Refusal::NoAgent { name: name.to_owned() }.into())
 }
 
-/// The assistant behind an ask, if it is one's.
+/// Returns the assistant's details if an assistant made this ask.
 pub async fn asking(api: &Api, ask: &AskView) -> Result<Option<AgentAskJson>, Failure> {
     let minutes = agent::wished(ask.at, ask.until).as_secs() / 60;
     Ok(all(api)
@@ -116,7 +117,7 @@ pub async fn asking(api: &Api, ask: &AskView) -> Result<Option<AgentAskJson>, Fa
         .map(|agent| AgentAskJson { runs_at: agent.runs_at, minutes }))
 }
 
-/// Refuses a yes to an assistant that comes without the passphrase, also from an open page.
+/// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
 pub async fn check_answer(api: &Api, ask: &str, proved: Option<Extension<Proved>>) -> Result<(), Failure> {
     if proved.is_none()
         && api.node().gate().is_closed()

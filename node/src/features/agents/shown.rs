@@ -1,4 +1,4 @@
-//! The parts that an assistant's screen and its question both show.
+//! Markup shared by an assistant's screen and the screen of its ask.
 
 use allod_formats::time_text;
 use allod_protocol::model::time::Timestamp;
@@ -10,7 +10,7 @@ use crate::{
     page::{Field, Locale, PageContext, Trouble, auth::ASSISTANTS, bdi, company_path},
 };
 
-/// An assistant's screen, or one below it.
+/// Returns the path of an assistant's screen, followed by `below`.
 pub fn path(name: &str, below: &str) -> String {
     company_path(name).replacen("/companies", ASSISTANTS, 1) + below
 }
@@ -24,7 +24,7 @@ pub fn may_keep(locale: &Locale, runs_at: &str) -> Markup {
     locale.say(if runs_at == HERE { "agent-keeps-here" } else { "agent-keeps-there" }, [("company", runs_at.into())])
 }
 
-/// A time within the next 24 hours.
+/// Formats a time within the next 24 hours.
 pub fn when(locale: &Locale, at: Timestamp) -> String {
     let clock = locale.clock(at);
     if locale.date(at) == locale.date(time_text::now()) {
@@ -34,7 +34,7 @@ pub fn when(locale: &Locale, at: Timestamp) -> String {
     }
 }
 
-/// The box for the passphrase, below what was wrong with the form.
+/// Renders the passphrase field, below the form's error if there is one.
 pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) -> Markup {
     let label =
         html! { (locale.word("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.word(hint)) } } };
@@ -44,7 +44,7 @@ pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) 
     }
 }
 
-/// What a form says when the node refuses it.
+/// Returns the error that a form shows when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble> {
     match error {
         ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.word("agent-wrong")),

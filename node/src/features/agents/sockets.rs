@@ -1,6 +1,7 @@
-//! One socket for each assistant. The socket says who calls, and it knows the four tools and no other route.
+//! The assistants' sockets, one for each.
 //!
-//! Each lies in a folder of its own that stays while the node is stopped, so a sandbox can mount that folder once.
+//! A socket identifies its caller, and serves only the four tools. Each has its own folder, which remains while the
+//! node is stopped, so a sandbox can mount that folder once.
 
 use std::{
     collections::BTreeMap,
@@ -20,7 +21,7 @@ use crate::api::{
 };
 
 const SOCKET: &str = "mcp.sock";
-/// Calls of one assistant at once. More wait, so that it can't crowd out the person's own commands.
+/// Concurrent calls of one assistant. Further calls wait, so that it can't crowd out the person's own commands.
 const CONNECTIONS_MAX: usize = 8;
 
 #[derive(Default)]
@@ -56,7 +57,7 @@ pub fn start(api: Api) {
     });
 }
 
-/// Opens what is missing, and removes what belongs to no assistant.
+/// Opens missing sockets, and removes those that belong to no assistant.
 pub fn update(api: &Api) -> Result<(), Failure> {
     let (home, served) = (api.node().home(), api.kept::<Served>());
     let mut served = served.0.lock().unwrap_or_else(PoisonError::into_inner);

@@ -1,7 +1,8 @@
-//! The four tools, as the daemon answers them at an assistant's socket. All limits are checked here, since `allod mcp` can be bypassed.
+//! The daemon's handlers for the four tools at an assistant's socket.
 //!
-//! A model reads these answers. Text of the person's records appears under `value` and nowhere else, and every sentence is a constant:
-//! the node's usual errors would name the person, suggest similar paths, or tell the model which command to run.
+//! All limits are checked here, since `allod mcp` can be bypassed. A model reads these answers, so text from the
+//! person's records appears only under `value`, and every sentence is a constant. The node's usual errors would name
+//! the person, suggest similar paths, or tell the model which command to run.
 
 use std::{
     collections::BTreeSet,
@@ -39,11 +40,11 @@ use crate::{
 /// Fields in one ask or read: as many as a person still checks one by one.
 pub const FIELDS_MAX: usize = 20;
 pub const REASON_MAX_CHARS: usize = 200;
-/// One value: about a page of text.
+/// The limit for one value, about a page of text.
 const VALUE_MAX_CHARS: usize = 2_000;
 /// Each ask stays in the log for good and may interrupt the person.
 const ASKS_PER_HOUR: usize = 30;
-/// Asks that are over and that `lent` still lists.
+/// How many recent asks `lent` lists even if they have ended.
 const ASKS_LISTED: usize = 10;
 
 /// A tool's error: its code, what happened, and what to try.
@@ -206,7 +207,7 @@ impl Caller {
     async fn read(&self, read: Read) -> Result<Value, Denied> {
         let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
-        // The engine refuses what is not lent before any other field counts as read.
+        // Fields that are not lent go first, so the engine refuses them before any other field counts as read.
         paths.sort_by_key(|path| loan(path).is_some());
         let mut values = Vec::new();
         for path in paths {
@@ -219,7 +220,7 @@ impl Caller {
             let paths = vec![Path::Field(path)];
             let get = command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
             let fields = self.run(get).await?;
-            // The source itself names a file or a company, which was not lent.
+            // The source is not passed on, because it names a file or a company, which was not lent.
             let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
             let is_typed = own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED);
             values.extend(fields.iter().map(|field| {
@@ -269,13 +270,13 @@ fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
     fields.iter().filter(|field| seen.insert(*field)).map(exact).collect()
 }
 
-/// One line without the characters that a model reads and a person does not see.
+/// Returns the text on one line, without characters that a model reads but a person cannot see.
 fn visible(text: &str) -> String {
     let is_hidden = |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
     plain(text).replace(is_hidden, "")
 }
 
-/// A value as an assistant gets it, and as the person is shown it before.
+/// Formats a value as an assistant receives it. The person previews the same text.
 pub fn handed(value: &Value) -> String {
     let text = visible(&crate::api::json::value_text(value));
     match text.char_indices().nth(VALUE_MAX_CHARS) {

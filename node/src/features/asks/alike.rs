@@ -1,6 +1,7 @@
-//! What somebody typed under another name than the one that is asked for: `contact/moi/telephone` where `contact/me/phone` is empty.
+//! Finds values that the person typed under another name than the one that an ask uses.
 //!
-//! Only what was typed by hand is looked at: a number in the address book is somebody else's.
+//! An example is `contact/moi/telephone` when `contact/me/phone` is empty. Only values typed by hand count, since a
+//! number in the address book is somebody else's.
 
 use allod_core::failure::Failure;
 use allod_formats::json;
@@ -15,15 +16,15 @@ use allod_protocol::{
 
 use crate::api::{Api, json::AlikeJson};
 
-/// Records that are looked through at once, and how often.
+/// Records are searched in pages of this size, up to [`PAGES_MAX`] pages.
 const PAGE: usize = 500;
 const PAGES_MAX: usize = 20;
-/// Fields whose source is looked at.
+/// The most fields whose source is checked.
 const CANDIDATES_MAX: usize = 64;
-/// What each import of a card leaves.
+/// A field that every imported vCard has.
 const CARD: &str = "vcard_version";
 
-/// For each field of an open ask that has no value: where something like it is, if anywhere.
+/// Finds a similar value, if there is one, for each field of an open ask that has no value.
 pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<AlikeJson>, Failure> {
     if ask.direction != AskDirection::Incoming || ask.state != AskState::Open {
         return Ok(Vec::new());
@@ -62,7 +63,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
     Ok(found)
 }
 
-/// Fields of this kind's records that mean the same.
+/// Returns the fields that mean the same as `wanted`, in records of the same kind.
 async fn candidates(api: &Api, wanted: &FieldPath) -> Result<Vec<Path>, Failure> {
     let kind = &wanted.record.kind;
     let Some(schema) = Schema::of(kind) else { return Ok(Vec::new()) };

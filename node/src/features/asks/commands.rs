@@ -1,7 +1,7 @@
-//! `ask`, `asks`, `answer`, `decline`: a request for fields, and what a person makes of it.
+//! The commands `ask`, `asks`, `answer` and `decline`.
 //!
-//! An answer names every selector that it lends, so that what leaves is what stood on the screen and nothing that came in between.
-//! Optional selectors are off until chosen: by `--only`, by a yes to each, or by `--yes` to all.
+//! An answer names every selector that it lends, so only what was shown on the screen is lent. Optional selectors are
+//! left out unless chosen with `--only`, confirmed one by one, or all accepted with `--yes`.
 
 use std::time::Duration;
 
@@ -19,7 +19,10 @@ use crate::{
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     client::Url,
     features::{
-        agents::commands::goes_to, grants, grants::routes::GrantedJson, peers::shown, rules::commands::note_flags,
+        agents::commands::goes_to,
+        grants::{self, routes::GrantedJson},
+        peers::shown,
+        rules::commands::note_flags,
         terms::commands::choice_lines,
     },
     messages::{Facts, for_shell},
@@ -83,7 +86,7 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
     screen.say(if answer.state == "queued" { "ask-queued" } else { "ask-sent" }, &facts)
 }
 
-/// The selectors of an ask, optional ones marked by a word.
+/// Lists the selectors of an ask, and marks the optional ones.
 fn selectors(screen: &Screen, ask: &AskJson) -> String {
     let each = ask.selectors.iter().map(|item| {
         let selector = forms::text(&item.selector);
@@ -205,12 +208,13 @@ fn is_ours_to_answer(ask: &AskJson) -> bool {
     ask.state == "open" && ask.direction == "in"
 }
 
-/// One field, which can be lent only if it is there; a column can be lent before it has a value.
+/// Whether the selector names one field. A field can be lent only if it has a value, but a column can be lent while
+/// empty.
 fn is_field(selector: &str) -> bool {
     !selector.contains("/*/")
 }
 
-/// Under which selector a value would leave.
+/// Returns the selector under which a value would be lent.
 fn leaves_as(value: &FieldJson) -> &str {
     value.selector.as_ref().unwrap_or(&value.path)
 }
@@ -224,7 +228,7 @@ fn is_preselected(ask: &AskJson, selector: &str) -> bool {
     items.any(|item| item.selector == selector && item.required && !item.delicate)
 }
 
-/// The selectors of an ask that is ours to answer for which there is no value here.
+/// Returns the selectors of an open incoming ask that have no value here.
 fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
     if !is_ours_to_answer(ask) {
         return Vec::new();
@@ -237,12 +241,12 @@ fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
     asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
 }
 
-/// Selectors as they are typed behind `answer ASK`.
+/// Formats selectors as the options that follow `answer ASK`.
 fn only(selectors: &[&str]) -> String {
     selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).collect::<Vec<_>>().join(" ")
 }
 
-/// Stands among the values for a selector that has none.
+/// Returns the placeholder row for a selector without a value.
 fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
     FieldJson { path: selector.to_owned(), value: screen.word("no-value-yet").into(), ..FieldJson::default() }
 }
@@ -359,7 +363,7 @@ pub async fn say_waiting(session: &Session) {
     session.screen.note(&line);
 }
 
-/// Who asks, for what and why: before the first question about any of it.
+/// Prints who asks, for what and why. This comes before the first prompt.
 fn say_who_asks(screen: &Screen, ask: &AskJson) {
     let quoted = |id: &str, fact: &'static str, text: &Option<String>| {
         let text = forms::text(text);
@@ -376,9 +380,9 @@ fn say_who_asks(screen: &Screen, ask: &AskJson) {
     screen.note(&format!("{}\n", lines.into_iter().flatten().collect::<Vec<_>>().join("\n")));
 }
 
-/// What is lent: what `--only` names, else what is required and each optional or delicate selector that the person says yes to.
+/// Returns the selectors to lend: those in `--only`, or else the required ones and those that the person confirms.
 ///
-/// An optional field without a value is not asked about: it is said that it stays out.
+/// Optional and delicate selectors need a confirmation. An optional field without a value is left out with a note.
 pub async fn choose(
     session: &Session,
     ask: &AskJson,
@@ -427,7 +431,7 @@ pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
     session.screen.json_or_say(&answer, "decline-done", &Facts::none().text("ask", args.ask))
 }
 
-/// `answer`, for an assistant's ask. What has no value stays out, since an assistant can only guess at paths.
+/// Answers an assistant's ask. Fields without a value are left out, since an assistant can only guess at paths.
 async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
     let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
     let (now, consent) = (time_text::now(), asking::consent(args.yes));
@@ -457,7 +461,7 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
         screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
     }
     asking::confirm_or_end(session, consent, "grant-ask", &facts).await?;
-    // `--yes` is one yes. More than an hour takes a second one.
+    // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
         asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
     }

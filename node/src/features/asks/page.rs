@@ -1,4 +1,4 @@
-//! A company asks: exactly what would go, lent in part or not at all.
+//! Screens that show exactly what a company asks for, and let the person lend some or all of it, or decline.
 
 use axum::Router;
 use maud::{Markup, Render, html};
@@ -17,10 +17,10 @@ use crate::{
     },
 };
 
-/// What needs the person that is shown at once; the rest is behind a link.
+/// How many items that need the person are shown at once. The rest are behind a link.
 pub const NEEDS_SHOWN: usize = 3;
 
-/// The shorter time that is offered beside the one that was asked for. Days.
+/// The shorter loan that is offered beside the one that was asked for.
 const SHORTER_DAYS: i64 = 90;
 
 pub fn routes() -> Router<Page> {
@@ -32,7 +32,8 @@ pub fn routes() -> Router<Page> {
         .route("/asks/{id}/lent", get(lent))
 }
 
-/// What is asked for, with the values that would go. What is needed and what is not are never one thing.
+/// Returns the things asked for, with their values and whether they are required. Required and optional fields are
+/// never grouped into one thing.
 #[must_use]
 pub fn things(locale: &Locale, ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
     let value = |selector: &str| {
@@ -150,7 +151,7 @@ async fn one(context: PageContext, id: String) -> Shown {
     Ok(context.question(Tab::Companies, &locale.text("page-ask-title-plain", [("peer", peer.into())]), &content))
 }
 
-/// A thing that is asked for. What is needed and there is ticked; what is delicate or not needed is left to the person.
+/// Renders a thing's checkbox. It is ticked only if the thing is required, has a value and is not delicate.
 fn item(locale: &Locale, ask: &AskJson, peer: &str, place: usize, thing: &Thing, needed: bool) -> Markup {
     let id = format!("thing{place}");
     html! {
@@ -191,8 +192,8 @@ fn item(locale: &Locale, ask: &AskJson, peer: &str, place: usize, thing: &Thing,
     }
 }
 
-/// What is asked for and not there yet can be written down here: it stays at home until it is lent. Where something like it
-/// is kept under another name, that is filled in.
+/// Renders a form for requested fields that have no value yet. Saving it lends nothing. A similar value that is stored
+/// under another name is filled in.
 fn write_down(
     context: &PageContext,
     id: &str,
@@ -338,7 +339,7 @@ async fn lent(context: PageContext, id: String) -> Shown {
     Ok(context.question(Tab::Companies, peer, &content))
 }
 
-async fn say_no(_guest: PageContext, id: String) -> Shown {
+async fn say_no(_context: PageContext, id: String) -> Shown {
     Ok(go(&format!("/asks/{id}/no")))
 }
 
@@ -398,7 +399,7 @@ pub fn ask_items(locale: &Locale, asks: &[AskJson]) -> Vec<Item> {
     asks.iter().take(NEEDS_SHOWN).enumerate().map(item).collect()
 }
 
-/// "Trois Ponts asks for 5 things about you".
+/// Returns a title such as "Trois Ponts asks for 5 things about you".
 #[must_use]
 pub fn asks_title(locale: &Locale, ask: &AskJson) -> Markup {
     let count = things(locale, ask, &[]).len();

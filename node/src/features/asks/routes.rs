@@ -1,4 +1,4 @@
-//! `/v1/asks`: what one side would like to be lent, and what the other says to it.
+//! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_protocol::{
     sharing::terms::choice::Loan,

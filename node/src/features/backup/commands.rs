@@ -1,4 +1,4 @@
-//! `backup`: the node hands over everything as of one moment, sealed, and it becomes a file of our own.
+//! The `backup` command, which downloads an encrypted snapshot from the node into a file.
 
 use std::{
     io::Write,
@@ -67,8 +67,8 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     screen.say("backup-words", &Facts::none())
 }
 
-/// On the home's own disk, what is kept for its owner stays free: a node that finds no room ends. Some file systems tell no size (many that
-/// are mounted over a network): writing shows it there.
+/// Whether the backup fits. On the home's own disk the reserve must stay free, because a node stops when its disk is
+/// full. Many network file systems report no size, and there only the write can fail.
 fn has_room(to: &Path, size_bytes: u64, home: &Path) -> bool {
     let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     Space::under(directory).filter(|space| space.whole_bytes > 0).is_none_or(|space| {

@@ -1,13 +1,14 @@
-//! `passphrase`: another passphrase for the vault, or none; opened by the old one or by the recovery phrase.
+//! The `passphrase` command, which changes or removes the vault's passphrase.
 //!
-//! A running node does it itself. Without one the recovery phrase opens the vault's file here. What opens the vault is tried on its file before
-//! a new passphrase is thought up and typed twice.
+//! It needs the old passphrase or the recovery phrase, and checks that against the vault's file before it asks for a
+//! new passphrase. A running node makes the change itself. Otherwise this process does, which needs the recovery
+//! phrase.
 
 use std::path::PathBuf;
 
-use allod_core::{
-    daemon,
-    daemon::vault_file::{Key, VaultFile},
+use allod_core::daemon::{
+    self,
+    vault_file::{Key, VaultFile},
 };
 use allod_crypto::ProtectionKind;
 use clap::Args;
@@ -15,14 +16,14 @@ use serde_json::json;
 
 use crate::{
     cli::{
-        Done, Session, asking,
-        asking::{Source, passphrase_question},
+        Done, Session,
+        asking::{self, Source, passphrase_question},
     },
     client::{ClientError, Url},
     messages::Facts,
 };
 
-/// Refuses a wrong key at once. Whatever else is the matter with the vault is for the node to say.
+/// Refuses a wrong key at once. The node reports any other problem with the vault.
 async fn confirm_opens(session: &Session, key: Key) -> Done {
     const WRONG: [&str; 2] = ["node-wrong-passphrase", "node-wrong-phrase"];
     let vault = VaultFile::of(&session.home);
@@ -48,7 +49,7 @@ pub struct PassphraseArgs {
 pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     let screen = &session.screen;
     let mut request = json!({ "new": null });
-    // Both sources are known to be there before anyone types anything.
+    // Check that the new passphrase has a source before the person types anything.
     let new_source = if args.no_passphrase {
         None
     } else {

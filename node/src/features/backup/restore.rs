@@ -1,4 +1,6 @@
-//! `restore`: a home out of a backup and the 24 words, in this process; no node runs there yet.
+//! The `restore` command, which creates a home from a backup and the 24 words.
+//!
+//! The work happens in this process, since no node runs there yet.
 
 use std::{
     fs::File,
@@ -7,10 +9,7 @@ use std::{
     sync::{Arc, atomic::AtomicU64},
 };
 
-use allod_core::{
-    daemon,
-    daemon::{RestoreOptions, restore::read_backup},
-};
+use allod_core::daemon::{self, RestoreOptions, restore::read_backup};
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
 use serde_json::json;
@@ -18,8 +17,8 @@ use serde_json::json;
 use crate::{
     api::known_time,
     cli::{
-        CliError, Done, Session, asking,
-        asking::Source,
+        CliError, Done, Session,
+        asking::{self, Source},
         progress::{Counted, with_progress},
     },
     messages::Facts,
@@ -47,7 +46,7 @@ pub enum EngineWord {
 
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let screen = &session.screen;
-    // Before anyone is asked for anything.
+    // This is checked before any prompt.
     daemon::init::confirm_free(&session.home)?;
     let (path, shown) = (args.file.clone(), args.file.display().to_string());
     let read = Arc::new(AtomicU64::new(0));
@@ -111,7 +110,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     screen.say("init-next", &Facts::none())
 }
 
-/// On a thread of its own: Ctrl-C ends the command meanwhile.
+/// Runs `work` on its own thread, so that Ctrl-C can still end the command.
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Done<T> + Send + 'static) -> Done<T> {
     tokio::task::spawn_blocking(work).await.unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
 }

@@ -1,6 +1,6 @@
-//! `/v1/backup`: everything as of one moment, sealed, as a file that the 24 words open.
+//! The route `/v1/backup`, which returns an encrypted snapshot that the 24 words open.
 //!
-//! The file is whole before its first byte leaves, so that a slow client holds up nobody.
+//! The file is complete before its first byte is sent, so a slow client blocks nobody.
 
 use allod_core::failure::NodeRefusal;
 use axum::{
@@ -13,11 +13,11 @@ use tokio::{fs::File, io::AsyncReadExt};
 
 use crate::api::{Api, Routes, known_time, routes};
 
-/// What is read from the file and sent at once. Bytes.
+/// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
 /// The header with the count of records.
 pub const RECORDS: &str = "allod-records";
-/// The header with the moment that the backup shows.
+/// The header with the time of the snapshot.
 pub const AT: &str = "allod-at";
 
 pub fn routes() -> Routes {

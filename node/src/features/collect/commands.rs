@@ -1,4 +1,4 @@
-//! `collect`: adds, lists and removes the folders that the daemon reads, and has a failed file tried again.
+//! The `collect` command, which adds, lists and removes collected folders, and retries a failed file.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! What a collected folder holds, and which of its files are complete. Nothing here writes.
+//! Scans a collected folder, and finds which of its files are complete. Nothing here writes.
 
 use std::{
     fs::{self, File},
@@ -10,13 +10,13 @@ use allod_platform::file::{Positioned, modified};
 use super::folders::Mark;
 use crate::{api::rows::fingerprint, features::imports::files::Unopened};
 
-/// Levels of folders that are entered: enough for `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`. Count.
+/// The depth of the scan, which is enough for `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`.
 const LEVELS_MAX: usize = 6;
 /// How browsers and download tools name a file until it is complete.
 const UNFINISHED: [&str; 7] = [".part", ".partial", ".crdownload", ".opdownload", ".download", ".tmp", "~"];
 const TAIL_BYTES: u64 = 4_096;
 
-/// A file as one look at its folder found it.
+/// A file as one scan found it.
 #[derive(Clone)]
 pub struct Seen {
     pub file: Unopened,
@@ -62,7 +62,7 @@ impl Seen {
         Mark { stamp: self.stamp, size_bytes: self.size_bytes, tail: self.tail(self.size_bytes), open_ended: None }
     }
 
-    /// Whether it is the file of that mark, perhaps with more at its end.
+    /// Whether this is the file that `mark` describes, possibly with bytes appended.
     pub fn continues(&self, mark: &Mark) -> bool {
         self.tail(mark.size_bytes) == mark.tail
     }

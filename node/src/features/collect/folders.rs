@@ -1,4 +1,6 @@
-//! What is stored about the collected folders. It is one sealed row, so a program that can only write files cannot add a folder.
+//! Stored state of the collected folders.
+//!
+//! It is one sealed row, so a program that can only write files cannot add a folder.
 
 use std::collections::BTreeMap;
 
@@ -8,11 +10,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::rows::Row;
 
-/// With the two caps below, so many folders fit one row. Count.
+/// With the two caps below, this many folders fit in one row.
 pub const FOLDERS_MAX: usize = 10;
-/// Files of a folder that are remembered as read. Further ones are read again after a restart, which adds nothing twice. Count.
+/// How many files of a folder are remembered as read. Others are read again after a restart, which creates no
+/// duplicates.
 pub const MARKS_MAX: usize = 500;
-/// Files of a folder that are listed as waiting: the newest. Count.
+/// How many files of a folder are listed as waiting. The newest are kept.
 pub const WAITING_MAX: usize = 20;
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -26,12 +29,12 @@ impl Row for Folders {
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Folder {
-    /// When a file last brought something.
+    /// When a file last added or changed a record.
     pub last: Option<Timestamp>,
     pub records: u64,
-    /// All its mail is one import, or each new mail would be a line in the list of imports.
+    /// The one import for all mail in this folder. Otherwise each new mail would add a line to the list of imports.
     pub mail_import: Option<String>,
-    /// By the fingerprint of each file's name.
+    /// The files that were read, by the fingerprint of their name.
     pub marks: BTreeMap<u64, Mark>,
     pub waiting: Vec<Waiting>,
 }
@@ -42,13 +45,14 @@ pub struct Mark {
     /// The fingerprint of its name, size and time.
     pub stamp: u64,
     pub size_bytes: u64,
-    /// The fingerprint of its last bytes, which are still in their place if it has only grown.
+    /// The fingerprint of its last bytes, which stay in place if the file only grows.
     pub tail: u64,
-    /// Its import, if it ended in the middle of a line. Should it grow, that line was cut, and the import is undone.
+    /// Its import, if the file ended in the middle of a line. If the file grows, that line was incomplete, and the
+    /// import is undone.
     pub open_ended: Option<String>,
 }
 
-/// A file that only the person can bring in.
+/// A file that is not imported until the person acts.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Waiting {
     /// Its path within the folder.

@@ -1,7 +1,7 @@
-//! The collected files that are not read again until they change or the person asks for it.
+//! Notes on collected files that are not read again until they change or the person asks for it.
 //!
 //! A file is noted here before its content reaches the node, and the note is removed once it was read. So a note that
-//! another run of the node left behind names the file over which that run ended.
+//! an earlier run left behind names the file that the node was reading when it stopped.
 
 use std::{
     hash::{BuildHasher, RandomState},
@@ -15,10 +15,11 @@ use serde::{Deserialize, Serialize};
 use super::folders::{Waiting, Why};
 use crate::api::{Api, rows::Row};
 
-/// With the longest paths, so many notes fit one row. The file of an older one is read again after a restart. Count.
+/// This many notes fit in one row, even with the longest paths. A file whose note was dropped is read again after a
+/// restart.
 const NOTES_MAX: usize = 200;
 
-/// The newest comes first.
+/// The notes, newest first.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct GivenUp(Vec<Note>);
 
@@ -37,7 +38,7 @@ pub struct Note {
     run: u64,
 }
 
-/// Tells this run of the node from earlier ones.
+/// A random number that distinguishes this run of the node from earlier ones.
 struct Run(u64);
 
 impl Default for Run {
@@ -60,7 +61,7 @@ impl GivenUp {
         Ok(notes)
     }
 
-    /// Notes a file durably, in the place of an earlier note.
+    /// Stores a note about a file durably, replacing any earlier one.
     pub async fn note(api: &Api, folder: &str, stamp: u64, waiting: Waiting) -> Result<(), Failure> {
         let new = Note { folder: folder.to_owned(), stamp, waiting, run: api.kept::<Run>().0 };
         let change = move |Self(notes): &mut Self| {

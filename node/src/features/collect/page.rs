@@ -1,4 +1,4 @@
-//! The collected folders, below the form that brings in a file.
+//! Section of the import screen that manages the collected folders.
 
 use std::path::PathBuf;
 
@@ -31,7 +31,7 @@ pub fn routes() -> Router<Page> {
         .route("/collect/retry", post(retry))
 }
 
-/// A path that may begin at the user's own folder.
+/// Resolves a path against the user's home directory.
 fn absolute(path: &str) -> PathBuf {
     std::env::home_dir().unwrap_or_default().join(path.strip_prefix("~/").unwrap_or(path))
 }
@@ -138,7 +138,7 @@ async fn change(context: &PageContext, sent: &Sent, route: &str, done: &str) -> 
     Ok(go("/import"))
 }
 
-/// The files that wait. A stray file is not worth a notification.
+/// Returns a news item for the files that wait. A stray file is not worth a notification.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (folders, locale) = (reader.all::<CollectedJson>(&Url::new("/v1/collect")).await?, &reader.locale);
     let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();

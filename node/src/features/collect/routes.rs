@@ -1,4 +1,4 @@
-//! `/v1/collect`: which folders are collected, what they brought, and which of their files wait for the person.
+//! Routes under `/v1/collect`, which manage the collected folders and list the files that wait for the person.
 
 use std::{fs, path::Path};
 
@@ -76,7 +76,7 @@ async fn collect_list(api: Api) -> Reply<Items<CollectedJson>> {
                 imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);
             later.any(|source| source.strip_suffix(&waiting.name).is_some_and(|rest| rest.ends_with([':', '/'])))
         };
-        // The import that an interrupted file left behind may be a part of it.
+        // An interrupted file may have been imported only in part, so it still waits.
         let waits = |waiting: &Waiting| waiting.why == Why::Interrupted || !is_imported(waiting);
         folders.values_mut().for_each(|folder| folder.waiting.retain(waits));
     }
@@ -100,7 +100,7 @@ impl From<(String, Folder)> for CollectedJson {
     }
 }
 
-/// The one name of a folder that can be opened.
+/// Returns the canonical path of a readable folder.
 fn canonical(folder: &str) -> Option<String> {
     let path = Some(Path::new(folder)).filter(|path| path.is_absolute() && fs::read_dir(path).is_ok())?;
     path.canonicalize().ok()?.into_os_string().into_string().ok()

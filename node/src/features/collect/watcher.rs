@@ -1,7 +1,8 @@
-//! The daemon's task that looks at the collected folders while the node is unlocked.
+//! The daemon's task that scans the collected folders while the node is unlocked.
 //!
-//! Anybody can get a file into a downloads folder, so such a file may do less than one that the person names. It never changes what is
-//! lent, adds nothing to a column that is lent, and is never taken as an export of Allod, which could write any record.
+//! Anybody can get a file into a downloads folder, so such a file may do less than one that the person names. It never
+//! changes what is lent, adds nothing to a column that is lent, and is never taken as an export of Allod, which could
+//! write any record.
 //!
 //! A file is noted as given up before it is read, and marked as read after its records are durable. If the node stops
 //! in between, the file waits for the person, so no file can stop the node at every start.
@@ -21,9 +22,8 @@ use allod_core::{
     },
     failure::Failure,
 };
-use allod_formats::{
-    import,
-    import::{Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
+use allod_formats::import::{
+    self, Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener,
 };
 use allod_protocol::{model::refusal::Code, step::command::Consent};
 use tokio::sync::Notify;
@@ -36,7 +36,7 @@ use super::{
 use crate::{
     api::{Api, rows::fingerprint},
     features::{
-        companies::{mail, mail::SendersRequest},
+        companies::mail::{self, SendersRequest},
         imports::{
             files::{Content, Found, Looked, Opened, last_part},
             routes::{ImportedJson, Writing, undo_all, whole_id, would_leave},
@@ -44,16 +44,16 @@ use crate::{
     },
 };
 
-/// The pause between two looks. A file is read when both found it the same.
+/// The pause between two scans. A file is read once two scans in a row find it unchanged.
 const PAUSE: Duration = Duration::from_secs(1);
-/// A large folder is looked at less often: the pause is this many times as long as the look took, up to a minute.
+/// A large folder is scanned less often. The pause is this many times the scan's duration, up to a minute.
 const PAUSE_FACTOR: u32 = 200;
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
 struct Bell(Notify);
 
-/// Makes the watcher look: the folders changed, or the node was unlocked.
+/// Starts a scan, after the folders changed or the node was unlocked.
 pub fn wake(api: &Api) {
     api.kept::<Bell>().0.notify_one();
 }
@@ -62,7 +62,7 @@ pub fn wake(api: &Api) {
 #[derive(Default)]
 struct Stamps {
     done: HashSet<u64>,
-    /// Seen at the last look, and not read yet.
+    /// Files that the last scan found and that were not read yet.
     settling: HashSet<u64>,
     look_took: Option<Duration>,
     pause: Duration,
@@ -96,13 +96,13 @@ pub async fn watch(api: Api) {
     }
 }
 
-/// One look at one folder.
+/// One scan of one folder.
 struct Visit<'v> {
     api: &'v Api,
     path: String,
     folder: Folder,
     saved: Folder,
-    /// Files with one mail each are too many to be marked, and are written together.
+    /// The mail from files that hold one message each. These are too many to mark, and are written together.
     mails: Survey,
     opener: Opener,
     /// The files of which [`GivenUp`] has a note.
@@ -133,7 +133,7 @@ impl<'v> Visit<'v> {
                     ready.push(seen);
                 }
             }
-            // One slow look says little: the disk may have been asleep.
+            // Use the faster of the last two scans, since the disk may have been asleep.
             stamps.pause = began.elapsed().min(before.look_took.unwrap_or_default()) * PAUSE_FACTOR;
             stamps.look_took = Some(began.elapsed());
             if !ready.is_empty() {
@@ -197,7 +197,8 @@ impl<'v> Visit<'v> {
         }
     }
 
-    /// Imports a file, or those of an archive, and marks it as read. If one was given up, it returns that instead.
+    /// Imports a file, or the files in an archive, and marks it as read. If a file was given up, returns it and sets no
+    /// mark.
     async fn bring_all(
         &mut self,
         seen: &Seen,
@@ -271,7 +272,8 @@ impl<'v> Visit<'v> {
         GivenUp::forget(self.api, move |note| note.folder == folder && note.waiting.file == file).await
     }
 
-    /// Imports what needs nobody's yes, and returns why the file waits if it does. `cut` is the import of an incomplete version of it.
+    /// Imports what needs no confirmation, and returns why the file waits if it does. `cut` is the import of an
+    /// earlier, incomplete version of the file.
     async fn bring(
         &mut self,
         name: &str,

@@ -1,4 +1,4 @@
-//! `companies`: lists who has something of the person, and adds, finds and discovers companies.
+//! The `companies` command, which lists, adds, finds and discovers companies that hold the person's data.
 
 use std::path::{Path, PathBuf};
 
@@ -118,7 +118,7 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     screen.say(next, &facts.text("claims", who.claimed_by()))
 }
 
-/// What goes with a letter whose recipient the person has not confirmed.
+/// Prints how to address a letter whose recipient the person has not confirmed.
 pub fn say_how_to_address(screen: &Screen, who: &Who) {
     let facts = Facts::none().text("name", &who.company).text("who", who.letter_handle());
     if who.needs_country {
@@ -135,7 +135,8 @@ fn how_to_address(who: &Who) -> &'static str {
     }
 }
 
-/// Says what follows, and asks. The yes is for the two that were shown, so it goes by their ids.
+/// Shows the effects of a merge and asks for confirmation. The request uses ids, so it merges exactly the two that were
+/// shown.
 async fn merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<serde_json::Value> {
     let (screen, consent, url) = (&session.screen, asking::consent(yes), Url::new("/v1/companies"));
     let who: CompanyJson = session.fetch(&url.clone().part(who)).await?;
@@ -159,7 +160,7 @@ async fn merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<serd
     session.post(&url, json!({ "into": into.who.id })).await
 }
 
-/// "58 mails, 61 payments".
+/// Returns a summary such as "58 mails, 61 payments".
 fn evidence(screen: &Screen, company: &CompanyJson) -> String {
     let each = company.counts().into_iter().map(|(id, count)| screen.text(id, &Facts::none().number("count", count)));
     let others = company.known_by.iter().filter(|way| ["typed", "peer"].contains(&way.as_str()));
@@ -246,7 +247,7 @@ async fn update(session: &Session, mut from: Option<String>) -> Done {
 
 async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     let (screen, mut survey) = (&session.screen, Survey::default());
-    // A node that is stopped or locked says so before gigabytes are read.
+    // Fail on a stopped or locked node before reading gigabytes of mail.
     session.get(&Url::new("/v1/imports").with("limit", "1")).await?;
     for path in paths {
         std::fs::metadata(path).map_err(|error| CliError::file(path, &error))?;

@@ -1,4 +1,4 @@
-//! Countries as the public list writes them: two small letters.
+//! Country codes as the public list writes them, in two lowercase letters.
 
 use std::sync::LazyLock;
 
@@ -17,7 +17,7 @@ struct Countries {
     countries: Vec<Country>,
 }
 
-/// Its code is the first of its names.
+/// A country, whose first name is its code.
 #[derive(Deserialize)]
 struct Country {
     names: Vec<String>,

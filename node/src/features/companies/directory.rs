@@ -1,7 +1,8 @@
-//! The public lists of companies: the one of datenanfragen.de, and the CNIL's file of organisations with a data protection officer.
+//! Public lists of companies, from datenanfragen.de and from the CNIL's file of organisations with a data protection
+//! officer.
 //!
-//! A list is fetched whole and searched here, so nobody learns whom the person looks for. It says nothing about the person, and is kept
-//! as a plain file in the home.
+//! A list is fetched whole and searched locally, so nobody learns whom the person looks for. It says nothing about the
+//! person, and is kept as a plain file in the home.
 
 use std::{
     collections::HashMap,
@@ -14,8 +15,7 @@ use std::{
 use allod_core::{
     daemon::node::blocking,
     failure::{Failure, NodeRefusal},
-    http_client,
-    http_client::Reach,
+    http_client::{self, Reach},
 };
 use allod_formats::import::mail::key;
 use allod_platform::{
@@ -36,12 +36,12 @@ use crate::{api::Api, letter::is_email, messages::plain_lines};
 pub const SOURCE: &str = "https://www.datenanfragen.de/offline-data.json";
 /// Each list has its own file, so that updating one leaves the other.
 const FILES: [&str; 2] = ["public-companies.json", "public-companies-cnil.json"];
-/// Four times the CNIL's file. Bytes.
+/// Four times the size of the CNIL's file.
 const LIST_MAX_BYTES: u64 = 128 * 1024 * 1024;
 const FETCH_WITHIN: Duration = Duration::from_secs(80);
-/// One company as JSON: far more than the longest has. Bytes.
+/// The limit for one company as JSON, far above the longest entry.
 const LISTED_MAX_BYTES: usize = 64 * 1024;
-/// The child that parses a list. JSON takes up to thirty times its bytes in memory.
+/// Limits of the child process that parses a list. Parsed JSON takes up to thirty times its size in memory.
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance { base: 512 * MIB, per_mib: 32 * MIB, most: 4_096 * MIB },
     processor_seconds: Allowance { base: 30, per_mib: 10, most: 600 },
@@ -70,7 +70,7 @@ pub struct ListedJson {
 }
 
 impl ListedJson {
-    /// Whether it answers a person in this country. `wrote` says that the person has mail from its domain.
+    /// Whether it serves a person in the country `home`. `wrote` means that the person has mail from its domain.
     fn serves(&self, home: Option<&str>, wrote: bool) -> bool {
         let seat = self.address.as_deref().and_then(|address| country::code(address.lines().last()?));
         let ending = self.domain.as_deref().and_then(|domain| country::code(domain.rsplit('.').next()?));
@@ -86,18 +86,18 @@ impl ListedJson {
     }
 }
 
-/// What the public list says of an entry.
+/// The result of looking up a register entry in the public list.
 #[derive(Clone, Copy, Default)]
 pub struct Match<'d> {
     pub listed: Option<&'d ListedJson>,
-    /// It has the name, but only for some countries, and the person's is not known.
+    /// The name is listed only for some countries, and the person's country is not known.
     pub needs_country: bool,
 }
 
 #[derive(Default, Serialize, Deserialize)]
 pub struct Directory {
     pub date: Option<String>,
-    /// Each with the keys of its names, its own first.
+    /// Each company with the keys of its names. The key of its own name comes first.
     pub companies: Vec<(ListedJson, Vec<String>)>,
 }
 
@@ -114,7 +114,7 @@ impl Directory {
         .await
     }
 
-    /// Replaces a list by the one at this URL or absolute path. If that is none, the old one stays.
+    /// Replaces a list with the one at this URL or absolute path. If that is not a valid list, the old one stays.
     pub async fn update(api: &Api, from: String) -> Result<(), Failure> {
         let fetched = match Path::new(&from).is_absolute() {
             true => None,
@@ -141,7 +141,7 @@ impl Directory {
         .await
     }
 
-    /// The companies in whose names or domain all of these words stand, closest first.
+    /// Returns the companies with a name or domain that contains all of these words, closest first.
     pub fn find(&self, text: &str) -> Vec<&ListedJson> {
         let words: Vec<String> = text.split_whitespace().map(key).filter(|word| !word.is_empty()).collect();
         let fits = |name: &String| !words.is_empty() && words.iter().all(|word| name.contains(word));
@@ -153,8 +153,8 @@ impl Directory {
         found.into_iter().map(|(listed, _)| listed).collect()
     }
 
-    /// For each entry, the listed company that has its domain or else its name, and serves the person's `country`.
-    /// Where several fit, none is guessed.
+    /// Finds for each entry the listed company that has its domain or else its name, and that serves `country`. If
+    /// several fit, none is chosen.
     pub fn matches(&self, entries: &[Entry], country: &str) -> Vec<Match<'_>> {
         let mut by_key: HashMap<&str, Vec<&ListedJson>> = HashMap::new();
         for (listed, keys) in &self.companies {
@@ -168,7 +168,7 @@ impl Directory {
         };
         let of = |entry: &Entry| {
             let mut keys = Vec::from_iter(entry.senders.first().map(|best| (key(&best.sender), true)));
-            // A peer's name is its own word, and must not bring it another company's legal name.
+            // A peer chooses its own name, so that name must not earn it another company's legal name.
             if !entry.keys.is_empty() {
                 keys.extend([(key(&entry.name), false), (short_key(&entry.name), false)]);
             }
@@ -184,7 +184,7 @@ impl Directory {
 /// The date of a list, which only that of datenanfragen.de has, and its companies.
 type List = (Option<String>, Vec<ListedJson>);
 
-/// Has a child parse a list. `None` if the file is neither list.
+/// Parses a list in a child process. Returns `None` if the file is neither of the two lists.
 fn read_list(bytes: &[u8]) -> Result<Option<List>, Stopped> {
     let mut stream = LIST.run(&(), Cursor::new(bytes), Some(bytes.len() as u64))?;
     let date: Option<String> = stream.json(LISTED_MAX_BYTES)?;
@@ -203,7 +203,7 @@ fn send_list(parent: &Parent) -> io::Result<()> {
     companies.iter().try_for_each(|listed| parent.send_json(listed))
 }
 
-/// A company as a child sent it, if it keeps the rules of the parsers. Its addresses become links and recipients.
+/// Validates a company that the child process sent, because its addresses become links and recipients.
 fn checked(listed: ListedJson) -> Option<ListedJson> {
     let ListedJson { company, email, address, web, domain, runs, countries, known_as } = &listed;
     let optional = [email, address, web, domain].map(Option::as_ref);
@@ -219,7 +219,7 @@ fn checked(listed: ListedJson) -> Option<ListedJson> {
 fn with_keys(listed: ListedJson) -> (ListedJson, Vec<String>) {
     let mut keys = vec![key(&listed.company), short_key(&listed.company)];
     keys.extend(listed.domain.iter().chain(&listed.runs).map(|name| key(name)));
-    // A bank says "Netflix" for Netflix International B.V., whose site is netflix.com.
+    // A bank statement shows "Netflix" for Netflix International B.V., whose site is netflix.com.
     let brand = listed.domain.as_deref().map(|domain| key(allod_formats::import::mail::label(domain)));
     keys.extend(brand.filter(|brand| key(&listed.company).starts_with(brand)));
     keys.dedup();
@@ -244,7 +244,7 @@ pub fn web_address(text: &str) -> Option<String> {
     (matches!(uri.scheme_str(), Some("http" | "https")) && uri.host()?.contains('.')).then_some(url)
 }
 
-/// The domain of a site, unless the site is only a part of it: aws.amazon.com does not answer for amazon.com.
+/// Returns the domain of a site, unless the site is a subdomain: aws.amazon.com does not speak for amazon.com.
 fn domain_of(site: &str) -> Option<String> {
     let host = web_address(site)?.parse::<hyper::Uri>().ok()?.host()?.to_ascii_lowercase();
     allod_formats::text::registered_domain(&host)
@@ -274,7 +274,7 @@ fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedJson>)> {
     Some((filled(file["date"].as_str()?)?, companies.iter().filter_map(read).collect()))
 }
 
-/// Columns are found by the words of their titles. The names of the officers are left out.
+/// Parses the CNIL's file, and finds its columns by the words in their titles. The officers' names are left out.
 fn cnil(bytes: &[u8]) -> Option<Vec<ListedJson>> {
     let encoding = if str::from_utf8(bytes).is_ok() { encoding_rs::UTF_8 } else { encoding_rs::WINDOWS_1252 };
     let text = encoding.decode(bytes).0;

@@ -1,4 +1,6 @@
-//! Brings the senders of a mail archive into the register. They are written as an import, which can be undone like any other.
+//! Adds the senders of a mail archive to the register.
+//!
+//! They are written as an import, which can be undone like any other.
 
 use std::collections::{HashMap, HashSet};
 
@@ -63,7 +65,7 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
     };
     let (mut items, mut unchanged) = (Vec::new(), 0);
     for mut sender in request.senders {
-        // Nobody confirms the copies of sent mail, which is how they differ from what the provider of that domain writes.
+        // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
         let is_own = !sender.proven && own.as_ref().is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
         if is_own || [&sender.name, label(&sender.sender)].iter().any(|name| removed.contains(key(name).as_str())) {
             continue;

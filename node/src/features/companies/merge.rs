@@ -1,4 +1,4 @@
-//! `/v1/companies/{who}/merge` and `reset`: the person says that two entries are one company, or takes that back.
+//! Routes that merge two register entries into one company, and undo a merge.
 
 use allod_core::failure::NodeRefusal;
 use allod_protocol::{
@@ -85,7 +85,7 @@ async fn companies_reset(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson
     Ok(Json(who::described(&api, &[entry]).await?.remove(0)))
 }
 
-/// What follows from a merge, as sentences for the terminal and the page. `merged` is the answer to a dry run.
+/// Returns the effects of a merge as messages for the terminal and the page. `merged` is the answer to a dry run.
 pub fn consequences(merged: &CompanyJson) -> Vec<(&'static str, Facts)> {
     let (who, named) = (&merged.who, || Facts::none().text("name", &merged.who.company));
     let mut all = vec![("companies-merge-counts", named())];

@@ -1,4 +1,4 @@
-//! Companies without Allod: their list, what one of them has, and who has a thing.
+//! Screens for companies without Allod: their list, what one of them holds, and who holds a given detail.
 
 pub mod choices;
 mod holdings;
@@ -6,7 +6,7 @@ pub mod same;
 
 use std::time::Duration;
 
-use allod_formats::{time_text, time_text::parse_rfc3339};
+use allod_formats::time_text::{self, parse_rfc3339};
 use axum::Router;
 use maud::{Markup, html};
 use serde_json::json;
@@ -26,7 +26,7 @@ use crate::{
         things::{is_mine, selector_label, yours},
     },
 };
-/// A company is news for this long after its first mail or payment: a week, and the days that a bank takes to book.
+/// A company counts as new for this long after its first mail or payment: a week, plus a bank's booking delay.
 const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
 pub fn routes() -> Router<Page> {
@@ -65,7 +65,7 @@ fn went_to(request: &OpenRequest, one: &CompanyJson) -> bool {
     request.addressee.as_ref().map_or_else(|| one.peers.contains(&request.who), |id| one.ids.contains(id))
 }
 
-/// The name of a company for a list of choices. A peer's says that it is one.
+/// Returns a company's name for a list of choices. A peer is labelled as one.
 pub fn told_apart(locale: &Locale, company: &Who) -> String {
     let name = &company.company;
     if company.id.starts_with("c-") {
@@ -80,13 +80,13 @@ fn link(one: &CompanyJson) -> Markup {
 }
 
 fn due(locale: &Locale, request: &OpenRequest) -> Markup {
-    // The deadline is a day, whatever the reader's time zone makes of its last second.
+    // The deadline is a date. Using noon keeps it the same date in the reader's time zone.
     let noon = format!("{}T12:00:00Z", request.due.get(..10).unwrap_or_default());
     let id = if request.is_overdue { "page-register-late" } else { "page-register-due" };
     locale.say(id, [("day", locale.day(&noon).into())])
 }
 
-/// "your address".
+/// Names a thing for use in a sentence, such as "your address".
 fn in_sentence(locale: &Locale, what: &str) -> String {
     match what {
         _ if known().any(|known| known == what) => locale.text(&format!("companies-your-{what}"), []),
@@ -95,7 +95,7 @@ fn in_sentence(locale: &Locale, what: &str) -> String {
     }
 }
 
-/// "Address".
+/// Names a thing for use as a label, such as "Address".
 fn label(locale: &Locale, what: &str) -> String {
     match what {
         _ if known().any(|known| known == what) => locale.text(&format!("companies-thing-{what}"), []),
@@ -104,7 +104,7 @@ fn label(locale: &Locale, what: &str) -> String {
     }
 }
 
-/// "58 mails and 61 payments. It has your email. It may have your address."
+/// Renders a summary such as "58 mails and 61 payments. It has your email. It may have your address."
 pub fn summary(locale: &Locale, one: &CompanyJson) -> Markup {
     let counts: Vec<_> =
         one.counts().into_iter().map(|(id, count)| locale.say(id, [("count", count.into())])).collect();
@@ -142,7 +142,7 @@ pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[OpenRequest]) -
     }
 }
 
-/// The part of Companies below those that are connected.
+/// Renders the section of Companies that follows the connected ones.
 pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequest], searched: &str) -> Markup {
     let locale = &context.locale;
     let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
@@ -188,7 +188,7 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
     }
 }
 
-/// "Who has my address?", over loans, notes and evidence together.
+/// Answers a question such as "Who has my address?" from loans, notes and evidence together.
 pub async fn having(context: &PageContext, what: &str) -> Shown {
     let all: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", what)).await?;
     // People and assistants borrow too, and are not in the register.
@@ -327,7 +327,7 @@ async fn remove(context: PageContext, name: String) -> Shown {
     Ok(context.tell("/companies", context.locale.say("companies-removed", [("name", (&removed.company).into())])))
 }
 
-/// The companies whose first mail or payment is recent.
+/// Returns a news item for the companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (mut all, locale, now) = (reader.items::<CompanyJson>(&brief()).await?, &reader.locale, time_text::now());
     all.retain(|one| one.known_by != ["typed"] && !one.shop);
@@ -339,7 +339,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     new.sort_by(|one, other| other.first.cmp(&one.first));
     let item = match new[..] {
         [] if all.is_empty() => return Ok(Vec::new()),
-        // Where nothing older is known, none of them stands out as new.
+        // If no older company is known, none of them stands out as new.
         _ if new.is_empty() || new.len() == all.len() => {
             let title = locale.say("page-found-companies", [("count", all.len().into())]);
             let names: Vec<_> = all.iter().map(|one| bdi(&one.who.company)).collect();
@@ -356,7 +356,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             Item::new(Rank::NewCompany, title, "/companies".to_owned(), html! { (locale.some_of(&names)) "." })
         }
     };
-    // The name of a clinic would say too much on a screen that others see.
+    // The notification names no company. Others may see it, and a clinic's name would reveal too much.
     let line = locale.text("page-register-news", [("count", new.len().into())]) + ".";
     Ok(vec![item.notice(locale.text("insights-notice", []), line)])
 }

@@ -1,12 +1,9 @@
-//! What the person's payments show of each company.
+//! Summary of the person's payments with each company.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use allod_core::{failure::Failure, index::Index};
-use allod_formats::{
-    payee,
-    payee::{Payee, means::Means},
-};
+use allod_formats::payee::{self, Payee, means::Means};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -36,7 +33,7 @@ pub struct PaidJson {
 }
 
 impl PaidJson {
-    /// Everybody who was paid or pays a salary, and whether a payment shows that it is a company.
+    /// Returns every payee and employer, each with whether a payment shows that it is a company.
     pub async fn all(api: &Api) -> Result<Vec<(Self, bool)>, Failure> {
         let books = with_index(api, Index::books).await?;
         let mut all: BTreeMap<&str, (Self, bool)> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Where the letters to a company go: what the person confirmed, or else what Allod guesses.
+//! The recipient of letters to a company, as the person confirmed it or else as Allod guesses it.
 
 use allod_formats::import::mail::key;
 use serde::{Deserialize, Serialize};
@@ -9,7 +9,7 @@ use super::{
     register::{Entry, ID_PREFIX},
 };
 
-/// A mailbox whose name has one of these answers questions about data, and ends no contract.
+/// A mailbox whose name contains one of these handles privacy requests, and cannot end a contract.
 const PRIVACY_MAILBOXES: [&str; 10] =
     ["privacy", "dpo", "dpd", "rgpd", "gdpr", "cnil", "datenschutz", "dataprotection", "donnees", "vieprivee"];
 
@@ -90,7 +90,7 @@ impl Who {
         who
     }
 
-    /// The same without the guesses that are meant for questions about data, as all of the public list is.
+    /// Drops the guessed addresses that are only for privacy requests, which includes all from the public list.
     #[must_use]
     pub fn for_a_contract(mut self) -> Self {
         if self.guessed && (self.legal_name.is_some() || self.email.as_deref().is_some_and(is_privacy_mailbox)) {
@@ -112,12 +112,12 @@ impl Who {
         self.is_reachable() && !self.guessed
     }
 
-    /// What to give to `companies add`, which takes a peer only by its id.
+    /// Returns the argument for `companies add`, which accepts a peer only by its id.
     pub fn letter_handle(&self) -> &str {
         if self.id.starts_with(ID_PREFIX) { &self.handle } else { &self.id }
     }
 
-    /// The domains that claim it, for a sentence.
+    /// Lists the senders that use its name, separated by commas.
     pub fn claimed_by(&self) -> String {
         let each = self.claims.iter().map(|claim| claim.email.as_deref().unwrap_or(&claim.sender));
         each.collect::<Vec<_>>().join(", ")

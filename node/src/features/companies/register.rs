@@ -1,8 +1,8 @@
 //! Joins what is known about companies, and finds the one that a name stands for.
 //!
-//! Notes, mail and payments are joined by their names. A peer chose its own name, so it joins a company only where the
-//! person merged the two. Payments and relationships are not copied into records. They are joined at each reading, so
-//! the register follows every import and every undo.
+//! Notes, mail and payments are joined by name. A peer chose its own name, so it joins a company only if the person
+//! merged the two. Payments and relationships are not copied into records. They are joined on each read, so the
+//! register follows every import and every undo.
 
 mod entry;
 
@@ -22,7 +22,7 @@ pub use self::entry::{Entry, ID_PREFIX, Merge};
 use super::{paid::PaidJson, stored::Stored};
 use crate::api::Api;
 
-/// All that the register is made of.
+/// The data from which the register is built.
 #[derive(Clone)]
 pub struct Sources {
     stored: Vec<Stored>,
@@ -49,7 +49,7 @@ impl Sources {
         Ok(Self { peers, ..self })
     }
 
-    /// Where there is nothing to join them with, the relationships need not be read. They may be thousands.
+    /// Whether there is nothing to join the relationships with. Then they need not be read, and there may be thousands.
     fn is_empty(&self) -> bool {
         self.stored.is_empty() && self.merges.is_empty() && self.payees.is_empty()
     }
@@ -58,16 +58,16 @@ impl Sources {
 #[derive(Default)]
 pub struct Register {
     entries: Vec<Entry>,
-    /// By the keys of their names. A peer's name is not among them.
+    /// Indexes into `entries` by name key. Peers' names are not included.
     places: HashMap<String, usize>,
     domains: HashMap<String, usize>,
-    /// By `c-` id.
+    /// Indexes into `entries` by `c-` id.
     relationships: HashMap<String, usize>,
-    /// The places and `c-` ids of the peers, by the keys of their petnames.
+    /// The entry indexes and `c-` ids of the peers, by the keys of their petnames.
     petnames: HashMap<String, Vec<(usize, String)>>,
 }
 
-/// An entry that a text fits, and the `c-` id of the peer in it that the text singles out.
+/// The index of an entry that matches a text, and the `c-` id of the peer that the text names, if any.
 type Fit = (usize, Option<String>);
 
 impl Register {
@@ -117,13 +117,13 @@ impl Register {
         for (sender, record) in senders {
             register.add_sender(sender, record);
         }
-        // "Orange" must be there before "Orange Mobile" looks for it.
+        // Shorter names go first, so that "Orange" exists when "Orange Mobile" is looked up.
         payees.sort_by_key(|(paid, is_company)| (!is_company, paid.name.len()));
         for (paid, is_company) in payees {
             let keys = [key(&paid.name), short_key(&paid.name)];
             let place = register.place(&keys);
             if place.is_some() || !keys.iter().any(|key| removed.contains(key)) {
-                // A transfer may go to a friend and a fee names nobody, so neither puts anybody on the list.
+                // A transfer may go to a friend and a fee names nobody, so neither makes an entry listed.
                 let place = register.entry(place, &paid.name, &keys[..1]);
                 register.entries[place].add_payments(paid, is_company);
             }
@@ -194,7 +194,7 @@ impl Register {
         }
         let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];
         let place = place.or_else(|| self.place(&keys));
-        // A company that gets letters could sign a mail with another's name, and so get that one's letters too.
+        // A company that gets letters could send mail under another's name, and so receive that one's letters too.
         if let Some(entry) = place.map(|place| &self.entries[place]).filter(|entry| entry.is_vouched_for()) {
             let own = key(&entry.name);
             keys.retain(|key| own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own));
@@ -211,7 +211,7 @@ impl Register {
         keys.iter().find_map(|key| self.places.get(key)).copied()
     }
 
-    /// `place`, or the place of a new entry. From now on it is also found by these keys.
+    /// Returns `place`, or the index of a new entry, and registers these keys for it.
     fn entry(&mut self, place: Option<usize>, name: &str, keys: &[String]) -> usize {
         let place = place.unwrap_or_else(|| {
             self.entries.push(Entry { name: name.to_owned(), ..Entry::default() });
@@ -242,7 +242,7 @@ impl Register {
         self.only(who, fits)
     }
 
-    /// As [`Register::take`], but a peer is never meant by its name alone. A name that is new gives a new entry.
+    /// Works like [`Register::take`], but never matches a peer by its name alone. An unknown name gives a new entry.
     pub fn take_or_add(self, name: &str) -> Result<Entry, Failure> {
         match self.by_id(name).or_else(|| Some(vec![(self.named(name)?, None)])) {
             Some(fits) => self.only(name, fits),
@@ -269,7 +269,7 @@ impl Register {
         }
     }
 
-    /// `None` if the text is no id. No petname looks like either sort of id.
+    /// Returns `None` if the text is not an id. No petname looks like either kind of id.
     fn by_id(&self, who: &str) -> Option<Vec<Fit>> {
         if let Some(name) = who.strip_prefix(ID_PREFIX) {
             return Some(self.place(&[key(name)]).map(|place| (place, None)).into_iter().collect());
@@ -283,10 +283,10 @@ impl Register {
         self.domains.get(&name.to_lowercase()).copied().or_else(|| self.place(&[key(name)]))
     }
 
-    /// The company of this name first, and then the peers.
+    /// Returns the company with this name, followed by the peers with it.
     fn by_name(&self, who: &str) -> Vec<Fit> {
         let mut peers = self.petnames.get(&key(who)).cloned().unwrap_or_default();
-        // A peer that was taken off the list answers to its id alone.
+        // A peer that was taken off the list is found only by its id.
         peers.retain(|(place, _)| {
             let entry = &self.entries[*place];
             entry.is_in_sight || entry.peers.iter().any(|peer| peer.state == PeerState::Pending)
@@ -297,11 +297,11 @@ impl Register {
         if peers.iter().any(is_exact) {
             peers.retain(is_exact);
         }
-        // "Ondelle SAS" would pass for Ondelle.
+        // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
         let mut named = self.named(who).or_else(|| self.place(&[short_key(who)]).filter(|_| !peers.is_empty()));
         if let Some(company) = named {
             peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
-            // A friend or a customer who was paid by transfer is no second company.
+            // A friend or customer who was paid by transfer does not count as a second company.
             let is_person = |(place, _): &(usize, String)| !self.entries[*place].is_listed;
             if !self.entries[company].is_listed && !peers.is_empty() && peers.iter().all(is_person) {
                 named = None;

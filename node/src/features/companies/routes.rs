@@ -1,4 +1,4 @@
-//! `/v1/companies`, `/v1/discover`, `/v1/directory`: the register, and the public list.
+//! Routes of the register and the public list: `/v1/companies`, `/v1/discover` and `/v1/directory`.
 
 use std::collections::BTreeSet;
 
@@ -14,12 +14,11 @@ use utoipa::ToSchema;
 
 pub use super::directory::ListedJson;
 use super::{
-    directory,
-    directory::{Directory, Match},
+    directory::{self, Directory, Match},
     register::Register,
     stored::{Stored, Turn, now},
-    things, who,
-    who::CompanyJson,
+    things,
+    who::{self, CompanyJson},
 };
 use crate::{
     api::{
@@ -30,13 +29,13 @@ use crate::{
     letter::is_email,
     messages::{plain, plain_lines},
 };
-/// A name, or a thing that is noted. Characters.
+/// The longest name or note, in characters.
 const WORDS_MAX: usize = 200;
-/// A postal or web address. Bytes.
+/// The longest email, postal or web address.
 const DETAIL_MAX_BYTES: usize = 1_000;
-/// Companies that a search of the public list gives. Count.
+/// The most companies that a search of the public list returns.
 const FOUND_MAX: usize = 200;
-/// Companies of which it is remembered that `discover` listed them: they fit one row. Count.
+/// How many companies `discover` remembers having listed. This many fit in one row.
 const DISCOVERED_MAX: usize = 25_000;
 
 pub fn routes() -> Routes {

@@ -56,7 +56,7 @@ impl Stored {
         self.fields.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
     }
 
-    /// Since when the person says that the company has each thing; `None` where the person says that it does not.
+    /// Returns the noted things, each with the time since which the company has it, or `None` if the person denied it.
     pub fn notes(&self) -> BTreeMap<String, Option<String>> {
         let notes = self.fields.get("has").and_then(Json::as_object).into_iter().flatten();
         notes.map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned))).collect()
@@ -114,6 +114,6 @@ pub fn texts(all: impl IntoIterator<Item = String>) -> Value {
     Value::List(all.into_iter().map(Scalar::Text).collect())
 }
 
-/// A change reads the register before it writes, so changes take turns.
+/// Lock that serializes changes, since each one reads the register before it writes.
 #[derive(Default)]
 pub struct Turn(pub tokio::sync::Mutex<()>);

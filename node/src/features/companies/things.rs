@@ -1,8 +1,8 @@
-//! What a company can have: one of a few known things, a path, or the person's own words.
+//! Names for what a company can hold, which is a known thing, a path, or the person's own words.
 
 use allod_formats::import::mail::key;
 
-/// Each known thing, the words for it, and the fields of `contact/me` that it is made of.
+/// Each known thing, its synonyms, and the fields of `contact/me` that it consists of.
 const KNOWN: [(&str, &str, &str); 6] = [
     ("name", "nom", "name given_name family_name"),
     ("email", "mail courriel emailaddress adresseemail adressemail", "email"),

@@ -1,4 +1,4 @@
-//! What other nouns ask of the register: which company a name stands for, where its letters go, and who has a thing.
+//! Lookups in the register for other features: which company a name means, where its letters go, and who holds a thing.
 
 use std::collections::HashMap;
 
@@ -73,11 +73,11 @@ pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
     Ok(described(api, &[Register::find(api, who).await?]).await?.remove(0))
 }
 
-/// The petname of the peer that `who` stands for, to be handed to the engine. A name that nobody has stays as it is.
+/// Returns the petname that the engine needs for the peer that `who` names. An unknown name is returned unchanged.
 ///
 /// # Errors
-/// `node-several-companies` if a peer and a company that were not merged have the name, `no-peer` for a company
-/// without a peer.
+/// `node-several-companies` if a peer and a company that were not merged have the name, `no-peer` for a company without
+/// a peer.
 pub async fn peer(api: &Api, who: String) -> Result<String, Failure> {
     let entry = match Register::find(api, &who).await {
         Err(failure) if failure.code == Code::NotFound => return Ok(who),
@@ -187,7 +187,7 @@ impl CompanyJson {
         (self.shop, !self.bank.as_ref().is_some_and(|paid| paid.contract), key(&self.who.company))
     }
 
-    /// The sentences that count its mails, payments and salaries, each with a count above zero.
+    /// Returns the message id and count for its mails, payments and salaries. Counts of zero are left out.
     pub fn counts(&self) -> Vec<(&'static str, u64)> {
         let (payments, salaries) = self.bank.as_ref().map_or((0, 0), |paid| (paid.payments, paid.salaries));
         let all =
@@ -200,8 +200,8 @@ impl CompanyJson {
     }
 }
 
-/// A mail proves the mail address, and a direct debit or a salary the bank account. All else is a guess unless it is
-/// lent or the person says so.
+/// Works out what a company holds. A mail proves the email address, and a direct debit or a salary proves the bank
+/// account. All else is a guess unless it is lent or the person noted it.
 fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
     let mut found = Vec::new();
     let mut add = |what: &str, since: &str, sure, by: &str| {

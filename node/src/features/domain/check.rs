@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use allod_core::{
     failure::Failure,
-    http_client,
-    http_client::{Reach, WebError},
+    http_client::{self, Reach, WebError},
 };
 use allod_protocol::peer::domain::{Check, Checked, Claim, Due, Found};
 use serde_json::Value;
@@ -17,14 +16,14 @@ const FILE_MAX_BYTES: u64 = 16 * 1_024;
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
 /// The wait after the start, when the network may not be up, and while the node is locked.
 const LATER: Duration = Duration::from_secs(60);
-/// Timers stand still while the computer sleeps, so no wait is longer than this.
+/// Timers pause while the computer sleeps, so no wait is longer than this.
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 pub fn url(claim: &Claim) -> String {
     format!("https://{}/.well-known/allod.json", claim.domain)
 }
 
-/// Whether the file names the key, and the addresses that it lists.
+/// Fetches the domain's file. Returns whether it names the key, and the addresses that it lists.
 pub async fn fetch(claim: &Claim) -> (Found, Vec<String>) {
     // These names are never public, and should not reach a name server (RFC 6761).
     if claim.domain.ends_with(".localhost") {

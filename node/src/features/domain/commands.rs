@@ -1,4 +1,4 @@
-//! `domain`: proves our own, or checks a company's.
+//! The `domain` command, which proves this node's domain or checks a company's.
 
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -52,7 +52,7 @@ pub async fn domain(session: &Session, args: DomainArgs) -> Done {
         }
     };
     let Some(own) = screen.json_or::<OwnDomainJson>(&answer)? else { return Ok(()) };
-    // Only the file goes to stdout, so that it can be redirected to its place.
+    // Only the file goes to stdout, so that it can be redirected.
     let facts = Facts::none().text("site", &own.domain).text("url", &own.url);
     screen.note(&screen.text(&format!("domain-own-{}", own.state), &facts));
     screen.print(&own.file)?;

@@ -1,4 +1,4 @@
-//! What the page says about who a company is.
+//! Shows a company's claimed name and the result of its domain check.
 
 use allod_formats::time_text;
 use allod_protocol::peer::petname::unadorned;
@@ -17,7 +17,7 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/companies/{peer}/check", post(check))
 }
 
-/// What a peer calls itself, and what was checked. It belongs on every screen on which a person decides about that peer.
+/// Renders what a peer calls itself, and what was checked. Every screen with a decision about that peer must show it.
 pub fn identity(locale: &Locale, peer: &PeerJson) -> Markup {
     let name = unadorned(&peer.calls_itself);
     match peer.domain.as_ref().and_then(|domain| sentence(locale, domain)) {
@@ -34,7 +34,7 @@ fn sentence(locale: &Locale, domain: &DomainJson) -> Option<Markup> {
     Some(html! { span.late[matches!(domain.state.as_str(), "denied" | "gone")] { (said) } })
 }
 
-/// A peer, once the first check of its domain has ended.
+/// Fetches a peer, and waits for the first check of its domain to end.
 pub async fn checked(context: &PageContext, name: &str) -> Result<PeerJson, Trouble> {
     let url = Url::new("/v1/peers").part(name);
     let peer = context.peer(name).await?;
@@ -47,7 +47,7 @@ async fn check(context: PageContext, name: String) -> Shown {
     Ok(go(&company_path(&name)))
 }
 
-/// Tells of each company whose proof is gone.
+/// Returns a news item for each company whose proof is gone.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (lost, locale) = (reader.items(&Url::new("/v1/domain/lost")).await?, &reader.locale);
     let item = |LostDomainJson { peer, domain }| {

@@ -1,4 +1,4 @@
-//! `/v1/domain`: our own domain, and checks of those that peers name.
+//! Routes that manage this node's own domain, and check the domains that peers claim.
 
 use allod_protocol::{
     model::refusal::Refusal,

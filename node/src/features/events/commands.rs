@@ -1,4 +1,4 @@
-//! `watch`: events as they happen, one a line, until Ctrl-C or the event that `--until` names.
+//! The `watch` command, which prints one event per line until Ctrl-C or the event that `--until` names.
 
 use allod_core::daemon::event_buffer::EventJson;
 use allod_protocol::model::refusal::Code;
@@ -8,8 +8,7 @@ use serde_json::Value;
 use crate::{
     cli::{CliError, Done, Screen, Session, forms},
     features::peers::shown,
-    messages,
-    messages::Facts,
+    messages::{self, Facts},
 };
 
 #[derive(Args, Debug)]
@@ -42,7 +41,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
         }
         match &args.until {
             Some(name) if event.event == *name => return Ok(()),
-            // Exit 0 says that the event came, whether or not anybody reads along.
+            // Exit code 0 means that the event came, so keep waiting even if nobody reads stdout.
             Some(_) => {}
             None => screen.still_read()?,
         }
@@ -50,7 +49,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
     Err(CliError::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))
 }
 
-/// Each member of `told` is a fact that the sentence may name.
+/// Formats an event as a sentence, which may use any member of the JSON object `told`.
 fn sentence(screen: &Screen, event: &EventJson, mut told: Value) -> String {
     let name = forms::text(&event.event);
     let id = format!("event-{}", name.replace('_', "-"));

@@ -1,4 +1,4 @@
-//! `/v1/watch`: events as they happen, as server-sent events.
+//! The route `/v1/watch`, which streams the node's events as server-sent events.
 
 use std::convert::Infallible;
 

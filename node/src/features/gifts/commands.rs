@@ -1,4 +1,4 @@
-//! `gifts`, `gifts accept` and `gifts refuse`.
+//! The commands `gifts`, `gifts accept` and `gifts refuse`.
 
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -83,7 +83,7 @@ async fn accept(session: &Session, peer: &str, kind: &str, yes: bool) -> Done {
         screen.note(&format!("{} {}", screen.text("gifts-came", &facts(&gift)), shown::unproven(screen, &giver)));
     }
     asking::confirm_or_end(session, consent, "gifts-ask", &facts(&gift)).await?;
-    // The yes goes to the one who was shown, even if names change meanwhile.
+    // The request uses the id of the giver that was shown, in case names change meanwhile.
     let answer = session.post(&url(&gift.id).word("accept").with("kind", kind), json!({})).await?;
     let Some(gift) = screen.json_or::<GiftJson>(&answer)? else { return Ok(()) };
     screen.say("gifts-accepted", &facts(&gift))

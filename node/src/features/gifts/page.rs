@@ -1,4 +1,4 @@
-//! The question whether a gift counts as the person's own: its line on Today, and its screen.
+//! Screen and news items that ask whether a gift counts as the person's own.
 
 use std::cmp::Reverse;
 
@@ -13,12 +13,12 @@ use crate::{
     features::domain::page::identity,
     page::{
         Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, indexed,
-        record_path, things,
-        things::{field_label, kind_label, parts},
+        record_path,
+        things::{self, field_label, kind_label, parts},
     },
 };
 
-/// Questions about one giver that Today shows at a time, since a giver chooses how many kinds it gives.
+/// How many questions about one giver Today shows at a time. The giver chooses how many kinds it gives.
 const ASKED_AT_ONCE: usize = 3;
 /// Values that are shown of each example.
 const VALUES_SHOWN: usize = 6;
@@ -27,7 +27,7 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/gifts/{peer}/{kind}", get_post(question, decide))
 }
 
-/// The screen of a gift. It names the giver by its id, which no renaming changes.
+/// Returns the path of a gift's screen. It uses the giver's id, which survives a rename.
 fn path(gift: &GiftJson) -> String {
     Url::new("/gifts").part(&gift.id).part(&gift.kind).as_str().to_owned()
 }
@@ -52,7 +52,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(by_giver.flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE)).map(item).collect())
 }
 
-/// The route of the gift that a screen's address names, or of a decision about it.
+/// Returns the API route for the gift that a screen's path names, or for a decision about it.
 fn url(named: &str, decision: Option<&'static str>) -> Url {
     let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
     decision.into_iter().fold(Url::new("/v1/gifts").part(peer), Url::word).with("kind", kind)

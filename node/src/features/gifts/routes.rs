@@ -1,4 +1,4 @@
-//! `/v1/gifts`: what each giver gave of each kind, and whether it counts.
+//! Routes under `/v1/gifts`, which list, accept and refuse gifts by giver and kind.
 
 use std::collections::BTreeMap;
 
@@ -57,7 +57,7 @@ impl GiftJson {
         !self.accepted && !self.refused && !self.is_reserved()
     }
 
-    /// Whether an earlier version took it in under a kind that can't be accepted.
+    /// Whether an earlier version stored it under a kind that can't be accepted.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
         Kind::parse(&self.kind).is_ok_and(|kind| kind.is_reserved())

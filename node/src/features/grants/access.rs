@@ -1,4 +1,4 @@
-//! `access`: who holds a field or may remember it, or what passes between us and one peer. Both directions.
+//! The `access` command, which shows who holds or may remember a field, or all grants to and from one peer.
 
 use clap::Args;
 
@@ -20,11 +20,11 @@ pub struct AccessArgs {
 }
 
 pub async fn access(session: &Session, args: AccessArgs) -> Done {
-    // A petname holds no slash, and every path does.
+    // A petname contains no slash, and every path does.
     if args.target.contains('/') { of_field(session, args).await } else { of_peer(session, args).await }
 }
 
-/// A sentence for each who has the field, had it, or lends it to us.
+/// Prints a sentence for each peer that has the field, had it, or lends it to us.
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let (screen, path) = (&session.screen, &args.target);
     let url = Url::new("/v1/access").with("path", path);

@@ -1,7 +1,7 @@
-//! `grant`, `grants`, `used`: lending without being asked, and what is lent and used.
+//! The commands `grant`, `grants` and `used`, which lend without an ask and show what is lent and used.
 //!
-//! Before anything leaves, the exact values stand on the screen: path, value, and under which selector. The purpose, the end and what
-//! enforces each rule stand beside them.
+//! Before anything is lent, the screen shows the exact values with their paths and selectors. It also shows the
+//! purpose, the end, and what enforces each rule.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ use crate::{
     messages::{Facts, for_shell},
 };
 
-/// Values shown before they leave; of a longer column the count is said.
+/// How many values a preview shows. The rest are only counted.
 const VALUES_SHOWN: usize = 50;
 
 #[derive(Args, Debug)]
@@ -74,7 +74,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     asking::confirm_or_end(session, consent, question, &Facts::none().text("peer", args.peer.clone())).await?;
     let answer = session.post(&Url::new("/v1/grants"), request).await?;
     if mode == Some("give") && !screen.is_json() {
-        // A refusal arrives with the news that the gift was delivered.
+        // A refusal arrives together with the confirmation that the gift was delivered.
         let id = answers::read::<GrantedJson>(&answer)?.grant;
         if session.fetch::<GrantJson>(&Url::new("/v1/grants").part(&id)).await?.given_back {
             return screen.say("gift-not-taken", &Facts::none().text("peer", args.peer));
@@ -90,7 +90,8 @@ pub struct Whom<'a> {
     pub unproven: &'a str,
 }
 
-/// What would leave, to whom, for what, until when: on stderr while a person is asked, so that stdout stays the answer.
+/// Shows what would be lent, to whom, for what and until when. It uses stderr before a prompt or with `--json`, so that
+/// stdout holds only the result.
 pub fn show_leaving(
     screen: &Screen,
     whom: Whom<'_>,
@@ -111,7 +112,7 @@ pub fn show_leaving(
     let mut lines = vec![format!("{leaving} {}", whom.unproven)];
     lines.push(if table.is_empty() { screen.word("leaving-nothing-yet") } else { screen.draw(table) });
     if values.len() > VALUES_SHOWN {
-        // The node shows no more of a column, so that there may be others.
+        // The node caps the preview of a column, so there may be more values.
         let id = if values.len() < PREVIEW_MAX_VALUES { "leaving-more" } else { "leaving-more-at-least" };
         lines.push(screen.text(id, &Facts::none().number("count", (values.len() - VALUES_SHOWN) as u64)));
     }
@@ -133,7 +134,7 @@ pub fn show_leaving(
     Ok(())
 }
 
-/// That it is lent, until when, and who was told.
+/// Prints what was lent, until when, and whether the peer was notified.
 pub fn say_granted(session: &Session, answer: &Value) -> Done {
     let screen = &session.screen;
     let Some(answer) = screen.json_or::<GrantedJson>(answer)? else { return Ok(()) };
@@ -176,7 +177,7 @@ pub fn direction(screen: &Screen, grant: &GrantJson) -> String {
     screen.term(if grant.mode == "give" { "gift-direction" } else { "direction" }, &forms::text(&grant.direction))
 }
 
-/// Where a grant stands, and which side ended it.
+/// Returns a grant's state in words, including which side ended it.
 pub fn state(screen: &Screen, grant: &GrantJson) -> String {
     let state = match (grant.state.as_str(), grant.mode == "give", grant.given_back) {
         ("revoked", true, true) => "refused",
@@ -188,7 +189,7 @@ pub fn state(screen: &Screen, grant: &GrantJson) -> String {
     screen.term("grant-state", state)
 }
 
-/// Whether the holder said that it dropped what it held: never more than that.
+/// Returns whether the holder reported dropping its copy. The text never claims more than that report.
 pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
     if grant.direction == "held" && grant.purge == "confirmed" && grant.state != "active" {
         return screen.word("purge-by-us");
@@ -198,13 +199,13 @@ pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
     if grant.state == "active" && purge != "untold" { String::new() } else { screen.term("purge", &forms::text(purge)) }
 }
 
-/// Adds the facts that say how long a holder that has not heard can read.
+/// Adds the facts that say how long a holder can still read if it has not been notified.
 pub fn reading(screen: &Screen, grant: &GrantJson, facts: Facts) -> Facts {
     let until = grant.readable_until();
     facts.text("reading", untold::reading(until)).text("readable", screen.time(&until.map(str::to_owned)))
 }
 
-/// The same in a sentence.
+/// Returns the state of the purge as a sentence.
 fn purge(screen: &Screen, grant: &GrantJson) -> String {
     let facts = Facts::none()
         .text("peer", &grant.peer)
@@ -341,7 +342,7 @@ pub async fn used(session: &Session, args: UsedArgs) -> Done {
     Ok(())
 }
 
-/// Whether the peer knows by now that something ended, and until when it can read what it has if not.
+/// Prints whether the peer knows that a grant ended, and if not, until when it can read its copy.
 pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
     let Some(told) = told.first() else { return Ok(()) };
     let until = revoked.map(|revoked| screen.time(&revoked.lease_until)).unwrap_or_default();

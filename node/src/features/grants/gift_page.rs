@@ -1,4 +1,4 @@
-//! What a company gives or lends to the person, and how they refuse it or give it back.
+//! Screens that show what a company gives or lends to the person, and let them refuse it or give it back.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! `give-back`: a holder ends what it was lent, or refuses what a company gives.
+//! The `give-back` command, with which a holder ends a loan or refuses a company's gift.
 
 use clap::Args;
 use serde_json::json;

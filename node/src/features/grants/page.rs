@@ -1,4 +1,4 @@
-//! Taking back: what happens, a button, and how far it is.
+//! Screens that confirm a revocation and show its progress.
 
 use axum::Router;
 use maud::html;
@@ -87,7 +87,7 @@ async fn take_back(context: PageContext, sent: Sent) -> Shown {
     Ok(go(url.as_str()))
 }
 
-/// How far it is: taken back here, heard there, dropped there.
+/// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the peer.
 async fn taken_back(context: PageContext, asked: Sent) -> Shown {
     let (peer, what) = (asked.one("from"), asked.all("what"));
     let mut grants: Vec<GrantJson> = Vec::new();
@@ -153,7 +153,7 @@ pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, O
         let lent_at = grants.filter_map(|grant| time(&grant.from)).max();
         let value = match field {
             _ if is_column(&selector) => said("page-column-all"),
-            // What was lent once stays as it was then, whatever it is here now.
+            // A value that was lent once stays as it was then, even if it has changed here.
             Some(field) if time(&field.at) > lent_at && following.holders(&selector).is_empty() => {
                 let history: Vec<FieldJson> =
                     context.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;

@@ -1,7 +1,7 @@
-//! `revoke`: one grant, some selectors of a peer, or all that a peer holds.
+//! The `revoke` command, which revokes one grant, some selectors of a peer, or all that a peer holds.
 //!
-//! The answer says what was handed over before, which other grant still lends the same, and who has heard. It never says more than is
-//! true: what was read may be remembered.
+//! The output says what was delivered before, which other grant still lends the same, and whether the peer was
+//! notified. It also warns that what was read may be remembered.
 
 use allod_protocol::{model::path::Selector, sharing::grant::overlap};
 use clap::Args;
@@ -16,7 +16,7 @@ use crate::{
     messages::Facts,
 };
 
-/// What a grant's short form begins with; a petname never does.
+/// The prefix of a grant's short id. No petname begins with it.
 const GRANT_PREFIX: &str = "g-";
 
 #[derive(Args, Debug)]
@@ -31,7 +31,7 @@ pub struct RevokeArgs {
 
 pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     let target = args.target;
-    // A petname holds no slash, and every path does.
+    // A petname contains no slash, and every path does.
     if target.contains('/') {
         return Err(CliError::usage("cli-revoke-needs-peer", Facts::none().text("path", target)));
     }
@@ -98,7 +98,7 @@ fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
     read(selector).is_some_and(|selector| still.any(|lent| overlap(&lent, &selector)))
 }
 
-/// Whether anything was handed over before.
+/// Whether anything was delivered under the grant.
 fn had(revoked: &RevokedGrantJson) -> bool {
     revoked.delivered_through > 0
 }
@@ -106,13 +106,13 @@ fn had(revoked: &RevokedGrantJson) -> bool {
 /// The active and suspended grants to or from a peer.
 pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
     let url = Url::new("/v1/grants").with("peer", peer);
-    // The oldest come first, and what ended stands among them.
+    // The oldest come first and ended grants are mixed in, so all pages are read.
     let mut pages = Pages::new(session, url, &Page::default());
     let is_open = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
     Ok(pages.all().await?.into_iter().filter(|grant| is_open(grant) && concerns(grant)).collect())
 }
 
-/// The grants that a question is about, on stderr where somebody is asked: what would end. Returns whether there are any.
+/// Returns whether any open grant would end. If the person will be prompted, also lists those grants on stderr.
 pub async fn preview_grants(
     session: &Session,
     consent: Consent,

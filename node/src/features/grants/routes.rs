@@ -1,4 +1,4 @@
-//! `/v1/grants`, `/v1/preview`, `/v1/used`, `/v1/access`: what is lent, who holds what, and taking it back.
+//! Routes that make, list and revoke grants: `/v1/grants`, `/v1/preview`, `/v1/used` and `/v1/access`.
 
 use std::time::Duration;
 
@@ -59,7 +59,8 @@ pub struct GrantedJson {
 }
 
 impl GrantJson {
-    /// Until when a holder that has not heard of the end can read its copy; none if it can until it hears.
+    /// Returns until when a holder that was not notified of the end can read its copy. `None` means until it is
+    /// notified.
     #[must_use]
     pub fn readable_until(&self) -> Option<&str> {
         self.lease_until.as_deref().or(self.until.as_deref())
@@ -188,7 +189,7 @@ const fn direction_word(direction: Direction) -> &'static str {
     }
 }
 
-/// The answer to all that lends.
+/// Builds the response of every route that lends.
 pub fn granted((granted, who): Answer<GrantedView>) -> Reply<GrantedJson> {
     Ok(Json(GrantedJson {
         grant: granted.grant,
@@ -202,7 +203,7 @@ pub fn granted((granted, who): Answer<GrantedView>) -> Reply<GrantedJson> {
     }))
 }
 
-/// The answer to all that takes back.
+/// Builds the response of every route that revokes.
 pub fn revoked((view, who): Answer<RevokedView>) -> Reply<RevokedJson> {
     let still = |(grant, selector): (String, Selector)| StillLentJson { grant, selector: selector.to_string() };
     Ok(Json(RevokedJson {

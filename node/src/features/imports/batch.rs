@@ -35,20 +35,20 @@ use crate::{
     messages::{Facts, plain},
 };
 
-/// The largest file that the node takes. Bytes.
+/// The largest file that the node accepts.
 const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
-/// What is read from the file and sent at once. Bytes.
+/// How much of a file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
 /// The node's refusal of a file that no reader takes.
 const UNKNOWN: &str = "node-import-unknown";
-/// Files inside folders and archives that are named to people as not readable; JSON has all.
+/// How many unreadable files in folders and archives are named in text output. JSON lists all.
 const LEFT_OUT_SHOWN: u64 = 20;
 
 /// The files of one command.
 pub struct Batch<'c> {
     session: &'c Session,
     args: &'c ImportArgs,
-    /// The files of which something was held back, by place and name, each with the map that the person confirmed.
+    /// The files with held-back values, by position and name, each with the map that the person confirmed.
     held: BTreeMap<(usize, String), Option<String>>,
 }
 
@@ -68,7 +68,8 @@ impl<'c> Batch<'c> {
         Self { session, args, held: BTreeMap::new() }
     }
 
-    /// Returns what all files brought together if any was read, and the first failure of a file that the person named.
+    /// Imports all files. Returns the totals if any file was read, and the first failure of a file that the person
+    /// named.
     pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<CliError>)> {
         let screen = &self.session.screen;
         let note = |line: String| {
@@ -127,7 +128,7 @@ impl<'c> Batch<'c> {
         Ok((all, failed))
     }
 
-    /// Sends those files again of which something was held back, now that the person agreed.
+    /// Resends the files with held-back values after the person has agreed.
     pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<ImportedJson>> {
         let mut answers = Vec::new();
         let mut found = Files::behind(&self.args.file);
@@ -140,7 +141,7 @@ impl<'c> Batch<'c> {
         Ok(answers)
     }
 
-    /// An archive may hold many tables with days and numbers that are no payments. They are named, and not asked about.
+    /// An archive may hold many tables of dates and numbers that are not payments. These are listed without a prompt.
     fn is_worth_asking(&self, file: &Found, table: &Understood) -> bool {
         file.is_named || self.args.ask || !table.unsure.contains(&Topic::Kind)
     }
@@ -174,7 +175,7 @@ impl<'c> Batch<'c> {
         Ok(answer)
     }
 
-    /// One file to the node, and what the node made of it. `import` is the import that the file belongs to.
+    /// Sends one file to the node and returns the result. `import` is the import that the file belongs to.
     async fn send(&self, file: &Found, sending: Sending<'_>, import: Option<&str>) -> Done<ImportedJson> {
         let Self { session, args, .. } = self;
         let (answered, ask, dry_run, yes) = match sending {
@@ -186,7 +187,7 @@ impl<'c> Batch<'c> {
         let mut url = Url::new("/v1/import")
             .with("name", &file.name)
             .with_some("format", args.format.as_deref())
-            // An answered map says the kind itself.
+            // A map from the person's answers already names the kind.
             .with_some("kind", args.kind.as_deref().filter(|_| answered.is_none()))
             .with_some("map", answered.or(given.as_deref()))
             .with_some("about", args.about.as_deref())
@@ -221,13 +222,13 @@ impl<'c> Batch<'c> {
         let reading = Arc::new(Reading::default());
         let call = session.call(Method::POST, &url, body(file, Arc::clone(&reading)), IMPORT_DEADLINE);
         let answer = with_progress(&session.screen, call, &reading.sent, size).await;
-        // A file that ends in an error breaks the call off: no fault of the node.
+        // A read error aborts the request. Report it as the file's error, since the node is not at fault.
         let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
         answers::read(&failed.map_or(answer, |error| Err(CliError::file(path, &error)))?)
     }
 }
 
-/// How far a file was read, and why no further.
+/// How much of a file was read, and the error that stopped the reading.
 #[derive(Default)]
 struct Reading {
     sent: AtomicU64,

@@ -1,4 +1,6 @@
-//! `import`, `imports`: a file goes to the node as it is, and the node says what is new, what it left out, and what waits for a yes.
+//! The commands `import` and `imports`.
+//!
+//! A file is sent to the node unchanged. The node reports what is new, what it skipped, and what needs confirmation.
 
 use allod_protocol::model::refusal::Code;
 use clap::Args;
@@ -17,9 +19,9 @@ use crate::{
     messages::{Facts, Lang, for_shell, plain},
 };
 
-/// Skipped parts shown to people; JSON has all.
+/// How many skipped parts text output shows. JSON lists all.
 const SKIPPED_SHOWN: usize = 20;
-/// The same of what others have.
+/// How many held-back values text output shows.
 const HELD_BACK_SHOWN: usize = 20;
 /// Names of records in one sentence.
 const NAMES_SHOWN: usize = 3;
@@ -42,7 +44,7 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     if !screen.is_json() {
         show(screen, &args, &all)?;
     }
-    // No yes lets these in, so nobody is asked. They were shown among what was left out.
+    // No confirmation can release these, so there is no prompt. They were listed with the skipped parts.
     let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
     let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if is_asked && !agrees(session, &all.held_back, all.held_back_more, "import-would-reach").await? {
@@ -75,7 +77,7 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     Ok(())
 }
 
-/// Counts the records that were held back at first, and came in after a yes.
+/// Counts the records that were held back at first and imported after confirmation.
 fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
     (all.held_back, all.held_back_more) = (Vec::new(), 0);
     for item in released {
@@ -93,7 +95,7 @@ async fn agrees(session: &Session, held: &[HeldBackJson], more: u64, heading: &s
     asking::confirm(session, "import-reach-ask", &peers(held)).await
 }
 
-/// The same command, for a person to add an option to.
+/// Rebuilds the command line, so that a hint can add an option to it.
 fn typed_again(args: &ImportArgs) -> String {
     let mut again = vec!["allod import".to_owned()];
     again.extend(args.file.iter().map(|path| for_shell(&plain(&path.display().to_string()))));
@@ -134,7 +136,8 @@ fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &st
     lines.join("\n")
 }
 
-/// Where and why, in the reader's language; in English where the catalogue lacks what a newer node says.
+/// Returns where and why a part was skipped, in the reader's language. Messages that only a newer node knows stay in
+/// English.
 fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
     let (place, why) = match screen.lang() != Lang::English && screen.has(&item.id) {
         true => crate::messages::skipped(screen.lang(), &item.id, &Facts::of_json(&item.facts.clone().into())),
@@ -146,7 +149,7 @@ fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
     ]
 }
 
-/// What came in and where it went, in the words of its kind.
+/// Prints what was imported and where to find it.
 fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
     let brought = &answer.brought[..];
     if let Some(mails) = answer.mails {
@@ -161,7 +164,7 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
             screen.say(id, &facts.text("names", names(screen, &items, count)))?;
         }
     }
-    // What is held back counts as unchanged, and is said apart.
+    // Held-back records count as unchanged, but are reported separately.
     let unchanged = if answer.held_back.is_empty() { answer.unchanged.saturating_sub(answer.stay_removed) } else { 0 };
     let is_all = u64::from(brought.is_empty());
     for (id, count) in [("import-unchanged", unchanged), ("import-stay-removed", answer.stay_removed)] {
@@ -183,7 +186,8 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
     show_skipped(screen, args, answer)
 }
 
-/// How tables were read without a question, and how to correct that. A single one shows its first payments.
+/// Prints how tables were read without a prompt, and how to correct that. For a single table, it shows the first
+/// payments.
 fn show_tables(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
     let any_read = answer.files.iter().any(|file| file.state == "read" && file.table.is_some());
     let is_shown = args.ask || answer.new + answer.changed == 0;

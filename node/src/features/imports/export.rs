@@ -1,6 +1,6 @@
-//! `export`: own records as JSON, vCard, CSV or iCalendar, on stdout or in a file of our own.
+//! The `export` command, which writes own records as JSON, vCard, CSV or iCalendar to stdout or a file.
 //!
-//! The document is written page by page, as [`Document`] says, and a file appears when it is whole.
+//! [`Document`] writes the output page by page, and the file appears only once it is complete.
 
 use std::{
     io::{self, BufWriter, Write},
@@ -82,7 +82,7 @@ fn format_parser() -> impl TypedValueParser<Value = ExportFormat> {
     PossibleValuesParser::new(ExportFormat::ALL.map(|format| format.0)).map(named)
 }
 
-/// Writes the document, and says how many records there were.
+/// Writes the document, and returns the number of records.
 async fn write_document(
     session: &Session,
     format: ExportFormat,

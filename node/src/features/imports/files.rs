@@ -1,4 +1,4 @@
-//! The files behind the paths that a person names: a folder and an archive stand for all that is in them.
+//! Expands the paths that a person names into files, including those inside folders and archives.
 
 use std::{
     fs::{self, File},
@@ -20,17 +20,17 @@ use crate::cli::{
     progress::{Counted, with_progress},
 };
 
-/// The mailboxes in which mail programs keep what says nothing about the person's companies.
+/// Mailboxes that are skipped, because they say nothing about the person's companies.
 const MAIL_ASIDE: [&str; 4] = ["Junk", "Spam", "Sent", "Drafts"];
 
 pub type Opened = Box<dyn Iterator<Item = Found> + Send>;
 
-/// One file to bring in.
+/// One file to import.
 pub struct Found {
-    /// For one inside a folder or an archive, with the way from there.
+    /// Its name. Inside a folder or an archive, this is the path from there.
     pub name: String,
     pub content: Content,
-    /// Whether the person named this very file. Among the others, some that cannot be read are to be expected.
+    /// Whether the person named this very file. Some of the others are expected to be unreadable.
     pub is_named: bool,
 }
 
@@ -41,7 +41,7 @@ pub enum Content {
     /// Mail, whose headers have been read.
     Mail(Survey),
     LeftOut(LooksLike),
-    /// It was given up while it was looked at or unpacked.
+    /// It was given up during inspection or unpacking.
     Stopped(Stopped),
 }
 
@@ -79,7 +79,7 @@ impl Files {
     }
 }
 
-/// A Maildir has a file for each mail. They come last, as one mailbox.
+/// Joins the one-message files of a Maildir into one mailbox, which comes last.
 fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Found> {
     let mut mails: Option<Survey> = None;
     std::iter::from_fn(move || {
@@ -102,7 +102,7 @@ pub struct Unopened {
 }
 
 impl Unopened {
-    /// The file at `path`, or those in that folder and so many levels of folders below it.
+    /// Returns the file at `path`, or the files in that folder down to `levels` levels of subfolders.
     pub fn within(path: &Path, levels: usize) -> impl Iterator<Item = Self> {
         let mut waiting = vec![(Self { path: path.to_owned(), name: last_part(path), is_named: true }, Some(levels))];
         std::iter::from_fn(move || {
@@ -113,7 +113,7 @@ impl Unopened {
                 };
                 let from = waiting.len();
                 for (sort, path) in folder.flatten().filter_map(|entry| Some((entry.file_type().ok()?, entry.path()))) {
-                    // Links may lead in a circle, and reading a pipe may never end.
+                    // Links may form a cycle, and reading a pipe may never end.
                     if (sort.is_file() || sort.is_dir() && levels > 0) && !is_passed_over(&path) {
                         let name = Path::new(&this.name).join(last_part(&path)).display().to_string();
                         waiting.push((Self { path, name, is_named: false }, sort.is_dir().then(|| levels - 1)));
@@ -124,15 +124,15 @@ impl Unopened {
         })
     }
 
-    /// What is in it. The bytes that are read for that are added to `read_bytes`.
+    /// Returns the file, or its members if it is an archive. Adds the bytes read to `read_bytes`.
     pub fn open(self, opener: &Opener, read_bytes: &Arc<AtomicU64>) -> Opened {
         let size_bytes = fs::metadata(&self.path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
         self.look(opener, read_bytes, size_bytes.map(|size| 0..size)).into_files()
     }
 
-    /// Takes a first look at the file up to the end of `new`. Of an mbox, only the mails within `new` are read.
+    /// Inspects the file up to the end of `new`. In an mbox, only the mails within `new` are read.
     ///
-    /// A pipe has no such range, and is not looked at, since it can be read only once.
+    /// A pipe has no such range and is not inspected, since it can be read only once.
     pub fn look(self, opener: &Opener, read_bytes: &Arc<AtomicU64>, new: Option<Range<u64>>) -> Looked {
         let Self { path, name, is_named } = self;
         let inside = new.and_then(|new| {
@@ -152,7 +152,7 @@ impl Unopened {
     }
 }
 
-/// A file after the first look. Nothing of an archive is unpacked yet.
+/// An inspected file. Nothing of an archive is unpacked yet.
 pub enum Looked {
     One(Found),
     Archive(Opened),
@@ -181,7 +181,8 @@ impl Found {
     }
 }
 
-/// Hidden files are passed over, though the folders of a Maildir begin with a dot too. Its `tmp` holds mails that are half written.
+/// Whether to skip a path. Hidden files are skipped, but not a Maildir's folders, which begin with a dot too. A
+/// Maildir's `tmp` holds incomplete mails.
 fn is_passed_over(path: &Path) -> bool {
     let (name, is_maildir) = (last_part(path), || path.join("cur").is_dir());
     if MAIL_ASIDE.contains(&name.trim_start_matches('.')) && (is_maildir() || path.is_file()) {

@@ -1,4 +1,4 @@
-//! `import --how`: where a person gets each export, step by step. It needs no running node.
+//! The command `import --how`, which explains step by step how to get each export. It needs no running node.
 
 use allod_formats::import::{EXPORTS, Format};
 use serde_json::json;
@@ -9,7 +9,7 @@ use crate::{
     messages::{Lang, Messages},
 };
 
-/// Shows the exports that the command names, by their own word or by a format's; all of them if it names none.
+/// Shows the exports that the command names, directly or by their format. If it names none, shows all.
 pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
     let words = args.file.iter().filter_map(|word| word.to_str()).chain(args.format.as_deref());
     let named: Vec<_> = words

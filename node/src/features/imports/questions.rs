@@ -1,4 +1,6 @@
-//! The questions about a table, and its rows in words. Terminal and page ask the same, and the answers make a map.
+//! Questions about how to read a table, and its rows in words.
+//!
+//! The terminal and the page ask the same questions, and the answers form a map.
 
 use allod_formats::import::{Column, ColumnSample, Payment, TableMap, Topic, Understood};
 use allod_protocol::model::value::Decimal;
@@ -13,21 +15,22 @@ use crate::{
 pub const UNSURE: &str = "node-import-unsure";
 /// The answer that names no column.
 const NONE: &str = "0";
-/// What is shown of a cell that stands for its column. Characters.
+/// The length of a column's example cell, in characters.
 const EXAMPLE_MAX: usize = 24;
 
 /// One question, in the reader's language.
 pub struct Question {
     pub topic: Topic,
     pub text: String,
-    /// Each answer and its label. A column is its position, and a value of the direction column is itself.
+    /// Each answer and its label. An answer is a word, a column's position, or a value of the direction column.
     pub options: Vec<(String, String)>,
     /// The answers by which the table is read now.
     pub chosen: Vec<String>,
 }
 
 impl Question {
-    /// Whether the answer is a column. A wrong one shows in the rows, so the guess may be offered as the default.
+    /// Whether the answer is a column. A wrong column is obvious from the rows, so the guess may be offered as the
+    /// default.
     pub const fn is_column(&self) -> bool {
         self.topic.words().is_empty() && !matches!(self.topic, Topic::Out)
     }
@@ -61,7 +64,7 @@ pub fn column_name(index: usize, column: &ColumnSample, lang: Lang) -> String {
     plain(&column.title)
 }
 
-/// All that can be said about this table as it is read now.
+/// Returns all questions that apply to the table as it is read now.
 pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
     let (map, messages) = (map_of(table), Messages::of(lang));
     let question = |topic: Topic| {
@@ -122,7 +125,7 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
     Some((options, vec![chosen.map_or(0, |index| index + 1).to_string()]))
 }
 
-/// Writes an answer into the map, and takes out what depended on the former answer, so that it is found anew.
+/// Writes an answer into the map, and clears what depended on the previous answer so that it is detected again.
 pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&str]) {
     let (first, shown) = (answers.first().copied().unwrap_or_default(), map_of(table));
     let is_same = |topic| column_of(table, map, topic) == column_of(table, &shown, topic);

@@ -1,7 +1,7 @@
-//! `/v1/import`: a file of the real world, read in a child process, and written in pages that each are one step.
-//! `/v1/imports`: what each import brought, and taking it back.
+//! Routes that import a file (`/v1/import`), and list and undo imports (`/v1/imports`).
 //!
-//! Repeating an import changes nothing, so one that was cut off between two pages is simply run again.
+//! A child process reads the file, and its records are written in pages of one engine step each. Repeating an import
+//! changes nothing, so one that was interrupted between two pages is simply run again.
 
 mod me;
 mod tables;
@@ -17,8 +17,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_formats::{
-    import,
-    import::{Format, Hints, ImportError, Imported, Position, Reason, Skipped, TableMap, TableMaps, Understood},
+    import::{self, Format, Hints, ImportError, Imported, Position, Reason, Skipped, TableMap, TableMaps, Understood},
     json,
 };
 use allod_platform::process;
@@ -44,11 +43,11 @@ use crate::{
     messages::Lang,
 };
 
-/// Where an import's file stands in the history of a field, before its name.
+/// The prefix of an imported field's source. The file's name follows it.
 const SOURCE: &str = "import";
-/// Records that an answer names: more than anybody reads. The others are counted. Count.
+/// The most records that an answer lists. The others are only counted.
 const BROUGHT_MAX: usize = 100;
-/// Fields that an answer names as held back. Count.
+/// The most fields that an answer lists as held back.
 const HELD_BACK_MAX: usize = 1_000;
 
 pub fn routes() -> Routes {
@@ -328,7 +327,8 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     Ok(Json(ImportedJson { table, skipped, ..imported }))
 }
 
-/// Any file may be a stranger's export under another name, made to change a rule or the address to which a letter goes.
+/// Drops records of reserved kinds. Any file may be a stranger's renamed export, made to change a rule or the address
+/// to which a letter goes.
 fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
     let kinds: BTreeSet<String> = records
         .extract_if(.., |item| item.record.kind.is_reserved())
@@ -340,7 +340,8 @@ fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
         .collect()
 }
 
-/// The engine holds back changes of lent values, but it lets new values into a lent column, and changes behind a paused loan.
+/// Whether importing these records could disclose something. The engine holds back changes to lent values, but allows
+/// new values in a lent column, and changes under a suspended grant.
 pub async fn would_leave(api: &Api, records: &[ImportItem]) -> Result<bool, Failure> {
     let kinds: BTreeSet<&str> = records.iter().map(|item| item.record.kind.as_str()).collect();
     let loans = crate::features::peers::routes::loans(api, None).await?;
@@ -369,7 +370,7 @@ pub struct Writing {
     pub name: String,
     pub import: Option<ImportId>,
     pub dry_run: bool,
-    /// Whether what others have may change.
+    /// Whether values that peers hold may change.
     pub yes: bool,
 }
 
@@ -437,7 +438,7 @@ fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView
     all.extend(page.into_iter().take(room));
 }
 
-/// What is known of our person; nothing at first.
+/// Returns the fields of `contact/me`, or none if it does not exist yet.
 async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::FieldView>, Failure> {
     match api.run(command::Get::new(vec![path("contact/me")?], None)).await {
         Ok((fields, _)) => Ok(fields),
@@ -446,7 +447,8 @@ async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::Fie
     }
 }
 
-/// Two entries of one identifier and one customer are one record, and the last says how it is: a payment that was pending further up.
+/// Keeps only the last of the entries with the same identifier and customer. For example, a payment may appear first as
+/// pending and again as booked.
 fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
     let mut last = HashMap::new();
     for (place, item) in records.iter().enumerate() {
@@ -508,7 +510,8 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
     }
 }
 
-/// Sorts the records of a large file as the store keeps them. A small file keeps its order, in which its records are named afterwards.
+/// Sorts the records of a large file in the store's order. A small file keeps its order, because the answer lists its
+/// records in that order.
 async fn in_store_order(api: &Api, records: Vec<ImportItem>) -> Result<Vec<ImportItem>, Failure> {
     if records.len() <= IMPORT_WRITES_MAX {
         return Ok(records);
@@ -523,14 +526,14 @@ async fn in_store_order(api: &Api, records: Vec<ImportItem>) -> Result<Vec<Impor
     Ok(placed.into_iter().map(|(_, item)| item).collect())
 }
 
-/// Records in pages that each fit one step of the engine. A record that alone is larger goes alone.
+/// Splits records into pages that each fit one engine step. An oversized record gets its own page.
 fn pages(records: Vec<ImportItem>) -> impl Iterator<Item = Vec<ImportItem>> {
     let mut records = records.into_iter().peekable();
     std::iter::from_fn(move || {
         let mut page = Vec::new();
         let (mut writes, mut size_bytes) = (0, 0);
         while let Some(record) = records.next_if(|record| {
-            // Its row and what identifies it; of fields that change the former versions.
+            // A new record writes its row and its identities. A changed one writes the former version of each field.
             writes += record.fields.len().max(1 + record.identity.likely.len());
             size_bytes += record_bytes(record);
             page.is_empty() || (writes <= IMPORT_WRITES_MAX && size_bytes <= IMPORT_CHUNK_MAX_BYTES)

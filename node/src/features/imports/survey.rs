@@ -6,7 +6,7 @@ use serde_json::json;
 use super::routes::ImportedJson;
 use crate::client::{Client, ClientError, Url, read};
 
-/// Senders in one request: with the longest names they fit its body. Count.
+/// This many senders fit in one request body, even with the longest names.
 const SENT_AT_ONCE: usize = 1_000;
 
 /// Sends a survey to the node. The answer is that of an import, with the number of `mails`.

@@ -1,4 +1,4 @@
-//! What a person says about a table at the command line: in the file of `--map`, or by answering questions.
+//! Gets a table's map at the command line, from the file of `--map` or by asking questions.
 
 use std::{
     collections::BTreeSet,
@@ -20,10 +20,10 @@ use crate::{
     messages::{Facts, plain},
 };
 
-/// The largest map that goes with a request. Bytes.
+/// The largest map that a request carries.
 const MAP_MAX_BYTES: u64 = 16 * 1024;
 
-/// Answers by which the rows cannot be read, until the questions end. Count.
+/// The questions end after this many answers that leave the rows unreadable.
 const MISFITS_MAX: usize = 3;
 
 /// The text of a map file.
@@ -44,7 +44,7 @@ pub fn of_refusal(ending: &CliError) -> Option<Understood> {
     serde_json::from_value(failure.table()?.clone()).ok()
 }
 
-/// The first cells of the file. Each column is a line, since a bank's table is wider than a terminal.
+/// Renders the first cells of the file. Each column becomes a line, since a bank's table is wider than a terminal.
 fn cells(screen: &Screen, table: &Understood) -> String {
     const ROWS: usize = 3;
     const CELL_MAX: usize = 22;
@@ -76,7 +76,7 @@ pub fn payments(screen: &Screen, table: &Understood, heading: &str) -> String {
     format!("{}\n{}\n{}", screen.word(heading), rows.join("\n"), questions::counts(table, screen.lang()))
 }
 
-/// What somebody who cannot be asked needs to answer with `--map`.
+/// Prints what is needed to write a `--map` file, for when no prompt is possible.
 pub fn explain(screen: &Screen, table: &Understood) {
     let map: Vec<_> = table.map.lines().map(|line| format!("  {}", plain(line)).trim_end().to_owned()).collect();
     let map = format!("{}\n{}", screen.word("table-map"), map.join("\n"));
@@ -87,8 +87,8 @@ pub fn explain(screen: &Screen, table: &Understood) {
     }
 }
 
-/// Asks what is unsure, shows the rows as they would come in, and returns the map that the person confirmed.
-/// `read` has the node read the file by a map, without importing it.
+/// Asks about what is uncertain, previews the rows, and returns the map that the person confirmed. `read` makes the
+/// node read the file with a map, without importing it.
 pub async fn ask(
     screen: &Screen,
     mut table: Understood,
@@ -102,7 +102,7 @@ pub async fn ask(
     if open.is_empty() && table.rows.is_empty() {
         open.extend(Topic::ALL);
     }
-    // A guess that was not asked about yet is no default.
+    // A guess that the person has not been asked about is not offered as the default.
     let (mut guessed, mut misfits) = (open.clone(), 0);
     loop {
         while let Some(topic) = open.pop_first() {

@@ -1,4 +1,6 @@
-//! Bar charts for the page, each with its figures as a table. Widths are in per cent, so that text keeps its size.
+//! Bar charts for the page, each with its figures as a table.
+//!
+//! Widths are percentages, so that text keeps its size.
 
 use maud::{Markup, html};
 use rust_decimal::Decimal;
@@ -14,11 +16,11 @@ const LABELS_MAX: usize = 6;
 
 /// One period.
 pub struct Column {
-    /// Below the bars.
+    /// The label below the bars.
     pub short: String,
-    /// In the table.
+    /// The label in the table.
     pub long: String,
-    /// One bar or a pair; none where nothing is known.
+    /// One value or a pair. `None` means unknown.
     pub values: Vec<Option<Decimal>>,
 }
 
@@ -28,7 +30,7 @@ pub struct Chart<'c> {
     pub titles: Vec<String>,
     pub columns: Vec<Column>,
     pub average: Option<Decimal>,
-    /// Below the picture.
+    /// The text below the picture.
     pub note: Option<String>,
     pub written: &'c dyn Fn(Decimal) -> String,
 }

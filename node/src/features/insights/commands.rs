@@ -1,4 +1,4 @@
-//! `search`, `query` and `insights` in the terminal.
+//! The commands `search`, `query` and `insights`.
 
 use allod_core::finance::CARD;
 use allod_formats::time_text::Meaning;
@@ -20,7 +20,7 @@ use crate::{
     page::{Locale, beside},
 };
 
-/// Values that a search shows unless it is told otherwise.
+/// The default number of search results.
 const FOUND_SHOWN: u32 = 50;
 
 /// Characters of the longest bar.
@@ -186,7 +186,8 @@ impl Charts<'_> {
         [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
     }
 
-    /// A table of what is no spending, by reason and perhaps by period, and the sentence that it is a guess.
+    /// Renders the payments that are not spending, by reason and optionally by period, with a note that this is a
+    /// guess.
     fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
         let mut rows: Vec<Vec<String>> = Vec::new();
         for series in Series::by_group(sums) {

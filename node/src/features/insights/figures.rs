@@ -1,4 +1,4 @@
-//! Sums as people read them, on the page and in the terminal alike.
+//! Formats and groups sums for the page and the terminal.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -24,12 +24,12 @@ pub fn months_before(day: Date, months: i64) -> Date {
     day.saturating_sub(Span::new().months(months))
 }
 
-/// How many of `steps` a part takes of a whole.
+/// Scales `part` so that `whole` equals `steps`.
 pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
     (part * Decimal::from(steps)).checked_div(whole).and_then(|share| share.round().to_usize()).unwrap_or(0)
 }
 
-/// `€1,234.50` or `1 234,50 €`.
+/// Formats an amount, such as `€1,234.50` or `1 234,50 €`.
 pub fn money(locale: &Locale, amount: Decimal, currency: &str) -> String {
     let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
     let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
@@ -41,7 +41,7 @@ pub fn money(locale: &Locale, amount: Decimal, currency: &str) -> String {
     }
 }
 
-/// `212 kWh`, or `7.4 kWh` for a small amount.
+/// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`.
 pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
     let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
     let unit = if unit == "steps" { locale.text("insights-unit-steps", []) } else { plain(unit) };
@@ -59,7 +59,7 @@ pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
     locale.text(list, []).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
 }
 
-/// `December 2026`.
+/// Formats a month, such as `December 2026`.
 pub fn month(locale: &Locale, day: Date) -> String {
     format!("{} {}", month_name(locale, "page-months", day), day.year())
 }
@@ -67,19 +67,19 @@ pub fn month(locale: &Locale, day: Date) -> String {
 /// Sums that may be added up and drawn in one chart.
 pub struct Series<'s> {
     pub unit: &'s str,
-    /// Empty where it has several.
+    /// Empty if the series mixes groups.
     pub group: &'s str,
-    /// Oldest first, and never none.
+    /// The sums, oldest first. There is at least one.
     pub sums: Vec<&'s SumJson>,
 }
 
 impl<'s> Series<'s> {
-    /// One for each unit, the most used first.
+    /// Returns one series for each unit, the most used first.
     pub fn by_unit(sums: &'s [SumJson]) -> Vec<Self> {
         Self::split(sums, |_| "")
     }
 
-    /// One for each unit and group.
+    /// Returns one series for each unit and group.
     pub fn by_group(sums: &'s [SumJson]) -> Vec<Self> {
         Self::split(sums, |sum| &sum.group)
     }
@@ -129,18 +129,18 @@ impl<'s> Series<'s> {
 }
 
 impl ContractJson {
-    /// What an amount at this contract's rhythm comes to in a year.
+    /// Converts an amount per billing period into an amount per year.
     pub fn yearly(&self, amount: &str) -> Decimal {
         number(amount) * Decimal::from(12 / self.months.max(1))
     }
 
-    /// `€26.99 a month`.
+    /// Formats the price, such as `€26.99 a month`.
     pub fn price(&self, locale: &Locale) -> String {
         let amount = money(locale, number(&self.value), &self.unit);
         locale.text("insights-price", [("amount", amount.into()), ("months", u64::from(self.months).into())])
     }
 
-    /// Whether it binds for a quarter or longer, and renews within so many days.
+    /// Whether it runs for a quarter or longer, and renews within `days`.
     pub fn renews_within(&self, locale: &Locale, days: i64) -> bool {
         self.months >= 3 && (0..=days).contains(&days_between(locale.day_ahead(0), day(&self.to)))
     }
@@ -151,7 +151,8 @@ impl ContractJson {
 }
 
 impl MeterJson {
-    /// "You used 8% less electricity than in 2025", and the figures behind it. None without a year to compare with.
+    /// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it. Returns `None`
+    /// without an earlier year.
     pub fn comparison(&self, locale: &Locale) -> Option<(String, String)> {
         let (value, before, year) = (number(&self.value), number(&self.before), day(&self.last).year());
         if before <= Decimal::ZERO {
@@ -174,7 +175,7 @@ impl MeterJson {
     }
 }
 
-/// "You used 212 kWh of electricity in December 2026".
+/// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
 pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date) -> String {
     let (what, month) = (group_name(locale, group), month(locale, day));
     locale.text(

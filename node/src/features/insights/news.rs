@@ -1,4 +1,6 @@
-//! What payments and readings add to Today. A notification names neither a company nor an amount: whom one pays can be delicate.
+//! News items for Today from payments and meter readings.
+//!
+//! A notification names neither a company nor an amount, because whom one pays can be sensitive.
 
 use allod_protocol::sharing::gift::is_given;
 use maud::{Markup, html};
@@ -112,7 +114,7 @@ pub fn renewal(locale: &Locale, contract: &ContractJson) -> Item {
         .end(on("insights-renews-on", &contract.to))
 }
 
-/// The contracts that became dearer within so many days, the latest first.
+/// Returns the contracts whose price rose in the last `days`, the latest first.
 pub fn rises(locale: &Locale, contracts: &[ContractJson], days: i64) -> Vec<Item> {
     let mut risen: Vec<_> = contracts.iter().filter(|contract| contract.rose_within(locale, days)).collect();
     risen.sort_by(|one, other| other.since.cmp(&one.since));
@@ -125,7 +127,7 @@ pub fn rises(locale: &Locale, contracts: &[ContractJson], days: i64) -> Vec<Item
     risen.into_iter().filter_map(item).collect()
 }
 
-/// "You have paid €26.99 a month since 5 January. Before, it was €23.99."
+/// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
 pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
     let parts = [
         ("price", contract.price(locale).into()),

@@ -1,4 +1,4 @@
-//! Insights on the page: the year in figures, what renews, what a company charged, and energy against last year.
+//! Screens for the year's spending, renewals, a company's charges, and energy use compared with last year.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -13,8 +13,7 @@ use serde_json::json;
 use super::{
     chart::{Chart, Column, table},
     figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
-    news,
-    news::{KEPT, charges_path},
+    news::{self, KEPT, charges_path},
     routes::{By, ContractJson, InsightsJson, LEFT_OUT, MeterJson, SumJson},
 };
 use crate::{
@@ -25,7 +24,7 @@ use crate::{
     },
 };
 
-/// How far the list of contracts looks ahead for renewals, and back for higher prices. Days.
+/// How many days the list of contracts looks ahead for renewals, and back for price rises.
 const AHEAD: i64 = 61;
 const BACK: i64 = 365;
 
@@ -119,7 +118,7 @@ fn months(locale: &Locale, series: &Series<'_>) -> Vec<Column> {
     firsts.skip_while(|first| !periods.contains_key(first)).map(column).collect()
 }
 
-/// Each group's total in the month `last`, and in so many months up to it.
+/// Renders each group's total for the month `last`, and for the `count` months up to it.
 fn by_group(locale: &Locale, series: &Series<'_>, [caption, head]: [&str; 2], last: Date, count: usize) -> Markup {
     let sums = series.sums.iter().copied().filter(|sum| day(&sum.from) <= last).collect();
     let (series, unit) = (Series { sums, ..*series }, series.unit);
@@ -145,7 +144,7 @@ fn not_spent(locale: &Locale, left_out: &Series<'_>, last: Date, count: usize) -
 fn spending(locale: &Locale, series: &Series<'_>, left_out: Option<&Series<'_>>) -> Markup {
     let (last, columns) = (series.last(), months(locale, series));
     let written = |amount| money(locale, amount, series.unit);
-    // The last month may not be whole, so the average is of the others.
+    // The last month may be incomplete, so the average leaves it out.
     let earlier: Vec<Decimal> = columns.iter().rev().skip(1).filter_map(|column| column.values[0]).collect();
     let average =
         (earlier.len() > 1).then(|| (earlier.iter().sum::<Decimal>() / Decimal::from(earlier.len())).round_dp(2));
@@ -302,7 +301,8 @@ async fn charges(context: PageContext, name: String) -> Shown {
     Ok(context.screen(Tab::Data, &name, &content))
 }
 
-/// A contract's chart shows its price, because a year that has only begun would look cheap. Others show each year's total.
+/// A contract's chart shows its price, because a year that has only begun would look cheap. Others show each year's
+/// total.
 fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
     let is_contract = contracts.iter().any(|contract| contract.group == series.group && contract.unit == series.unit);
     let written = |amount| money(locale, amount, series.unit);

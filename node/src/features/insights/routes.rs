@@ -1,4 +1,6 @@
-//! `/v1/query` and `/v1/insights`. Amounts are decimal texts, and days are dates.
+//! Routes for SQL queries (`/v1/query`) and sums (`/v1/insights`).
+//!
+//! Amounts are decimal strings, and days are dates.
 
 use std::{collections::BTreeMap, num::NonZeroUsize, sync::Arc, time::Duration};
 
@@ -20,7 +22,7 @@ use crate::{
     features::records::search::with_index,
 };
 
-/// What `of` is called for the payments that are no spending, and the group of the refunds among them.
+/// The value of `of` for payments that are not spending. [`REFUNDS`] is the group of the refunds among them.
 pub const LEFT_OUT: &str = "left-out";
 pub const REFUNDS: &str = "refunds";
 
@@ -294,7 +296,7 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
     })
 }
 
-/// The sums of the last seven days that have payments: of spending, or of the refunds alone.
+/// Sums the seven days up to the last payment, either all spending or only the refunds.
 fn last_week(books: &Books, of_refunds: bool) -> Vec<SumJson> {
     let Some(last) = books.spending().map(|(paid, _)| paid.day).max() else { return Vec::new() };
     let mut currencies: BTreeMap<&str, (u64, BTreeMap<&str, Decimal>)> = BTreeMap::new();

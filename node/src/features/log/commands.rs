@@ -1,7 +1,7 @@
-//! `log`: all that passed between this node and its peers, newest last; values never shown.
+//! The `log` command, which lists the entries exchanged with peers, newest last and without values.
 //!
-//! `--follow` reads again from the last page whenever the node reports an event, and shows what was not shown: an entry's log and
-//! sequence decide, so that nothing stands twice. What arrives late and is dated before the last page is not among it. `--verify` has the
+//! `--follow` reads again from the last page whenever the node reports an event, and skips entries already shown by
+//! their log and sequence. It misses an entry that arrives late and is dated before the last page. `--verify` makes the
 //! node check chains and signatures.
 
 use std::collections::HashSet;
@@ -63,7 +63,7 @@ pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
     ]
 }
 
-/// What an entry did, in a few words. The node's own English summary serves where the catalogue has none.
+/// Returns what an entry did in a few words. The node's English summary is the fallback if the catalogue has none.
 fn summary(screen: &Screen, entry: &EntryJson) -> String {
     let sent = forms::short(&entry.summary);
     if screen.lang() == Lang::English && !sent.is_empty() {
@@ -78,7 +78,7 @@ fn line(screen: &Screen, line: &LineJson) -> Option<String> {
 
 async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
     let screen = &session.screen;
-    // Before the first page, so that nothing falls between the two.
+    // Subscribe before reading the first page, so that no entry is missed in between.
     let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
     let mut cursor = page.after.clone();
     let mut shown: HashSet<(String, u64)> = HashSet::new();
@@ -88,7 +88,8 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
                 session.fetch(&url.clone().with("limit", "500").with_some("after", cursor.as_deref())).await?;
             for json in &answer.items {
                 let entry: EntryJson = answers::read(json)?;
-                // The highest sequence would not do: entries are sorted by time, and a clock may have been set back.
+                // Remembering only the highest sequence is not enough, since entries are sorted by time and a clock may
+                // have been set back.
                 if shown.insert((forms::text(&entry.log), entry.seq)) {
                     if screen.is_json() { screen.json(json)? } else { show_line(screen, &entry)? }
                 }

@@ -1,4 +1,6 @@
-//! `/v1/log` and `/v1/verify`: all that passed between us and our peers, and whether it holds together. Values are never shown.
+//! Routes that list the entries exchanged with peers (`/v1/log`) and verify the logs (`/v1/verify`).
+//!
+//! Values are never shown.
 
 use std::collections::BTreeMap;
 
@@ -22,9 +24,9 @@ pub fn routes() -> Routes {
     routes!("log", [log, latest, verify])
 }
 
-/// A line in English, and what it is made of.
+/// Returns a message's English text, and its id and facts.
 fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
-    // Counts choose a plural, which takes a number.
+    // Counts must be numbers, because they select a plural form.
     let number = |name: &str, text: &str| ["count", "gone"].contains(&name).then(|| text.parse::<u64>().ok()).flatten();
     let known = facts.iter().fold(Facts::none(), |known, (name, text)| match number(name, text) {
         Some(count) => known.number(*name, count),

@@ -1,8 +1,11 @@
-//! `init`, `run`, `status`, `stop`, `lock`, `unlock`, `doctor`: the node itself.
+//! The commands `init`, `run`, `status`, `stop`, `lock`, `unlock` and `doctor`.
 
 use std::path::PathBuf;
 
-use allod_core::{config, daemon, daemon::InitOptions};
+use allod_core::{
+    config,
+    daemon::{self, InitOptions},
+};
 use allod_formats::time_text;
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use clap::{Args, ValueEnum};
@@ -13,8 +16,7 @@ use crate::{
     cli::{
         CliError, Done, Screen, Session, answers,
         arguments::NoArgs,
-        asking,
-        asking::{Source, passphrase_question},
+        asking::{self, Source, passphrase_question},
         forms,
     },
     client::{ClientError, Url},
@@ -46,7 +48,7 @@ pub enum Kind {
 pub async fn init(session: &Session, args: InitArgs) -> Done {
     let screen = &session.screen;
     let home = session.home.display().to_string();
-    // Before anyone is asked for a passphrase.
+    // This is checked before the passphrase prompt.
     daemon::init::confirm_free(&session.home)?;
     let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
     let name = match args.name {
@@ -69,7 +71,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
     })
 }
 
-/// What others will see: asked for, or else the user's name on this machine.
+/// Asks for the name that peers will see. Without a terminal, uses `$USER`.
 async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
     if !asking::has_terminal() {
         let user = allod_platform::process::user_name();
@@ -204,7 +206,7 @@ pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
         let phrase = asking::phrase(session, None).await?;
         return session.order(&url, json!({ "phrase": phrase.trim() }), "unlock-done", &Facts::none()).await;
     }
-    // A home without a passphrase needs none: the node knows.
+    // Try without a passphrase first, since the home may not have one.
     if args.passphrase_file.is_none() {
         match session.client.post(&url, json!({})).await {
             Err(ClientError::Answered(error)) if error.code == "locked" => {}
@@ -265,7 +267,7 @@ fn is_damage(check: &CheckJson) -> bool {
     DAMAGE.contains(&check.id.as_str())
 }
 
-/// The check's name, whether it holds, what was found, and what to do.
+/// Prints a check's name, whether it passed, what was found, and what to do.
 fn say_check(screen: &Screen, check: &CheckJson) -> Done {
     let holds = check.ok;
     let localised = Some(&check.id).filter(|id| screen.has(id));

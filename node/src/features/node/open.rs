@@ -1,4 +1,4 @@
-//! `open`: from nothing to the page in one step. Makes sure that a node runs, and sends the browser to it.
+//! The `open` command, which starts a node if none runs, and opens its page in the browser.
 
 use std::{
     fs::File,
@@ -29,7 +29,8 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         Err(error) => return Err(session.explain(error)),
     };
     let url = match &args.link {
-        // What a company's web site said goes along: it is looked at on the page, and nothing happens by itself.
+        // A link from a company's web site is passed to the page, where the person reviews it. Nothing happens
+        // automatically.
         Some(link) => Url::new(&url).with("link", link).as_str().to_owned(),
         None => url,
     };
@@ -54,7 +55,7 @@ fn tell(session: &Session, args: &arguments::Open, line: &str) {
     }
 }
 
-/// Starts a node that stays when this command ends, and returns a link to its page.
+/// Starts a node that outlives this command, and returns a link to its page.
 async fn start(session: &Session) -> Done<String> {
     let faults = tempfile::tempfile().map_err(CliError::internal)?;
     let kept = faults.try_clone().map_err(CliError::internal)?;

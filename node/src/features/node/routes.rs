@@ -1,7 +1,11 @@
-//! `/v1/status`, `/v1/stop`, `/v1/lock`, `/v1/unlock`, `/v1/passphrase`, `/v1/doctor`: the node itself.
+//! Routes about the node itself: `/v1/status`, `/v1/stop`, `/v1/lock`, `/v1/unlock`, `/v1/passphrase` and `/v1/doctor`.
 
 use allod_core::{
-    daemon::{disk_space::Space, doctor, doctor::Check, vault_file::Key},
+    daemon::{
+        disk_space::Space,
+        doctor::{self, Check},
+        vault_file::Key,
+    },
     failure::{Failure, NodeRefusal},
 };
 use allod_platform::process;
@@ -17,12 +21,11 @@ use zeroize::Zeroizing;
 
 use crate::{
     api::{Api, Body, Reply, Routes, bad_parameter, errors::facts, json::ProblemJson, routes},
-    messages,
-    messages::Facts,
+    messages::{self, Facts},
     page::Page,
 };
 
-/// Peers that `status` looks at: it is called often, and a vendor has a hundred thousand of them. Count.
+/// `status` looks for peer problems only up to this many peers. It is called often, and a vendor may have 100,000.
 const PEERS_LOOKED_AT_MAX: u64 = 64;
 
 pub fn routes() -> Routes {
@@ -53,7 +56,8 @@ pub struct StatusJson {
     pub grants: Option<GrantCounts>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub due: Option<u64>,
-    /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged with them.
+    /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged with
+    /// them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub older_than: Vec<String>,
     /// `open`: the keys are in memory. `sealed`: the node is locked.
@@ -64,7 +68,8 @@ pub struct StatusJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub index_bytes: Option<u64>,
     pub process: u32,
-    /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for where there are few.
+    /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for
+    /// where there are few.
     pub last_problem: Option<ProblemJson>,
 }
 
@@ -335,7 +340,7 @@ async fn examine(api: Api) -> Reply<DoctorJson> {
     Ok(Json(DoctorJson { checks: checks.into_iter().map(CheckJson::from).collect() }))
 }
 
-/// The same for a home in which no node runs, for the command line.
+/// Runs the doctor's checks from the command line, on a home in which no node runs.
 #[must_use]
 pub fn examine_offline(home: &std::path::Path) -> Value {
     let checks: Vec<CheckJson> = doctor::examine_offline(home).into_iter().map(CheckJson::from).collect();

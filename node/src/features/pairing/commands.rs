@@ -1,8 +1,8 @@
-//! `invite`, `accept`, `invitations`: two people pair two nodes.
+//! The commands `invite`, `accept` and `invitations`, with which two people pair their nodes.
 //!
-//! Both sides go the same way once the node knows the words: show them, ask whether the other screen shows the same, tell the node, and
-//! wait until the other person has answered too. Words stand before emoji, numbered, so that they can be read aloud. The invitation is
-//! good while the command runs: Ctrl-C withdraws it.
+//! Once the node knows the words, both sides show them, ask whether the other screen matches, tell the node, and wait
+//! for the other person's answer. The words are numbered and come before the emoji, so that they can be read aloud. The
+//! invitation is valid while the command runs, and Ctrl-C withdraws it.
 
 use std::{
     io::{self, Read, Write},
@@ -73,7 +73,7 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     compare(session, &id, view, consent).await
 }
 
-/// Whether nobody on another computer could use an invitation. A program that says yes to everything is not told.
+/// Whether an invitation would be unusable from another computer. This is not checked with `--yes --json`.
 async fn is_for_here(session: &Session, consent: Consent) -> Done<bool> {
     if consent == Consent::Given && session.screen.is_json() {
         return Ok(false);
@@ -102,13 +102,13 @@ async fn choose_way(session: &Session) -> Done<Way> {
     }
 }
 
-/// Ctrl-C before both people confirmed is a no: the other side hears of it and does not wait.
+/// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
 fn give_up_on_interrupt(session: &Session, id: &str) {
     let url = Url::new("/v1/pairings").part(id).word("confirm");
     session.on_interrupt.replace(Some((url, json!({ "same": false }))));
 }
 
-/// A failure on this screen is a no as well.
+/// Rejects the pairing if `done` is an error.
 async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
     if done.is_err() {
         crate::cli::give_up(session).await;
@@ -145,9 +145,9 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, f
         return screen.write(said.as_bytes());
     };
     let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
-    // With both colours set the code reads on any ground; without, it is a guess.
+    // With both colours set, the code scans on any background. Without colour, the background is a guess.
     let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
-    // The cursor stands below all of it, and what stands below the code must leave it room.
+    // The text below the code and the cursor's line need rows too.
     let below = 1 + said.lines().map(|line| UnicodeWidthStr::width(line).div_ceil(columns).max(1)).sum::<usize>();
     let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
     let margins = [qr::Margin::Standard, qr::Margin::Narrow];
@@ -161,11 +161,11 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, f
     }
 }
 
-/// The picture holds a secret while the invitation lasts: its owner alone may read it.
+/// Writes a picture that only its owner can read, since it holds a secret while the invitation lasts.
 fn write_picture(path: &Path, bytes: &[u8]) -> Done {
     let write = || {
         let mut file = file::private().truncate(true).open(path)?;
-        // The mode is that of a new file; one that was there may be open to all.
+        // `mode` applies only to a new file, and an existing one may be readable by all.
         file::make_private(&file)?;
         file.write_all(bytes)
     };
@@ -214,7 +214,8 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     compare(session, &id, view, consent).await
 }
 
-/// Names the companies that are not reached. It says the same whoever invites, so that no inviter's choice of a name steers the person.
+/// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's choice of name
+/// cannot steer the person.
 async fn recall_missed(session: &Session) {
     let peers = session.get(&Url::new("/v1/peers")).await.and_then(|peers| answers::items::<PeerJson>(&peers));
     let missed: Vec<String> = peers.into_iter().flatten().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
@@ -223,7 +224,8 @@ async fn recall_missed(session: &Session) {
     }
 }
 
-/// Looks for a known peer at an invitation's addresses, once the person has said yes to what that shows the inviter.
+/// Looks for a known peer at an invitation's addresses, after the person has agreed to what this reveals to the
+/// inviter.
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/peers").part(name));
     let addresses: Vec<String> = read_invitation(text)?.addresses().iter().map(multiaddr).collect();
@@ -244,7 +246,8 @@ async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent)
     }
 }
 
-/// The invitation that was typed, else what stdin or the person says. What was pasted with a line break in it comes in several lines.
+/// Returns the invitation from the arguments, or else from a prompt or stdin. A pasted invitation may span several
+/// lines.
 async fn read_text(session: &Session, typed: String) -> Done<String> {
     let mut text = if typed == "-" { String::new() } else { typed };
     if asking::has_terminal() {
@@ -295,7 +298,7 @@ async fn read_picture(path: &Path) -> Done<String> {
     Ok(text)
 }
 
-/// Waits until the pairing is past `seen`, and returns it. One that ended is an error.
+/// Waits until the pairing is past the stage `seen`, and returns it. An ended pairing is an error.
 async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<PairingJson>) -> Done<PairingJson> {
     loop {
         match known {
@@ -308,7 +311,7 @@ async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<
     }
 }
 
-/// From the words on both screens to a relationship.
+/// Shows the words, asks for confirmation, and waits until the pairing completes.
 async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
     let screen = &session.screen;
     let url = Url::new("/v1/pairings").part(id).word("confirm");
@@ -345,7 +348,7 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
     screen.say("pairing-next", &peer)
 }
 
-/// A sentence that names the other side, and what that name is worth.
+/// Returns a sentence that names the other side, and says whether that name is proven.
 async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
     let peer = forms::text(&view.peer);
     let unproven = shown::unproven_of(session, &peer).await;

@@ -1,4 +1,4 @@
-//! Connecting: a code of theirs or of ours, six words on both screens, and a yes on both sides.
+//! Screens that pair two nodes: one side scans the other's code, and both confirm the same six words.
 
 use allod_formats::qr;
 use allod_platform::sandbox::Stopped;
@@ -17,8 +17,7 @@ use serde_json::json;
 use super::routes::{InvitedJson, MOVED_DEADLINE, PairingJson};
 use crate::{
     api::json::{PeerJson, Text},
-    client,
-    client::{ANSWER_DEADLINE, Body, ClientError, Url},
+    client::{self, ANSWER_DEADLINE, Body, ClientError, Url},
     features::node::routes::StatusJson,
     page::{
         Choice, Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path,
@@ -26,7 +25,7 @@ use crate::{
     },
 };
 
-/// Codes of ours that can be shown at once.
+/// How many of this node's codes can be shown at once.
 const CODES_MAX: usize = 8;
 
 pub fn routes() -> Router<Page> {
@@ -48,7 +47,7 @@ async fn choose(context: PageContext, given: Sent) -> Shown {
     choose_page(&context, given.exact("text").trim_start_matches("web+allod:"), given.some("moved"), None).await
 }
 
-/// The fields for a code of theirs.
+/// Renders the fields for entering the other side's code.
 fn code_fields(locale: &Locale, typed: &str) -> Markup {
     html! {
         div.field data-camera=(locale.text("page-connect-camera", []))
@@ -64,7 +63,7 @@ fn code_fields(locale: &Locale, typed: &str) -> Markup {
     }
 }
 
-/// Offers the companies that are not reached. The list is the same whatever code was given, so that no inviter steers the choice.
+/// Offers the companies that are unreachable. The list is the same for any code, so an inviter cannot steer the choice.
 async fn missed(context: &PageContext, typed: &str) -> Result<Markup, Trouble> {
     let mut missed = context.items(&Url::new("/v1/peers")).await?;
     missed.retain(PeerJson::is_missed);
@@ -89,7 +88,7 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, Trouble> {
     })
 }
 
-/// Asks for the new code of a company that the person knows, and says what using it shows.
+/// Asks for the new code of a known company, and explains what using it reveals.
 async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Option<String>) -> Shown {
     let known = context.peer(peer).await?;
     let (locale, peer) = (&context.locale, &known.peer);
@@ -181,7 +180,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     Ok((status, context.screen(Tab::Companies, &locale.text("page-connect-title", []), &content)).into_response())
 }
 
-/// A picture of a code, or its text.
+/// Accepts a code that was sent as a picture or as text.
 async fn read(context: PageContext, form: Multipart) -> Shown {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
@@ -218,12 +217,12 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>) -> Show
     }
 }
 
-/// A picture of the camera's: the code in it, if there is one.
-async fn camera(_guest: PageContext, picture: Bytes) -> Response {
+/// Returns the code in a camera frame, if there is one.
+async fn camera(_context: PageContext, picture: Bytes) -> Response {
     scan(picture).await.ok().flatten().ok_or(StatusCode::NO_CONTENT).into_response()
 }
 
-/// Shows a code of ours.
+/// Creates an invitation, and redirects to its code.
 async fn show(context: PageContext, sent: Sent) -> Shown {
     if sent.one("reach") == "yes" {
         context.post(&Url::new("/v1/reachable"), json!({})).await?;
@@ -237,7 +236,7 @@ async fn show(context: PageContext, sent: Sent) -> Shown {
     Ok(go(&format!("/connect/{id}/code")))
 }
 
-/// A code that is no longer shown no longer works.
+/// Cancels the open invitations, so that a code stops working once it is no longer shown.
 async fn stop(context: PageContext) -> Shown {
     let url = Url::new("/v1/invitations");
     let cancelled = context.page.client().call(hyper::Method::DELETE, &url, Body::None, ANSWER_DEADLINE).await;
@@ -246,7 +245,7 @@ async fn stop(context: PageContext) -> Shown {
     Ok(go("/connect"))
 }
 
-/// Codes of ours that are shown, with their ends. They are secrets while they last, and live in memory.
+/// The invitations being shown, with their expiry. They are secret while they last, so they stay in memory.
 #[derive(Default)]
 struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
@@ -278,7 +277,7 @@ async fn shown(context: PageContext, id: String) -> Shown {
     Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content))
 }
 
-/// How far a pairing is. The long poll is cut short, since a person is waiting for the page.
+/// Returns a pairing's stage. The long poll is cut short, since a person is waiting for the page.
 async fn poll(context: &PageContext, id: &str, seen: Option<&str>) -> Result<PairingJson, Trouble> {
     let url = Url::new("/v1/pairings").part(id).with_some("seen", seen);
     let asked = tokio::time::timeout(std::time::Duration::from_millis(400), context.get(&url));
@@ -287,7 +286,8 @@ async fn poll(context: &PageContext, id: &str, seen: Option<&str>) -> Result<Pai
         .unwrap_or_else(|_| Ok(PairingJson { stage: seen.unwrap_or("open").to_owned(), ..PairingJson::default() }))
 }
 
-/// `name` is the one that the person gave the company. A pairing only knows the one that it began with.
+/// Shows a pairing's current stage. The query's `name` is the company's new petname, since the pairing only knows the
+/// initial one.
 async fn stage(context: PageContext, id: String, renamed: Sent) -> Shown {
     let mut view = poll(&context, &id, None).await?;
     if view.stage == "waiting" {
@@ -397,8 +397,8 @@ fn stopped(locale: &Locale, title: &str, why: &Markup) -> Markup {
     }
 }
 
-/// Where a link of a company's web site lands. The browser sends no cookie along from there: nothing of the person is shown, nothing is
-/// changed, and a button leads to the real screen.
+/// Landing page for a link from a company's web site. The browser sends no cookie from there, so it shows nothing
+/// personal and changes nothing. A button leads to the real screen.
 async fn link(State(page): State<Page>, uri: Uri) -> Response {
     let (locale, query) = (Locale::new(page.lang()), Sent::of_query(&uri));
     let to = query.exact("to").trim_start_matches("web+allod:");

@@ -1,7 +1,7 @@
-//! `/v1/invitations`, `/v1/accept`, `/v1/pairings`: from an invitation to two people who said that the words are the same.
+//! Routes that take a pairing from invitation to confirmation: `/v1/invitations`, `/v1/accept` and `/v1/pairings`.
 //!
-//! Whoever shows a pairing waits for its next stage with a long poll; one that runs out answers the stage that was seen last, and the
-//! caller asks again.
+//! A client waits for the next stage with a long poll. A poll that times out returns the last stage seen, and the
+//! client asks again.
 
 use std::{
     collections::VecDeque,
@@ -160,7 +160,7 @@ const fn word(stage: &PairingStage) -> &'static str {
     }
 }
 
-/// The last view of each pairing that somebody looked at, for waits that run out.
+/// The last view of each pairing, which a long poll returns when it times out.
 #[derive(Default)]
 pub struct Shown(Mutex<VecDeque<(InvitationId, PairingJson)>>);
 
@@ -191,7 +191,7 @@ impl Shown {
         })
     }
 
-    /// Forgets them all: the node was locked.
+    /// Forgets all views when the node is locked.
     pub fn clear(&self) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
     }
@@ -208,7 +208,7 @@ fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
     read_id(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
 }
 
-/// The id whose long form this is.
+/// Parses an id, and accepts only its long form.
 fn read_id(text: &str) -> Option<InvitationId> {
     let id = InvitationId::from_bytes(InvitationId::beginning(text)?.try_into().ok()?);
     (id.long() == text).then_some(id)

@@ -1,4 +1,4 @@
-//! `peers` and `sync`.
+//! The commands `peers` and `sync`.
 
 use clap::{Args, Subcommand};
 use serde_json::json;

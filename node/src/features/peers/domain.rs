@@ -1,8 +1,8 @@
-//! The domain that a peer names, and how far it is proven.
+//! JSON and wording for the domain that a peer claims, and for the state of its proof.
 
 use allod_formats::time_text;
 use allod_protocol::{
-    peer::{domain, domain::Standing},
+    peer::domain::{self, Standing},
     sharing::grant::hex,
 };
 
@@ -12,7 +12,7 @@ use crate::{
     messages::Facts,
 };
 
-/// A key as the file names it.
+/// Formats a key as it appears in a domain's file.
 pub fn key_text(key: &[u8; 32]) -> String {
     format!("ed25519:{}", hex(key))
 }
@@ -33,7 +33,8 @@ impl From<Standing> for DomainJson {
 }
 
 impl DomainJson {
-    /// The registered domain comes first, so that `bank.example.thief.example` does not read as the bank's.
+    /// Formats the name with the registered domain first, so that `bank.example.thief.example` does not read as the
+    /// bank's.
     pub fn site(&self) -> String {
         match allod_formats::text::registered_domain(&self.name).filter(|registered| *registered != self.name) {
             Some(registered) => format!("{registered} ({})", self.name),
@@ -41,7 +42,8 @@ impl DomainJson {
         }
     }
 
-    /// The id of its sentence. A domain that was never checked has none, since showing it would lend it credit.
+    /// Returns the message id for its state. An unchecked domain has none, since showing it would make it look
+    /// credible.
     pub fn message(&self, is_today: bool) -> Option<&'static str> {
         match self.state.as_str() {
             "proven" if is_today => Some("domain-today"),
@@ -54,7 +56,7 @@ impl DomainJson {
     }
 }
 
-/// What a check showed: "Its web site is shop.example, checked today."
+/// Returns the result of a check, such as "Its web site is shop.example, checked today."
 pub fn sentence(screen: &Screen, domain: Option<&DomainJson>) -> Option<String> {
     let domain = domain?;
     let date = |time: String| time.split(' ').next().unwrap_or_default().to_owned();

@@ -1,4 +1,4 @@
-//! Doubts about who one side of a relationship is, after somebody restored a backup: their JSON, and what the terminal says of them.
+//! JSON and terminal output for doubts about the identity of one side, after somebody restored a backup.
 
 use allod_formats::time_text;
 use allod_protocol::{model::refusal::Refusal, step::command::DoubtView};
@@ -11,7 +11,7 @@ use crate::{
 
 /// The peer gets no values for now. `resume` ends that.
 pub const PAUSED: &str = "doubt-paused";
-/// A restored backup of the peer waits for a yes. `resume --backup` gives it.
+/// A restored backup of the peer needs approval, which `resume --backup` gives.
 pub const BACKUP_WAITS: &str = "doubt-backup-waits";
 
 impl From<DoubtView> for DoubtJson {
@@ -32,7 +32,7 @@ impl DoubtJson {
     }
 }
 
-/// The word for a peer's state, where a doubt says more than the state does.
+/// Returns the word that replaces a peer's state if a doubt is more important.
 #[must_use]
 pub fn state(doubts: &[DoubtJson]) -> Option<&'static str> {
     doubts.iter().find_map(|doubt| match doubt.id.as_str() {

@@ -1,4 +1,4 @@
-//! What the page says and offers when somebody restored a backup, and it is not certain who.
+//! Notes and actions on the page for doubts about who restored a backup.
 
 use axum::Router;
 use maud::{Markup, html};
@@ -51,7 +51,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
     }
 }
 
-/// The notes for the first screen.
+/// Renders the notes of the first few doubted companies for Today.
 pub async fn of_all(context: &PageContext) -> Result<Markup, Trouble> {
     const SHOWN: usize = 3;
     let overview = context.overview().await?;
@@ -66,9 +66,9 @@ async fn accept_backup(context: PageContext, name: String) -> Shown {
     Ok(context.done(&company_path(&name), context.locale.about("page-doubt-accepted", &name)))
 }
 
-/// How these companies are doing now.
+/// Fetches the current state of these peers.
 pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson>, Trouble> {
-    /// Requests at once; the control socket has other callers too.
+    /// Concurrent requests are limited, because the control socket has other callers too.
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();
     for some in names.chunks(AT_ONCE) {

@@ -1,4 +1,4 @@
-//! `/v1/peers` and `/v1/sync`: who is paired with us, and how it stands with them.
+//! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
 use allod_protocol::{
@@ -17,8 +17,7 @@ use crate::{
         json::{ChangesJson, ConcernJson, DoubtJson, PeerJson, PositionJson, ProblemJson},
         known_time, routes, time,
     },
-    messages,
-    messages::Facts,
+    messages::{self, Facts},
 };
 
 pub fn routes() -> Routes {
@@ -32,7 +31,7 @@ impl ProblemJson {
 }
 
 impl PeerJson {
-    /// Whether it is a company that we are looking for in vain.
+    /// Whether it is a company that the node tried and failed to reach.
     #[must_use]
     pub fn is_missed(&self) -> bool {
         self.kind.as_deref() == Some("vendor") && !self.online && self.last_problem.is_some()

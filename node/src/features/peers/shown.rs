@@ -1,4 +1,4 @@
-//! What the verbs of other nouns say about a peer.
+//! Sentences about a peer that the commands of other features print.
 
 use allod_protocol::{model::refusal::Refusal, peer::petname::unadorned};
 
@@ -10,7 +10,7 @@ use crate::{
     messages::Facts,
 };
 
-/// What a peer calls itself, and what was checked; a column or line says what the name is.
+/// Returns what a peer calls itself and what was checked, for a column or line that has its own label.
 #[must_use]
 pub fn calls_itself(screen: &Screen, peer: &PeerJson) -> String {
     if let Some(checked) = sentence(screen, peer.domain.as_ref()) {
@@ -27,8 +27,8 @@ fn own_name(peer: &PeerJson) -> String {
     unadorned(peer.calls_itself.as_str())
 }
 
-/// What is said of a peer wherever a person decides something about it, right behind the sentence that names it: what it calls itself, and what
-/// the check of its domain showed, or that nobody has checked.
+/// Returns what a peer calls itself, and the result of its domain check or that there was none. This must follow the
+/// peer's name wherever a person decides about it.
 #[must_use]
 pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
     let name = match own_name(peer) {
@@ -42,7 +42,7 @@ pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
     }
 }
 
-/// The same of a peer by its name here.
+/// Works like [`unproven`], but looks the peer up by its petname.
 pub async fn unproven_of(session: &Session, name: &str) -> String {
     // A peer that can't be looked up counts as unproven.
     match checked(session, name).await {
@@ -51,7 +51,7 @@ pub async fn unproven_of(session: &Session, name: &str) -> String {
     }
 }
 
-/// A peer, once the first check of its domain has ended.
+/// Fetches a peer, and waits for the first check of its domain to end.
 async fn checked(session: &Session, name: &str) -> Done<PeerJson> {
     let url = Url::new("/v1/peers").part(name);
     let peer: PeerJson = session.fetch(&url).await?;
@@ -67,7 +67,7 @@ pub fn about(screen: &Screen, peer: &PeerJson) -> String {
     format!("{named} {}", unproven(screen, peer))
 }
 
-/// Refuses a new grant as the node would, before the person is asked for a yes.
+/// Refuses a new grant as the node would, before the person is asked to confirm it.
 pub fn can_be_lent_to(peer: &PeerJson) -> Done {
     let name = forms::text(&peer.peer);
     doubts::allow_lending(&name, &peer.doubts)?;
@@ -81,7 +81,7 @@ pub fn can_be_lent_to(peer: &PeerJson) -> Done {
     }
 }
 
-/// A problem as the node tells it, and with whom, where that does not stand beside it.
+/// Formats a problem with its time, and with its peer if it names one.
 pub fn last_problem(screen: &Screen, problem: Option<&ProblemJson>) -> String {
     let Some(problem) = problem else { return String::new() };
     let words = if screen.has(&problem.id) { screen.word(&problem.id) } else { problem.message.clone() };

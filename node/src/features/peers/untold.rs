@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_formats::{time_text, time_text::parse_rfc3339};
+use allod_formats::time_text::{self, parse_rfc3339};
 use allod_protocol::step::command::Untold;
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
@@ -17,7 +17,7 @@ use crate::{
     page::{Item, LINES, Locale, Rank, Reader, company_path, mention, mention_own},
 };
 
-/// How long Today still tells of it once the peer's time to read has run out.
+/// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
 
 /// A peer that has not heard that something was taken back.
@@ -37,7 +37,7 @@ impl From<Untold> for UntoldJson {
     }
 }
 
-/// The word by which a sentence says how long a copy can be read: `until` a time, `over`, or `open` without an end.
+/// Returns the message variant for how long a copy can be read: `until` a time, `over`, or `open` without an end.
 pub fn reading(until: Option<&str>) -> &'static str {
     match until.and_then(parse_rfc3339) {
         Some(until) if until <= time_text::now() => "over",
@@ -75,12 +75,12 @@ pub fn moved_path(peer: &str) -> String {
     Url::new("/connect").with("moved", peer).as_str().to_owned()
 }
 
-/// The sentence for lists, if the peer has something to hear.
+/// Renders the sentence for lists, if a revocation has not reached the peer.
 pub fn short(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
     Some(html! { b { (peer.untold.as_ref()?.title(locale, &peer.peer)) } })
 }
 
-/// The note for a company's page, if it has something to hear.
+/// Renders the note for a company's page, if a revocation has not reached it.
 pub fn note(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
     let (name, untold) = (&peer.peer, peer.untold.as_ref()?);
     Some(html! {
@@ -93,7 +93,7 @@ pub fn note(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
     })
 }
 
-/// Tells of each peer that has not heard.
+/// Returns a news item for each peer that a revocation has not reached.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (all, locale, now) = (reader.items(&Url::new("/v1/untold")).await?, &reader.locale, time_text::now());
     let is_news = |one: &UntoldPeerJson| {

@@ -1,9 +1,9 @@
-//! `get`, `list`, `history`: values, what there is, and what there was.
+//! The commands `get`, `list` and `history`, which show values, records and earlier versions.
 //!
-//! One field asked for by name is its value and nothing else, so that it can be used in a script's line; everything about it is in JSON
-//! and in `history`.
+//! For a single field, `get` prints only the value, so that scripts can use it. The other details are in JSON and in
+//! `history`.
 
-use std::{io, io::IsTerminal};
+use std::io::{self, IsTerminal};
 
 use allod_protocol::model::{
     path::{FieldPath, Kind},
@@ -82,7 +82,7 @@ fn field(screen: &Screen, item: &FieldJson) -> Row {
     ]
 }
 
-/// A value as one cell of a table: of a picture its size, of a long text its beginning. `get PATH` has the whole.
+/// Formats a value as a table cell. Bytes show their size, and long text is cut. `get PATH` prints the whole value.
 fn in_table(screen: &Screen, item: &FieldJson) -> String {
     let value = forms::value(&item.value);
     if item.r#type == "bytes" {
@@ -128,7 +128,8 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
     Pages::new(session, url, &args.page).show(row, empty).await
 }
 
-/// The names of a record's fields; of many those that its kind knows, in the order in which they are read, and how many more there are.
+/// Lists a record's field names. If there are more than `most`, lists those of its schema in schema order, and counts
+/// the rest.
 fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
     let mut names: Vec<String> = record.fields.iter().map(forms::text).collect();
     if names.len() <= most {

@@ -1,4 +1,5 @@
-//! `me`: one's own details, asked for in one's language and written where companies ask for them.
+//! The `me` command, which asks for the person's details in their language and stores them where companies ask for
+//! them.
 
 use allod_protocol::model::{path::Kind, schema::Schema};
 use clap::Args;
@@ -17,9 +18,9 @@ use crate::{
     messages::{Facts, Lang},
 };
 
-/// The card that is one's own.
+/// The person's own card.
 const CARD: &str = "contact/me";
-/// What companies ask for most, as people say it.
+/// The fields that companies ask for most, in the order in which people give them.
 const DETAILS: [&str; 7] = ["name", "street", "postcode", "city", "country", "phone", "email"];
 
 #[derive(Args, Debug)]
@@ -70,7 +71,7 @@ fn label(screen: &Screen, name: &str) -> String {
     }
 }
 
-/// Asks for each detail and writes those that are new. False if there are none.
+/// Asks for each detail and writes the new ones. Returns whether any was written.
 async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
     let screen = &session.screen;
     screen.note(&screen.word("me-begins"));

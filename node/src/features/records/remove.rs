@@ -1,4 +1,4 @@
-//! `remove`: a field at once, a record after a look at what goes.
+//! The `remove` command, which removes a field at once, or a record after a preview and confirmation.
 
 use allod_protocol::model::path::Path;
 use clap::Args;

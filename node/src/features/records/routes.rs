@@ -1,4 +1,6 @@
-//! `/v1/set`, `/v1/fields`, `/v1/records`, `/v1/history`, `/v1/remove`, `/v1/export`: the node's own records, and those lent to it.
+//! Routes that write and read the node's own records, and read those lent to it.
+//!
+//! They are `/v1/set`, `/v1/fields`, `/v1/records`, `/v1/history`, `/v1/remove` and `/v1/export`.
 
 use allod_core::failure::Failure;
 use allod_formats::{export, json};
@@ -44,7 +46,8 @@ pub struct SetRequest {
     items: Vec<SetItemJson>,
 }
 
-/// One field to write: exactly one of `value` and `bytes` is there. Neither is where only `about` is said; then `path` may name a record.
+/// One field to write: exactly one of `value` and `bytes` is there. Neither is where only `about` is said; then `path`
+/// may name a record.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetItemJson {
@@ -59,7 +62,8 @@ pub struct SetItemJson {
     /// On a company's node: whom the record is about, by an account, a name that the company typed, a `c-` id,
     /// `everybody` or `nobody`. It stays as it is unless given.
     about: Option<String>,
-    /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to `FIELD.concluded`.
+    /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to
+    /// `FIELD.concluded`.
     concluded: Option<String>,
 }
 
@@ -201,7 +205,8 @@ fn record_of(path: Path) -> RecordPath {
     record
 }
 
-/// The field that marks a value as concluded. Its record must be about one peer, or no answer to a request would hold it.
+/// Builds the field that marks a value as concluded. Its record must be about one peer, or no answer to a rights
+/// request would include it.
 async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Failure> {
     let Some(criteria) = &item.concluded else { return Ok(None) };
     let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
@@ -235,8 +240,9 @@ fn set_item(item: SetItemJson, lang: Lang) -> Result<SetItem, Failure> {
     Ok(SetItem { path, explicit, schema, input })
 }
 
-/// Lists and maps come as JSON and bytes as Base64, which are read here; the other types in their written form, which the engine reads.
-/// Where only the engine knows the field's type, it gets what the text is in each of these three, and in each that the language writes in its own way.
+/// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here, and the engine parses
+/// the other types. If only the engine knows the field's type, it gets every possible reading, including those specific
+/// to the language.
 fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Result<Input, Failure> {
     match expected {
         Some(expected @ (Type::List | Type::Map | Type::Bytes)) => json::parse_input(expected, &text)
@@ -256,7 +262,8 @@ fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -
     }
 }
 
-/// A file's bytes: as they are for a field of bytes, else as the text that they spell, and as bytes again if they spell none.
+/// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field holds bytes, or has no
+/// known type and they are not UTF-8.
 fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: Lang) -> Result<Input, Failure> {
     if expected == Some(Type::Bytes) {
         return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));

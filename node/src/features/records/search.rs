@@ -1,4 +1,4 @@
-//! `/v1/search`, `/v1/kinds`: finding own values, and how much there is.
+//! Routes that search values (`/v1/search`) and list records by kind (`/v1/kinds`).
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -30,7 +30,7 @@ use crate::api::{
 
 /// Records that are read at once while the index is filled.
 const PAGE_RECORDS: usize = 500;
-/// Fields that a search gives.
+/// The most results in one answer.
 const FOUND_MAX: usize = 1_000;
 
 pub fn routes() -> Routes {
@@ -82,13 +82,14 @@ fn failed(error: rusqlite::Error) -> Failure {
     NodeRefusal::Internal { what: format!("the index: {error}") }.into()
 }
 
-/// Works with the index as records are now, on a thread that may block. If an update fails, the index is filled anew next time.
+/// Updates the index and runs `work` on it, on a thread that may block. If the update fails, the index is rebuilt next
+/// time.
 pub async fn with_index<T: Send + 'static>(
     api: &Api,
     work: impl FnOnce(&mut Index) -> rusqlite::Result<T> + Send + 'static,
 ) -> Result<T, Failure> {
     let own = api.clone();
-    // In a task of its own, so that the index is not lost when a caller hangs up.
+    // This runs in its own task, so that the index is not lost when a caller hangs up.
     let done = api.node().to_its_end(|_| async move {
         let mut held = own.index().lock().await;
         let mut index = refreshed(&own, held.take()).await?;
@@ -133,7 +134,7 @@ async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
 struct ReadAgain(Vec<RecordPath>);
 
 impl Task for ReadAgain {
-    /// With how many were read, which is fewer than all if they are large.
+    /// The records, and how many of the list were read. Large records end the batch early.
     type Output = (Vec<ExportedRecord>, usize);
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
@@ -177,12 +178,13 @@ async fn filled(api: &Api) -> Result<Index, Failure> {
     }
 }
 
-/// Fills the index before anybody asks; a locked node has none.
+/// Builds the index ahead of its first use. A locked node has none.
 pub async fn prepare(api: Api) {
     let _ = with_index(&api, Index::books).await;
 }
 
-/// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a read.
+/// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a
+/// read.
 #[utoipa::path(get, path = "/v1/search", responses((status = 200, body = Items<FoundJson>)),
     params(
         ("q" = String, Query), ("kind" = Option<String>, Query), ("from" = Option<String>, Query),

@@ -1,4 +1,6 @@
-//! Searching what a peer lends. Nothing of it enters the index, and each value that is found is read in the ordinary, counted way.
+//! Searches the values that a peer lends.
+//!
+//! None of them enters the index, and each result counts as an ordinary read.
 
 use allod_core::failure::Failure;
 use allod_formats::payee::key;
@@ -9,7 +11,7 @@ use allod_protocol::{
         value::Type,
     },
     peer::relationship::Relationship,
-    sharing::{reading, reading::ReadOutcome},
+    sharing::reading::{self, ReadOutcome},
     step::{
         command::{self, FieldView, Page, Why},
         task::Task,
@@ -22,7 +24,8 @@ use crate::api::Api;
 /// Records that one step of the engine looks through.
 const RECORDS_PER_STEP: usize = 100;
 
-/// A search. As a task it gives the paths that match on one page, with the lengths of their values, and the next page.
+/// A search. As a task it returns the matching paths of one page, with the lengths of their values, and the next
+/// cursor.
 #[derive(Clone)]
 pub struct LentSearch {
     pub peer: String,
@@ -32,7 +35,7 @@ pub struct LentSearch {
     pub after: Option<String>,
 }
 
-/// What is searched for must not reach a log.
+/// Hides the search text, which must not reach a log.
 impl std::fmt::Debug for LentSearch {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("LentSearch")

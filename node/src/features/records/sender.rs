@@ -1,4 +1,4 @@
-//! The person's name and address, as a letter gives them.
+//! The person's name and address for use as a letter's sender.
 
 use allod_core::failure::Failure;
 use allod_formats::json;

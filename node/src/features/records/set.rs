@@ -1,12 +1,12 @@
-//! `set`: `PATH[:TYPE]=VALUE`, `PATH=@FILE`, or `PATH` alone, whose value is asked for or read from stdin.
+//! The `set` command, which writes fields given as `PATH[:TYPE]=VALUE`, `PATH=@FILE` or a bare `PATH`.
 //!
-//! One bare path takes all of stdin; several take a line each. A value that begins with `@` is typed with two. With `--about` a record may stand
-//! alone: then nothing of it is written but whom it is about.
+//! The value of a bare path comes from a prompt or stdin. One bare path takes all of stdin, and several take a line
+//! each. A leading `@` in a value is written `@@`. With `--about`, a bare record path only sets whom the record is
+//! about.
 
 use std::{
     fs::File,
-    io,
-    io::{IsTerminal, Read},
+    io::{self, IsTerminal, Read},
     path::Path,
 };
 
@@ -29,7 +29,7 @@ use crate::{
     messages::Facts,
 };
 
-/// What one request may carry. Bytes.
+/// The largest request body.
 const REQUEST_MAX_BYTES: usize = 1024 * 1024;
 
 /// Where a value comes from.
@@ -50,7 +50,7 @@ struct Item {
     origin: Origin,
 }
 
-/// What stands for the value in the request.
+/// A value as it goes into the request.
 enum Content {
     Text(String),
     Bytes(Vec<u8>),
@@ -118,7 +118,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     Ok(())
 }
 
-/// Where companies ask for what was written under a name of one's own: `contact/me/phone` for `contact/moi/telephone`.
+/// Returns the standard path for a nonstandard one, such as `contact/me/phone` for `contact/moi/telephone`.
 fn usual_path(typed: &str) -> Option<String> {
     let FieldPath { record, field } = typed.parse().ok()?;
     let meant = Schema::of(&record.kind)?.meant_by(&field).map_or(&field, |meant| &meant.name);
@@ -137,7 +137,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
             None => (target, Origin::Typed(value.to_owned())),
         },
     };
-    // A field's name holds no colon; an id may.
+    // A field's name contains no colon, but an id may.
     let field_begins = target.rfind('/').map_or(0, |slash| slash + 1);
     let (path, explicit) = match target[field_begins..].split_once(':') {
         None => (target, None),
@@ -161,7 +161,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
     }
 }
 
-/// The field of the own card that a typed word probably means. The street serves as an example otherwise.
+/// Guesses which field of `contact/me` a typed word means. The fallback is `street`, as an example.
 fn meant(typed: &str) -> &'static str {
     let word = typed.rsplit('/').next().unwrap_or_default().to_lowercase();
     let contact = Kind::parse("contact").ok().and_then(|kind| Schema::of(&kind));
@@ -190,7 +190,7 @@ fn too_large(item: &Item, size_bytes: usize) -> CliError {
     Refusal::ValueTooLarge { path: item.path.clone(), bytes: size_bytes as u64 }.into()
 }
 
-/// A file's content: bytes if that was asked for or it is no text, else text without its last line end.
+/// Returns bytes if they were asked for or are not UTF-8, and otherwise text without its final line ending.
 fn content(item: &Item, bytes: Vec<u8>) -> Content {
     if item.explicit == Some(Type::Bytes) {
         return Content::Bytes(bytes);
@@ -213,7 +213,7 @@ fn read_file(item: &Item, path: &Path) -> Done<Content> {
 
 /// Reads a file to its end, unless it is larger than a value may be.
 fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
-    // Two more than the limit: a last line end does not count.
+    // Allow two extra bytes, since a final line ending does not count.
     let (most, mut bytes) = (VALUE_MAX_BYTES + 2, Vec::new());
     let read = source.take(most as u64 + 1).read_to_end(&mut bytes).map_err(|error| CliError::file(name, &error))?;
     if read > most { Err(too_large(item, read)) } else { Ok(bytes) }
@@ -264,7 +264,7 @@ struct Holder {
     holds: Vec<HoldJson>,
 }
 
-/// After a change of address: who still has the old one, and the command that writes to each.
+/// After a change of address, lists who still has the old one, with the command that writes to each.
 async fn after_move(session: &Session) -> Done {
     // The address is saved by now, so a register that can't be read is no failure.
     let listed = session.client.get(&Url::new("/v1/companies").with("has", ADDRESS)).await.unwrap_or_default();

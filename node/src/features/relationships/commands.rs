@@ -1,4 +1,4 @@
-//! `resume` and `forget`.
+//! The commands `resume` and `forget`.
 
 use allod_protocol::model::refusal::Refusal;
 use clap::Args;
@@ -10,8 +10,10 @@ use crate::{
     cli::{Consent, Done, Session, answers, asking},
     client::Url,
     features::{
-        grants,
-        grants::revoke::{open_grants, preview_grants},
+        grants::{
+            self,
+            revoke::{open_grants, preview_grants},
+        },
         peers::{doubts, shown},
     },
     messages::Facts,
@@ -22,7 +24,7 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
     let suspended = open_grants(session, peer, |grant| grant.state == "suspended").await?;
     let unproven = shown::unproven_of(session, peer).await;
     let whom = grants::commands::Whom { name: peer, unproven: &unproven };
-    // Where nobody is there to read it, nothing is shown.
+    // The values are shown only if the person will be prompted.
     for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
         session
             .screen
@@ -58,7 +60,7 @@ async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) 
             }
             asking::confirm_or_end(session, consent, "resume-ask-sure", &facts).await
         }
-        // A backup that comes in this very moment must not get a yes that nobody gave.
+        // Refuse now, so that a backup that arrives in this very moment is not accepted without confirmation.
         None if args.backup => Err(Refusal::NoBackupWaits { peer: args.peer.clone() }.into()),
         None if is_suspended => asking::confirm_or_end(session, consent, "resume-ask", &facts).await,
         None => Ok(()),

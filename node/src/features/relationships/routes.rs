@@ -54,7 +54,8 @@ async fn resume(api: Api, PathPart(name): PathPart) -> Reply<ResumedJson> {
     Ok(Json(ResumedJson { peer: name, resumed: grants.into_iter().map(GrantJson::from).collect() }))
 }
 
-/// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it when it next connects.
+/// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it when it
+/// next connects.
 #[utoipa::path(post, path = "/v1/peers/{name}/accept-backup", responses((status = 200, body = ResumedJson)))]
 async fn accept_backup(api: Api, PathPart(name): PathPart) -> Reply<ResumedJson> {
     api.run(command::AcceptBackup { peer: name.clone() }).await?;

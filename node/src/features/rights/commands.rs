@@ -1,4 +1,4 @@
-//! `rights`: lists, makes, answers and withdraws requests for access or erasure.
+//! The `rights` command, which lists, makes, answers and withdraws rights requests.
 
 use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand};
@@ -7,8 +7,7 @@ use serde_json::json;
 use super::{
     json::{ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
     letters::commands as letters,
-    outcome_commands,
-    outcome_commands::{CompanyOptions, LendArgs},
+    outcome_commands::{self, CompanyOptions, LendArgs},
     right::RightWord,
 };
 use crate::{
@@ -129,7 +128,7 @@ fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
     }
 }
 
-/// Asks over Allod where the company's program reads the request, and else writes a letter.
+/// Sends the request over Allod if the company's node can read it, and otherwise writes a letter.
 async fn request(session: &Session, args: RequestArgs) -> Done {
     let screen = &session.screen;
     let mut new =
@@ -157,7 +156,7 @@ async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: 
     let (screen, consent) = (&session.screen, asking::consent(yes));
     let peer: PeerJson = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
     let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
-    // A correction carries values, and the name of a forgotten peer may be that of a company which the person means.
+    // A correction carries values, and a forgotten peer may share its name with the company that the person means.
     if new.right == RightWord::Rectify && peer.state == "closed" && !is_by_id {
         return Err(CliError::failed(Code::Usage, "rights-forgotten", facts.text("id", &peer.id)));
     }

@@ -1,9 +1,6 @@
-//! A request and its answer as the API shows them, whether it went over Allod or by letter.
+//! JSON types for a rights request and its answer, whether it went over Allod or by letter.
 
-use allod_protocol::exchanges::{
-    rights,
-    rights::{Answered, Explanation, Outcome, Right, Tally, Transfer, View},
-};
+use allod_protocol::exchanges::rights::{self, Answered, Explanation, Outcome, Right, Tally, Transfer, View};
 use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -50,7 +47,8 @@ pub struct RightAnswerRequest {
     #[serde(default)]
     #[schema(max_items = 64)]
     pub told: Vec<String>,
-    /// With `partly`: the kinds, records, fields or columns to leave out. A partial erasure without any keeps all own records.
+    /// With `partly`: the kinds, records, fields or columns to leave out. A partial erasure without any keeps all own
+    /// records.
     #[serde(default)]
     pub keep: Vec<String>,
     /// With `partly`: until when they are kept, as RFC 3339.
@@ -224,7 +222,7 @@ impl RightOutcomeJson {
         }
     }
 
-    /// The lists that it has, each with the id of its heading.
+    /// Returns the lists that are present, each with the message id of its heading.
     pub fn lists(&self) -> Vec<(&'static str, &[RightTallyJson])> {
         let kept = match (&self.given, &self.corrected) {
             (Some(_), _) => "rights-list-withheld",
@@ -240,7 +238,7 @@ impl RightOutcomeJson {
         all.into_iter().filter_map(|(id, list)| Some((id, list?))).collect()
     }
 
-    /// Whether an erasure keeps something and names no end for that.
+    /// Whether an erasure keeps something without giving an end date.
     pub fn keeps_without_end(&self) -> bool {
         self.erased.is_some() && self.kept_until.is_none() && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
     }

@@ -1,12 +1,9 @@
-//! What an answer over Allod gave, erased, corrected and kept: its JSON, what it would do, and the values that it brought.
+//! Outcome of a request answered over Allod: previewing it, carrying it out, and reading the values that it brought.
 
 use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_protocol::{
-    exchanges::{
-        rights,
-        rights::{COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
-    },
+    exchanges::rights::{self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
     operations::fulfil,
     step::command::DeliveryStatus,
 };
@@ -42,7 +39,7 @@ pub struct RightCorrectionJson {
 }
 
 impl RequestJson {
-    /// The sentence for values that are not where they should be yet.
+    /// Returns the message id for a transfer of values that is not complete.
     pub fn transfer_message(&self) -> Option<&'static str> {
         let is_answer = self.outcome.given.is_some();
         let we_receive = is_answer == (self.direction == "out");
@@ -61,7 +58,8 @@ pub fn is_annex(kind: &str) -> bool {
     [LENT_COPY, FORMER_VALUE, COMPANY_LOG].contains(&kind)
 }
 
-/// What may be lent on from an answer. The first company's conclusions stay behind, and so do its ids, by which two companies could match a person.
+/// Keeps the values of an answer that may be lent to another company. This drops the first company's conclusions, and
+/// its ids, by which two companies could match a person.
 pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
     let concluded: std::collections::BTreeSet<String> =
         values.iter().filter_map(|one| one.path.strip_suffix(CONCLUDED)).map(str::to_owned).collect();

@@ -1,4 +1,4 @@
-//! In the terminal: what an answer did or would do, and `rights lend`, which lends what it brought to somebody else.
+//! Terminal output for what an answer did or would do, and `rights lend`, which lends its records to somebody else.
 
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, names},
@@ -63,7 +63,7 @@ fn list(screen: &Screen, heading: &str, tallies: &[RightTallyJson]) -> String {
     lines.join("\n  ")
 }
 
-/// Says what the answer did.
+/// Prints what the answer did.
 pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     let outcome = &request.outcome;
     outcome.lists().into_iter().try_for_each(|(heading, tallies)| screen.print(&list(screen, heading, tallies)))?;
@@ -75,7 +75,7 @@ pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     Ok(())
 }
 
-/// The end of `rights show`: what the answer did and brought, or what it would do.
+/// Prints the last part of `rights show`: what the answer did and brought, or what it would do.
 pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/rights").part(&request.request));
     say(screen, request, facts)?;
@@ -139,7 +139,7 @@ pub async fn confirm(session: &Session, id: &str, answer: &RightAnswerRequest) -
     asking::confirm_or_end(session, consent, "rights-answer-ask", &facts).await
 }
 
-/// Shows the values that leave with a rectification.
+/// Shows the values that a rectification sends.
 pub async fn note_corrections(session: &Session, new: &NewRightRequest) -> Done {
     if new.right == RightWord::Rectify && !new.paths.is_empty() {
         let url = new.paths.iter().fold(Url::new("/v1/fields"), |url, path| url.with("path", path));
@@ -150,7 +150,7 @@ pub async fn note_corrections(session: &Session, new: &NewRightRequest) -> Done 
     Ok(())
 }
 
-/// Lends the records of an answer as they are now. What is delicate goes only if its field is named.
+/// Lends the records of an answer as they are now. A delicate field is lent only if it is named.
 pub async fn lend(session: &Session, args: LendArgs) -> Done {
     let (screen, consent) = (&session.screen, asking::consent(args.yes));
     let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);

@@ -1,4 +1,4 @@
-//! On the page: what an answer did and brought, lending that on, and sending a company the right values.
+//! Screens that show an answer's outcome, lend its records to another company, and send corrections.
 
 use std::collections::BTreeMap;
 
@@ -22,12 +22,12 @@ use crate::{
     features::domain::page::identity,
     page::{
         Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, marked,
-        record_path, things,
-        things::{ME, field_label, kind_label, of_fields, parts},
+        record_path,
+        things::{self, ME, field_label, kind_label, of_fields, parts},
     },
 };
 
-/// The purposes that are offered for lending an answer on.
+/// The purposes offered when an answer's records are lent to another company.
 const PURPOSES: [&str; 3] = ["VendorSelectionAssessment", "RequestedServiceProvision", "ServicePersonalisation"];
 /// Values of one column that are shown before it is lent.
 const SAMPLES: usize = 8;
@@ -192,7 +192,7 @@ fn column_of(field: &FieldJson) -> String {
     format!("{kind}/*/{name}")
 }
 
-/// One thing that leaves if it is ticked.
+/// Renders the checkbox for one thing that can be sent.
 fn tick(locale: &Locale, value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
     let id = value.replace(' ', "+");
     html! {

@@ -1,4 +1,4 @@
-//! A person's requests on the page: all of them, a new one, and how far one has come.
+//! Screens that list the person's requests, start a new one, and show the progress of one.
 
 use allod_protocol::exchanges::rights::Right;
 use axum::Router;
@@ -20,7 +20,7 @@ use crate::{
     },
 };
 
-/// Requests that the list looks at.
+/// The most requests that the list loads.
 const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Router<Page> {
@@ -152,7 +152,7 @@ async fn one(context: PageContext, id: String) -> Shown {
     Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))
 }
 
-/// What the paths of our own request are called.
+/// Names the paths of the person's request in words.
 fn in_words(locale: &Locale, paths: &[String]) -> Markup {
     let named = paths.iter().map(|path| match parts(path) {
         (kind, "" | "*" | "me", "") => bdi(&kind_label(locale, kind)),

@@ -1,4 +1,4 @@
-//! A company's side on the page: the queue of its customers' requests, and the answer to one.
+//! Screens on which a company sees its customers' requests and answers them.
 
 use allod_formats::time_text;
 use axum::Router;
@@ -16,12 +16,13 @@ use crate::{
     client::{ClientError, Url},
     page::{
         Choice, Field, Item, Locale, NEAR, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, get,
-        go, post, things, things::kind_label,
+        go, post,
+        things::{self, kind_label},
     },
 };
 
 const QUEUE: &str = "/requests/received";
-/// Requests that the queue looks at. The open ones come first.
+/// The most requests that the queue loads. The open ones come first.
 const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Router<Page> {
@@ -36,13 +37,13 @@ fn title(locale: &Locale, requests: &[RequestJson]) -> Markup {
     locale.say("page-queue-title", [("count", requests.iter().filter(|one| one.next.is_some()).count().into())])
 }
 
-/// The way to the queue, where a customer has ever asked for something.
+/// Renders a link to the queue, if a customer has ever made a request.
 pub async fn link(context: &PageContext) -> Result<Markup, Trouble> {
     let requests = received(context).await?;
     Ok(html! { @if !requests.is_empty() { p.lead { a href=(QUEUE) { (title(&context.locale, &requests)) } } } })
 }
 
-/// For Today: the most urgent request to us, and the answers that we got in the last days.
+/// Returns news items for the most urgent incoming request, and for the answers received in the last days.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (locale, listed) = (&reader.locale, reader.all::<RequestJson>(&Url::new("/v1/rights")).await?);
     let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(|one| one.direction == "out");
@@ -92,7 +93,7 @@ async fn queue(context: PageContext) -> Shown {
     Ok(context.screen(Tab::Companies, &locale.text("page-queue", []), &content))
 }
 
-/// One request to us. `typed` is an answer that was turned down, so that nothing has to be typed again.
+/// Shows one incoming request. `typed` is a rejected answer, which refills the form.
 pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Sent>) -> Shown {
     let (locale, is_open) = (&context.locale, request.next.is_some());
     let preview: RightPreviewJson = context.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;

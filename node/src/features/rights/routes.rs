@@ -1,10 +1,7 @@
-//! `/v1/rights`: requests for access or erasure, their deadlines and their answers.
+//! Routes under `/v1/rights`, which make, list, answer and withdraw rights requests.
 
 use allod_protocol::{
-    exchanges::{
-        rights,
-        rights::{Explanation, Step, View},
-    },
+    exchanges::rights::{self, Explanation, Step, View},
     step::command::DeliveryStatus,
 };
 use axum::Json;
@@ -52,7 +49,8 @@ async fn show_right(api: Api, PathPart(id): PathPart) -> Reply<RequestJson> {
     Ok(letters::find(&api, &id).await.map(Json)?)
 }
 
-/// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records about the person.
+/// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records about
+/// the person.
 #[utoipa::path(post, path = "/v1/rights/{id}/answer", request_body = RightAnswerRequest,
     responses((status = 200, body = SentRequestJson)))]
 async fn answer_right(

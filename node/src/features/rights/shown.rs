@@ -1,4 +1,4 @@
-//! How other screens link to a request and say where it stands.
+//! Links to a request and wording for its state, shared by several screens.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ pub fn standing(locale: &Locale, request: &RequestJson) -> String {
     locale.text(&format!("page-request-is-{}", request.state), parts)
 }
 
-/// The deadline is a day in UTC. Its noon has the same date in local time.
+/// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in local time.
 pub fn last_day(locale: &Locale, request: &RequestJson) -> String {
     parse_rfc3339(&request.due).map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
 }
@@ -26,7 +26,7 @@ pub fn path(id: &str) -> String {
     Url::new("/requests").part(id).as_str().to_owned()
 }
 
-/// Where the person sends a company the right values of a record.
+/// Returns the path of the screen that sends a company the correct values of a record.
 pub fn correct_path(who: &str, record: &str) -> String {
     Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
 }

@@ -1,4 +1,4 @@
-//! `rules`: lists, adds and ends rules, and tells what they lent.
+//! The `rules` command, which lists, adds and ends rules, and reports what they lent.
 
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -102,7 +102,7 @@ async fn list(session: &Session, page: &Page) -> Done {
     Pages::whole(session, url, page).show(row, "rules-none").await
 }
 
-/// Says what stands out in an ask.
+/// Prints a warning for each unusual part of an ask.
 pub fn note_flags(screen: &Screen, flags: &[AskFlagJson]) {
     for flag in flags {
         let facts = Facts::none().text("things", forms::things(screen, &flag.selectors));

@@ -1,4 +1,4 @@
-//! Rules on the page: their screen, their loans on Today, and the flags above an ask.
+//! The screen of rules, the news items for their loans, and the warnings above an ask.
 
 use allod_protocol::model::purpose::Purpose;
 use axum::Router;
@@ -89,7 +89,7 @@ fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
     }
 }
 
-/// "Toits d’Avril", or "Whoever asks for your phone".
+/// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
 fn name(locale: &Locale, rule: &RuleJson) -> Markup {
     let (what, terms) = (texts(&rule.what), texts(&rule.purposes));
     let things = if what.is_empty() {
@@ -203,7 +203,7 @@ async fn act(context: &PageContext, url: &Url, body: Value, done: &str, then: &s
     Ok(context.done(then, context.locale.word(done)))
 }
 
-/// What rules lent, until the person keeps it or takes it back.
+/// Returns a news item for each loan by a rule, until the person keeps or revokes it.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (loans, locale) = (reader.items(&Url::new("/v1/rules/loans")).await?, &reader.locale);
     let item = |loan: &RuleLoanJson| {
@@ -231,7 +231,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(loans.iter().map(item).collect())
 }
 
-/// What stands out in an ask. It goes above the question.
+/// Renders the warnings about an ask, which go above the question.
 pub fn flags(locale: &Locale, flags: &[AskFlagJson]) -> Markup {
     html! {
         @if !flags.is_empty() {

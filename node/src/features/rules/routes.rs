@@ -1,12 +1,9 @@
-//! `/v1/rules`: the person's rules, and what they lent.
+//! Routes under `/v1/rules`, which manage the person's rules and list what they lent.
 
 use allod_protocol::{
-    exchanges::{
-        rules,
-        rules::{Deed, Flags, Rule, View},
-    },
+    exchanges::rules::{self, Deed, Flags, Rule, View},
     model::{path::Selector, refusal::Refusal},
-    step::command::{self},
+    step::command,
 };
 use axum::Json;
 use clap::ValueEnum;

@@ -1,4 +1,4 @@
-//! `terms`, `agreements` and `receipt`.
+//! The commands `terms`, `agreements` and `receipt`.
 
 use std::path::PathBuf;
 
@@ -254,7 +254,7 @@ async fn show_ask(session: &Session, id: String) -> Done {
     print(screen, &clause_lines(screen, &theirs, Detail::MachineLines))
 }
 
-/// What a person reads about the terms before answering an ask. The built-in ones need no words.
+/// Returns the lines about the terms that a person reads before answering an ask. The built-in terms have none.
 pub fn choice_lines(screen: &Screen, ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> Vec<String> {
     let Some(choice) = choice.filter(|choice| choice.state != "built_in") else { return Vec::new() };
     let facts = Facts::none().text("peer", peer).text("id", forms::short(choice.proposal.as_deref().unwrap_or(ask)));

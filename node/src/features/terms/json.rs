@@ -6,8 +6,7 @@ use allod_protocol::{
         terms::{
             AgreementId, State, View,
             choice::{Choice, Standing},
-            clauses,
-            clauses::{KeptBy, Ready},
+            clauses::{self, KeptBy, Ready},
             sets::Listed,
         },
     },
@@ -30,7 +29,8 @@ impl ClauseJson {
         self.clause == "own"
     }
 
-    /// Its sentence for a reader. Own words are shown in all their languages, since all are signed and they may not say the same.
+    /// Returns its sentence for a reader. A custom clause is shown in all its languages, since all are signed and they
+    /// may differ.
     pub fn said(&self, lang: Lang) -> String {
         let others = self.sentences.iter().filter(|(tag, _)| self.is_own() && *tag != lang.as_str());
         let all = self.sentences.get(lang.as_str()).into_iter().chain(others.map(|(_, sentence)| sentence));
@@ -99,7 +99,8 @@ pub struct ProposalJson {
     pub who: String,
     /// `in` or `out`.
     pub direction: String,
-    /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the first text is `proposed` again.
+    /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the first text is `proposed`
+    /// again.
     pub state: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub agreement: Option<String>,
@@ -121,7 +122,7 @@ pub struct ProposalJson {
     pub told: Vec<ToldJson>,
 }
 
-/// The word for a case of an enum.
+/// Returns the name of an enum variant in lowercase.
 pub(super) fn word(case: &dyn std::fmt::Debug) -> String {
     format!("{case:?}").to_lowercase()
 }
@@ -149,7 +150,7 @@ impl From<View> for ProposalJson {
 }
 
 impl ProposalJson {
-    /// The id of the sentence that says where it stands.
+    /// The message id for its state.
     pub fn standing(&self) -> String {
         match self.state.as_str() {
             "proposed" | "countered" if self.ended => "terms-is-lapsed".to_owned(),
@@ -206,7 +207,7 @@ impl From<View> for AgreementJson {
 }
 
 impl TermsChoiceJson {
-    /// The id of the sentence that says where it stands.
+    /// The message id for its state.
     pub fn standing(&self) -> String {
         format!("terms-under-{}", self.state.replace('_', "-"))
     }

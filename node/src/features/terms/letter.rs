@@ -1,4 +1,6 @@
-//! Terms as a letter, for a company that cannot sign them in Allod. It asks for an answer, and never takes silence for one.
+//! Writes terms as a letter, for a company that cannot sign them in Allod.
+//!
+//! The letter asks for an answer, and never treats silence as one.
 
 use allod_core::failure::Failure;
 
@@ -20,7 +22,7 @@ pub fn stem(who: &str) -> String {
     format!("terms-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
 }
 
-/// The company gets the person's name and one way to answer.
+/// Composes the letter, which gives the company the person's name and one way to answer.
 pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
     let (company, sender) = (who::resolve(api, who).await?, sender::sender(api).await?);
     let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));

@@ -1,4 +1,4 @@
-//! Terms on the page: the person's own, choosing others, answering a company's, and what was signed.
+//! Screens that show and choose the person's terms, answer a company's terms, and list what was signed.
 
 use allod_protocol::{
     model::id::AskId,
@@ -26,7 +26,7 @@ use crate::{
     },
 };
 
-/// Proposals or loans that a screen looks at.
+/// The most proposals or loans that a screen loads.
 const LISTED_MAX: usize = 10_000;
 /// The name of the set that is put together on the page.
 const CHOSEN: &str = "my-terms";
@@ -47,7 +47,7 @@ fn path(id: &str) -> String {
     Url::new("/terms").part(id).as_str().to_owned()
 }
 
-/// Own words stand in quotation marks, since a company may have written them.
+/// Renders a clause. A custom clause is quoted, since a company may have written it.
 fn sentence(locale: &Locale, clause: &ClauseJson) -> Markup {
     let said = clause.said(locale.lang());
     html! { @if clause.is_own() { q { (bdi(&said)) } } @else { (said) } }
@@ -445,7 +445,7 @@ async fn download_receipt(context: PageContext, id: String, wanted: Sent) -> Sho
     Ok(crate::letter::attachment(&format!("{}.{extension}", receipt::id(&data)), kind, body))
 }
 
-/// Leads to the company's terms, if the person has to answer those before the ask.
+/// Redirects to the company's terms, if the person has to answer those before the ask.
 pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
     let choice = detail.under.as_ref().filter(|choice| ["differs", "countered"].contains(&choice.state.as_str()))?;
     let id = &detail.ask.ask;
@@ -482,7 +482,7 @@ pub fn in_ask(locale: &Locale, detail: &AskDetailJson) -> Markup {
     }
 }
 
-/// Terms that wait for our answer, for Today.
+/// Returns a news item for each proposal that waits for an answer.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (locale, mut news) = (&reader.locale, Vec::new());
     for state in ["countered", "proposed"] {

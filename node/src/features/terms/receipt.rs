@@ -1,11 +1,13 @@
-//! A receipt in its two forms: JSON-LD after ISO/IEC TS 27560 in the words of DPV 2.3, and text that is made from it.
+//! Renders a receipt as JSON-LD, following ISO/IEC TS 27560 with the DPV 2.3 vocabulary, and as text.
 
 use allod_protocol::{
     sharing::{
         agreement::{BUILT_IN_EN, BUILT_IN_FR},
         grant::hex,
-        terms,
-        terms::{DomainSignature, receipt, receipt::Receipt},
+        terms::{
+            self, DomainSignature,
+            receipt::{self, Receipt},
+        },
     },
     step::command::Mode,
 };
@@ -17,7 +19,7 @@ use crate::{
     messages::{Facts, Lang, Messages, plain},
 };
 
-/// DPV has no words for signatures and hashes, so these are ours.
+/// Terms that Allod defines, since DPV has none for signatures and hashes.
 const OWN_TERMS: [&str; 15] = [
     "agreement",
     "hash",

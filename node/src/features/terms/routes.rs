@@ -1,16 +1,12 @@
-//! `/v1/terms`, `/v1/proposals` and `/v1/agreements`, and the receipt of a grant.
+//! Routes under `/v1/terms`, `/v1/proposals` and `/v1/agreements`, and the route for a grant's receipt.
 
 use allod_core::failure::Failure;
 use allod_protocol::{
-    sharing::{
-        terms,
-        terms::{
-            Response, View,
-            choice::{Choose, Loan},
-            receipt::Issue,
-            sets,
-            sets::Sets,
-        },
+    sharing::terms::{
+        self, Response, View,
+        choice::{Choose, Loan},
+        receipt::Issue,
+        sets::{self, Sets},
     },
     step::command::{Answer, Command, DeliveryStatus},
 };
@@ -54,8 +50,8 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that accepts them in
-/// advance has signed by the time it acknowledges them.
+/// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that
+/// accepts them in advance has signed by the time it acknowledges them.
 pub async fn lend<C: Command>(
     api: &Api,
     loan: Loan,
@@ -71,7 +67,7 @@ pub async fn lend<C: Command>(
     }
 }
 
-/// The terms that the answer to an ask would go under. If there are none, answering says why.
+/// Returns the terms under which an ask would be granted. If there are none, answering the ask reports why.
 pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
     Some(api.run(Choose { loan: Loan::Asked(ask.to_owned()), named: None, propose: false }).await.ok()?.0.into())
 }
@@ -217,7 +213,8 @@ async fn show_proposal(api: Api, PathPart(id): PathPart) -> Reply<ProposalJson> 
     Ok(Json(api.run(terms::Show(id)).await?.0.into()))
 }
 
-/// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and `decline` proposes the person's own.
+/// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and `decline` proposes the
+/// person's own.
 #[utoipa::path(post, path = "/v1/proposals/{id}/answer", request_body = AnswerTermsRequest,
     responses((status = 200, body = ProposalJson)))]
 async fn answer_proposal(

@@ -1,4 +1,4 @@
-//! `breach` and `breaches`.
+//! The commands `breach` and `breaches`.
 
 use allod_formats::time_text::Meaning;
 use clap::{Args, Subcommand};

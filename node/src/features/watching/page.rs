@@ -1,4 +1,4 @@
-//! A breach on the page with what the person can do, and the question about an unusual month.
+//! The screen for a breach notice, and the form that asks a company about an unusual month.
 
 use axum::Router;
 use maud::{Markup, html};
@@ -23,7 +23,7 @@ fn things(locale: &Locale, breach: &BreachJson) -> Markup {
     locale.say("watching-things", [("things", mention_own(locale, &texts(&breach.selectors)).into())])
 }
 
-/// The notices that the person has not dealt with.
+/// Returns a news item for each notice that the person has not dealt with.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (all, locale) = (reader.items::<BreachJson>(&Url::new("/v1/breaches")).await?, &reader.locale);
     let item = |breach: &BreachJson| {

@@ -1,10 +1,9 @@
-//! `/v1/breaches`: a company reports a breach, and a person reads such reports.
+//! Routes under `/v1/breaches`, with which a company reports a breach and a person reads such reports.
 
 use std::collections::BTreeSet;
 
 use allod_protocol::exchanges::{
-    breach,
-    breach::{Tell, View},
+    breach::{self, Tell, View},
     rules::sort_of,
 };
 use axum::Json;
@@ -77,7 +76,8 @@ impl From<View> for BreachJson {
     }
 }
 
-/// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption it can be repeated.
+/// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption it can be
+/// repeated.
 #[utoipa::path(post, path = "/v1/breaches", request_body = BreachRequest,
     responses((status = 200, body = BreachToldJson)))]
 async fn report_breach(api: Api, Body(new): Body<BreachRequest>) -> Reply<BreachToldJson> {

@@ -1,4 +1,4 @@
-//! A table that Allod is not sure of: the person says what its columns are, sees the payments, and confirms.
+//! Screens on which the person explains an ambiguous table's columns, previews its payments, and confirms.
 
 use allod_formats::import::{Topic, Understood};
 use axum::body::Bytes;
@@ -9,14 +9,12 @@ use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
 use crate::{
     api::json::Text,
     client::Url,
-    features::imports::{
-        questions,
-        questions::{Question, is_payments, map_of},
-    },
+    features::imports::questions::{self, Question, is_payments, map_of},
     page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked},
 };
 
-/// The table at this place among the last files. A form names its file, since another tab may have brought others.
+/// Returns the table at this index in the last upload. A form must name the same file, since another tab may have
+/// uploaded others.
 fn table_at(context: &PageContext, place: &str, sent: Option<&Sent>) -> Option<(usize, Outcome, Table)> {
     let place: usize = place.parse().ok()?;
     let outcome = last_outcomes(context).into_iter().nth(place)?;
@@ -33,7 +31,7 @@ fn keep(context: &PageContext, place: usize, outcome: Outcome) {
     }
 }
 
-/// The first payments, as they come in.
+/// Renders the first payments as they would be imported.
 pub(super) fn payments(locale: &Locale, table: &Understood) -> Markup {
     html! {
         ul.ledger.payments { @for payment in &table.rows {
@@ -44,7 +42,7 @@ pub(super) fn payments(locale: &Locale, table: &Understood) -> Markup {
     }
 }
 
-/// The first rows as they stand in the file.
+/// Renders the first rows as they are in the file.
 fn cells(locale: &Locale, table: &Understood) -> Markup {
     let columns = || {
         table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
@@ -140,7 +138,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> Shown {
     Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
 }
 
-/// Has the file read by the answers, without importing it.
+/// Reads the file with the answers, without importing it.
 pub(super) async fn answer(context: PageContext, place: String, sent: Sent) -> Shown {
     let Some((place, outcome, Table { bytes, understood: table })) = table_at(&context, &place, Some(&sent)) else {
         return Ok(go("/import/done"));
@@ -200,8 +198,8 @@ async fn bring_by(context: &PageContext, place: usize, outcome: Outcome, bytes: 
     Ok(go("/import/done"))
 }
 
-/// Where the file goes. If it was an import of its own, that is undone first, so that no wrong value stays behind.
-/// Among others, its records are changed in place.
+/// Returns the URL for importing the file again. If it was imported alone, that import is undone first, so that no
+/// wrong value remains. If it came with other files, its records are changed in place.
 async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<Url, Trouble> {
     let outcomes = last_outcomes(context);
     let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;

@@ -1,4 +1,4 @@
-//! One suite for all engines: none of them may be told apart through the trait.
+//! Tests that all engines behave the same through the `Store` trait.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use allod_protocol::step::store::{Batch, KEY_MAX_BYTES};
 
 use super::{Subject, each_engine, put};
 
-/// Lengths at which storing changes its ways, and one far beyond.
+/// Value lengths around the slicing boundaries, and one far beyond.
 const LENGTHS_BYTES: [usize; 10] = [0, 1, 200, 4094, 4095, 4096, 8192, 8193, 65_536, 300 * 1024];
 
 const NONE: [&[u8]; 0] = [];
@@ -195,7 +195,6 @@ fn ten_thousand_rows_are_counted_in_pages() {
     });
 }
 
-/// A row of digits that looks random and is the same each time.
 struct TestRng(u64);
 
 impl TestRng {

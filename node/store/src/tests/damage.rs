@@ -1,8 +1,8 @@
-//! Files that something else has written to: a store may refuse them, and may miss rows, but never invents, and never takes the
-//! process with it.
+//! Tests with damaged files. A store may refuse them or miss rows, but must never invent a row or crash the process.
 //!
-//! Each trial damages a copy, opens it and reads every row. All trials of an engine run in one child, since sled's panics happen
-//! on its own threads too: a panic that escapes, an abort or a hang fails that child, and a word of a panic on stderr the test.
+//! Each trial damages a copy, opens it and reads every row. All trials of an engine run in one child process, since
+//! sled also panics on its own threads. The test fails if a panic escapes or is printed on stderr, or if the child
+//! aborts or hangs.
 
 use std::{
     fs,
@@ -22,13 +22,13 @@ fn key(number: u32) -> Vec<u8> {
     [&[6], number.to_be_bytes().as_slice()].concat()
 }
 
-/// What nothing but the right value equals; one in a hundred is long.
+/// A unique value for this number. One in a hundred is long.
 fn value(number: u32) -> Vec<u8> {
     let length = if number.is_multiple_of(100) { 10_000 } else { 200 };
     Sha256::digest(number.to_be_bytes()).iter().copied().cycle().take(length).collect()
 }
 
-/// Fills a store; `killed` gets its files as they are while it is open, which is how a kill leaves them.
+/// Fills a store, and copies its files to `killed` while it is open, as a kill would leave them.
 fn fill(engine: EngineName, dir: &Path, killed: &Path, rows: u32) {
     let mut store = open(engine, dir, false).unwrap();
     for from in (0..rows).step_by(100) {
@@ -67,7 +67,7 @@ impl Damage {
         }
     }
 
-    /// Spread over the whole file, and dense at its beginning.
+    /// Returns damage that is spread over the whole file, and is dense at its beginning.
     fn all(length: u64) -> Vec<Self> {
         let flips = (0..60).map(|n| Self::Flip { at: length * n / 60 + n * 37 % 1000, bit: (n % 8) as u8 });
         let early = (0..24).map(|n| Self::Flip { at: n * 13, bit: (n % 8) as u8 });
@@ -88,7 +88,7 @@ struct Outcomes {
 }
 
 impl Outcomes {
-    /// Opens what is left of a store, reads it all, and counts what came of it.
+    /// Opens a damaged store, reads every row, and counts the outcome.
     fn read(&mut self, engine: EngineName, dir: &Path) -> String {
         let read = || {
             let store = open(engine, dir, true)?;
@@ -129,8 +129,8 @@ pub(super) fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// As a child: all trials, on files that were closed once, on files that were opened again, when engines write anew, and on files that
-/// were not closed.
+/// Runs all trials in the child. They use files that were closed once, files that the engine rewrote when it reopened
+/// them, and files that were never closed.
 fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
     let mut outcomes = Outcomes::default();
     let (sound, killed) = (dir.join("sound"), dir.join("killed"));

@@ -1,4 +1,4 @@
-//! What is acknowledged is on the disk: seen in the system calls of a child that commits, and in what it does when they fail.
+//! Tests that acknowledged commits are on the disk, by tracing a child's system calls and making them fail.
 
 use std::{
     fs::{self, File},
@@ -14,19 +14,18 @@ use crate::{rollback::Former, shutdown_mark};
 
 const ACKNOWLEDGEMENTS: &str = "acknowledgements";
 const COMMITS: u32 = 20;
-/// Commits until a failure that is sure to come.
+/// The most commits that are tried before the injected failure must have occurred.
 const COMMITS_MAX: u32 = 2_000;
 
 fn key(number: u32) -> Vec<u8> {
     [&[4], number.to_be_bytes().as_slice()].concat()
 }
 
-/// Sizes of rows and of sliced values in turn.
+/// A value for this number. Short and sliced values alternate.
 fn value(number: u32) -> Vec<u8> {
     vec![number as u8; [200, 4_000, 20_000, 0][number as usize % 4]]
 }
 
-/// The numbers in the file of acknowledgements.
 fn acknowledged(dir: &Path) -> Vec<u32> {
     fs::read_to_string(dir.join(ACKNOWLEDGEMENTS)).unwrap().lines().map(|line| line.parse().unwrap()).collect()
 }
@@ -40,7 +39,8 @@ enum Moment {
     Acknowledged,
 }
 
-/// What a line of the trace says of the data file and of the acknowledgements, in the order in which the calls began and ended.
+/// Extracts the calls on the data file and on the acknowledgements from a trace, in the order in which they began and
+/// ended.
 fn moments(trace: &str, data_file: &str) -> Vec<Moment> {
     let mut moments = Vec::new();
     let mut begun: Vec<(String, bool)> = Vec::new();
@@ -182,7 +182,7 @@ fn a_file_is_on_the_disk_before_it_takes_its_name_and_the_name_before_it_is_said
     let trace = fs::read_to_string(trace).unwrap();
     let dir = dir.to_str().unwrap();
     let done = trace.lines().filter_map(|line| {
-        // Of a renaming the new name, which comes last.
+        // For a rename this takes the new name, which comes last.
         let path = line.rsplit_once(dir)?.1.split(['"', '>']).next()?;
         let call = ["mkdir", "rename", "write", "sync"].into_iter().find(|call| line.contains(call))?;
         Some(format!("{call} {path}"))
@@ -251,7 +251,8 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
     assert!(calls.any(|line| line.contains("sync(")), "{trace}");
 }
 
-/// As a child: commits until it fails, acknowledges what did not, and says what the store answers then.
+/// Commits in the child until a commit fails. It acknowledges the successful ones, and reports what the store answers
+/// afterwards.
 fn commit_until_failure(dir: &Path, engine: EngineName) {
     let mut store = open(engine, &dir.join("store"), true).unwrap();
     let mut acknowledgements = File::create(dir.join(ACKNOWLEDGEMENTS)).unwrap();
@@ -332,7 +333,7 @@ fn a_store_whose_disk_is_full_says_so_and_acknowledges_nothing_more() {
     );
 }
 
-/// As a child of this process holds it, between its start and its becoming another program.
+/// A child of this process holds the lock like this between fork and exec.
 #[test]
 fn a_lock_that_is_held_for_a_moment_is_waited_for() {
     for engine in ON_DISK {

@@ -1,7 +1,7 @@
-//! Ends in disorder: the files as a kill leaves them, then damaged.
+//! Tests of unclean shutdowns, with files that a kill left behind and that were then damaged.
 //!
-//! The newest part of sled's log is where damage looks like a shorter past. A store whose files lost it must be refused, and so must one
-//! that lost a part of the middle, small or large; a store that was refused must be left as it was found.
+//! Damage at the end of sled's log looks like an earlier state. A store that lost the end of its log must be refused,
+//! and so must one of any size that lost a part of the middle. A refused store must be left as it was found.
 
 use std::{
     fs,
@@ -17,14 +17,14 @@ use super::{
 };
 use crate::rollback::KEPT_MAX_BYTES;
 
-/// Commits after the last open: revocations, as it were.
+/// The number of commits after the last open. They stand for revocations, which must not be lost.
 const LATE: u8 = 40;
 
 fn late(number: u8) -> Vec<u8> {
     vec![b'l', number]
 }
 
-/// A store as a kill leaves it, with rows that were there when it was opened last, and newer ones. Its live engine comes with it.
+/// Makes a store as a kill leaves it, with rows from before and after its last open. Also returns the running store.
 fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>) {
     let (live, killed) = (dir.join("live"), dir.join("killed"));
     let mut store = open(engine, &live, false).unwrap();
@@ -42,7 +42,7 @@ fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>
     (killed, store)
 }
 
-/// Where the log's last byte lies.
+/// The file's length without its trailing zeros.
 fn written(path: &Path) -> u64 {
     let bytes = fs::read(path).unwrap();
     bytes.iter().rposition(|byte| *byte != 0).unwrap() as u64 + 1
@@ -59,7 +59,7 @@ fn files(dir: &Path) -> Vec<(String, Vec<u8>)> {
     files
 }
 
-/// Reads it all; `None` if everything is there.
+/// Reads the whole store, and returns `None` if nothing is missing.
 fn loss(engine: EngineName, dir: &Path) -> Option<StoreFault> {
     let read = || -> Result<bool, StoreFault> {
         let store = open(engine, dir, true)?;
@@ -117,7 +117,7 @@ fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
     let (killed, live) = killed(EngineName::Sled, dir.path(), 500);
     drop(live);
     let ended = dir.path().join("live");
-    // The note of a clean end is proof enough.
+    // The shutdown mark alone is enough proof.
     fs::remove_file(ended.join("commits")).unwrap();
     for sound in [killed, ended] {
         let whole = fs::read(snapshot_of(&sound)).unwrap();
@@ -144,7 +144,7 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 500);
     let cut: fn(&Path) = |dir| Damage::Cut { length: written(&dir.join("db")) - 2_000 }.apply(&dir.join("db"));
     let uncounted: fn(&Path) = |dir| fs::write(dir.join("commits"), [7; 32]).unwrap();
-    // The count of commits is right, and only the sum of the rows can tell.
+    // The commit count is right, so only the checksum reveals the loss.
     let row_gone: fn(&Path) = |dir| {
         let db = ::sled::Config::new().path(dir).mode(::sled::Mode::LowSpace).flush_every_ms(None).open().unwrap();
         db.remove(7_u32.to_be_bytes()).unwrap().unwrap();
@@ -230,10 +230,10 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
             let dir = dir.clone();
             std::thread::spawn(move || open(engine, &dir, true).err())
         };
-        // What the first may be writing stays: sled names a snapshot so until it is whole.
+        // A snapshot that the first process may still be writing must stay. This is sled's name for one.
         let unfinished = dir.join("snap.0FFFFFFFFFFFFFFF.generating");
         fs::write(&unfinished, "half").unwrap();
-        // It has read the files by now, and waits for the engine's lock.
+        // By then the second process has read the files, and waits for the engine's lock.
         std::thread::sleep(std::time::Duration::from_millis(400));
         for number in 0..LATE {
             store.commit(&put(&late(number), &[number; 300])).unwrap();
@@ -257,7 +257,7 @@ fn a_large_store_is_counted_while_it_is_in_use() {
     let mut store = open(EngineName::Sled, &killed, true).unwrap();
     let mut pieces = 0;
     while store.count_on().unwrap() == Counted::SoFar {
-        // Before and behind where the count is by then: changed, added and removed.
+        // Change, add and remove rows on both sides of the verification's position.
         let number: u32 = pieces * 997 % 100_000;
         let mut batch = put(&number.to_be_bytes(), &vec![9; pieces as usize * 50]);
         batch.put([&number.to_be_bytes()[..], b"new"].concat(), vec![1; 5_000]);

@@ -1,15 +1,15 @@
-//! The rows: what is typed, what is there, and how it must end.
+//! The table of failures, each with its command, its setting and its expected error.
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::{refusal::Refusal, time::Timestamp};
 
-/// What is there when the command runs.
+/// The state of the home when the command runs.
 pub enum Setting {
     /// A home in which no node runs.
     Alone,
     /// A node that refuses this request, whatever is in it.
     Refused(&'static str, &'static str, Failure),
-    /// As `Refused`, and so does a node with nothing in it.
+    /// Like `Refused`, but a real empty node refuses it too.
     Fresh(&'static str, &'static str, Failure),
 }
 

@@ -12,7 +12,10 @@ use crate::{
         refusal::Refusal,
     },
     peer::{case::Case, concern::Noted, log, relationship::Relationship},
-    sharing::{grant, grant::Grant, reading, reading::ReadOutcome},
+    sharing::{
+        grant::{self, Grant},
+        reading::{self, ReadOutcome},
+    },
     step::{
         command::{self, Command, Concern, FieldView, Page, PeerState, Ticket, Why},
         tx::{StepError, Tx},
@@ -24,7 +27,7 @@ use crate::{
 };
 
 impl Live {
-    /// Reads what a peer lends, after the peer had a chance to take it back.
+    /// Reads what a peer lends, after giving the peer a chance to deliver a revocation.
     pub(super) fn get_in_time(
         &mut self,
         tx: &mut Tx<'_>,
@@ -74,7 +77,7 @@ impl Live {
         }
     }
 
-    /// Reads fields through the cache; none if any of them needs the slow path.
+    /// Reads fields through the cache. `None` if any of them needs the slow path.
     fn get_cached(
         &mut self,
         tx: &Tx<'_>,

@@ -1,4 +1,4 @@
-//! Commands that change our records, and hand the changes to the peers that follow them.
+//! Commands that change our records and deliver the changes to the peers that follow them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -69,7 +69,6 @@ impl Live {
         Ok(view)
     }
 
-    /// Tells followers that these fields are gone.
     fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> Result<(), StepError> {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
@@ -97,7 +96,7 @@ impl Live {
             let whose = about::whose(tx, &one.path.record)?;
             let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
             marked.extend(followers.mark(tx, &one.path, None, has_it)?);
-            // A record's own id can be lent too, and is there from its first field on.
+            // A record's id can be lent too, and it exists as soon as the record has a field.
             if one.made_record {
                 marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, has_it)?);
             }
@@ -191,12 +190,13 @@ impl Live {
                 columns.insert((record.kind.clone(), one.path.field.clone()));
                 paths.insert(one.path);
             }
-            // What the rows held is unreadable for good once its bucket has a new key.
+            // The deleted rows become permanently unreadable once their bucket has a new key.
             Job::reseal(tx, tx.record_tag(&record)[0])?;
         }
         self.wait_for_all(tx, &marked)?;
         let telling = self.cut_marked(tx, marked)?;
-        // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain values that open them.
+        // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain values that open
+        // them.
         let is_gone = |selector: &Selector| match selector {
             Selector::Field(path) => paths.contains(path),
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),

@@ -5,8 +5,8 @@ use crate::{
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Refusal, time::Timestamp},
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship},
     sharing::{
-        delivery, give_back, grant,
-        grant::{Ended, Grant},
+        delivery, give_back,
+        grant::{self, Ended, Grant},
         grant_history,
         holding::drop_all,
         lending::{still_lent, take_back},
@@ -29,7 +29,7 @@ impl Live {
         }
         let relationship = Relationship::load(tx, grant.relationship)?;
         if relationship.state == PeerState::Paired {
-            // Uses stand in the log before the end. Reporting them changes the grant's row, so it is read again below.
+            // Uses must be logged before the end. Reporting them changes the grant's row, so it is read again below.
             self.write_uses(tx)?;
             usage::report(tx, &relationship)?;
         }
@@ -142,7 +142,7 @@ impl Live {
         Ok(())
     }
 
-    /// Ends a relationship: takes back all that we lent, drops all that we hold, and says so.
+    /// Ends a relationship: revokes all that we lent, drops all that we hold, and tells the peer.
     pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> Result<(), StepError> {
         let mut relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {

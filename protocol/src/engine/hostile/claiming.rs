@@ -1,4 +1,4 @@
-//! Peers that sign false receipts, claim entries that we never wrote, or leave out their part.
+//! Tests against peers that sign false receipts, claim entries that we never wrote, or skip their duties.
 
 use super::*;
 use crate::{

@@ -1,4 +1,6 @@
-//! Two companies agree on ids to find out whether they have the same customer. Each is answered as if the other did not exist.
+//! Tests against two companies that agree on ids to find out whether they share a customer.
+//!
+//! Each must be answered as if the other did not exist.
 
 use super::*;
 use crate::{

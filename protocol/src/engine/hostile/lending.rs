@@ -1,4 +1,6 @@
-//! Peers that lend, borrow and read in order to harm: keys that go under cells, work for ever, ids like ours, answers never fetched.
+//! Tests against hostile lenders and holders.
+//!
+//! They orphan cells from their keys, cause endless work, imitate our ids, or never fetch their answers.
 
 use super::*;
 use crate::{
@@ -59,7 +61,7 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     let held = format!("transaction/{}/amount", record(7).long());
     assert_eq!(gets(&mut ours, &peer, &held), Ok("version 1".to_owned()));
 
-    // It was restored, and states that the grant continues: all that is held goes, in steps.
+    // The peer was restored and lists the grant as open, so a job drops all held cells over several steps.
     let with = peer.ours;
     ours.begins_again_with(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
@@ -82,7 +84,7 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     }
     assert_eq!(gets(&mut ours, &peer, &first), Err(Code::NotFound));
 
-    // Under a later key it comes, as an honest lender sends it.
+    // The cell is accepted under a later key, which is how an honest lender sends it.
     let body = Body::Keys(KeysChanged { grant: id(), keys: vec![(0, 1)] });
     peer.claims(&mut ours, &body, Some(&KeysPayload { keys: vec![[2; 32]] }.encode())).unwrap();
     let (body, payload) = cells(vec![cell_of(&mut peer, id(), (AMOUNT, Some(record(0))), (2, 1, 1))]);
@@ -94,13 +96,13 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
 fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
     let (mut busy, mut other) = (peers.remove(0), peers.remove(0));
-    // Its grant's id begins with the lowest of all bytes, and so does the name of the work that it makes.
+    // Its grant's id begins with the lowest byte, so its jobs sort first.
     let lowest = GrantId::from_bytes([0; 16]);
     is_lent(&mut ours, &mut busy, lowest, CITY);
     is_lent(&mut ours, &mut other, id(), AMOUNT);
     let (body, payload) = cells(vec![cell_of(&mut other, id(), (AMOUNT, Some(record(1))), (1, 0, 1))]);
     other.claims(&mut ours, &body, Some(&payload)).unwrap();
-    // A value, and that it is gone: its key is to be unreadable in old bytes too. Then another key, for the next one.
+    // Sending a value and its removal forces a reseal. A new key then prepares the next round.
     let mut epoch = 0;
     let mut makes_work = |ours: &mut Ours| {
         let (held, sealed) = cell_of(&mut busy, lowest, (CITY, None), (1, epoch, 1));
@@ -332,7 +334,7 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
         ours.works();
         assert_eq!(told(&mut ours), (at_once + 1 + hour as usize, 360 * (hour + 1)), "hour {hour}");
     }
-    // After an hour without any the next one is told at once.
+    // After an hour without reads, the next one is reported at once.
     ours.late = Duration::from_secs(3_600 * 4);
     ours.works();
     assert!(reads(&mut ours, &peer).is_ok());
@@ -347,7 +349,7 @@ fn use_that_was_held_back_is_told_before_its_lender_is_forgotten() {
     is_lent(&mut ours, &mut peer, id(), CITY);
     let (body, payload) = cells(vec![cell(&mut peer, 1, 0, 1)]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
-    // Each report tells of two reads.
+    // Each report covers two reads.
     let times = 2 * u64::from(USED_REPORTS_AT_ONCE) + 4;
     for number in 0..times {
         ours.late = Duration::from_secs(10 * number);
@@ -384,7 +386,7 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
     assert_eq!(fetched(3_600), 0, "its end has come");
 }
 
-/// Ticks while the engine would not sleep, as its driver does. Returns how long it sleeps then.
+/// Ticks until the engine would sleep, as its driver does. Returns the length of that sleep.
 fn rests(ours: &mut Ours) -> Duration {
     for _ in 0..1_000 {
         if ours.sleeps() != Some(Duration::ZERO) {
@@ -453,7 +455,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
     ours.does(command::Import::new((0..600).map(item).collect(), "test")).unwrap();
     let grant = lends_as(&mut ours, &peer, AMOUNT, Mode::Reference);
     let with = peer.ours;
-    // The first and the last as they stand in the store.
+    // These are the first and the last record in the store's order.
     let records = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
         let rows = crate::record::chunk(tx, &Kind::parse("transaction").unwrap(), None, 600).unwrap();
@@ -482,7 +484,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
     assert_eq!((answered, ready), ([true; 2], vec![records[1].0]), "what was removed before it left does not leave");
 }
 
-/// A purpose that nobody can type, as a changed node would send it.
+/// A purpose that users cannot enter, as a modified node would send it.
 fn unheard_of(word: &str) -> Purpose {
     let bytes = [&[u8::try_from(word.len()).unwrap()], word.as_bytes()].concat();
     bincode::serde::decode_from_slice(&bytes, bincode::config::standard()).unwrap().0

@@ -1,4 +1,4 @@
-//! Two nodes of different releases, before and after the older one is updated.
+//! Tests of two nodes of different releases, before and after the older one is updated.
 
 use allod_crypto::{Role, SigningIdentity};
 

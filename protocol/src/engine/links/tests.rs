@@ -19,7 +19,7 @@ use crate::{
     wire::body::Profile,
 };
 
-/// It says hello over a new link, and shows with its first word that it holds the keys.
+/// The peer says hello over a new link, and proves with its first message that it holds the keys.
 fn comes(ours: &mut Ours, peer: &mut Peer) -> Link {
     ours.greeted_by(peer);
     says_a_word(ours, peer);
@@ -53,7 +53,7 @@ fn a_peer_that_comes_over_new_links_without_end_keeps_no_more_of_them_than_sessi
     assert_eq!(ours.lines.last_key_value().map(|(link, _)| *link), last, "the newest is not among those that went");
 }
 
-/// As many peers as there is room for, all there.
+/// A node with the maximum number of connected peers.
 fn full() -> (Ours, Vec<Peer>) {
     let names: Vec<String> = (0..SESSIONS_MAX).map(|number| format!("peer {number}")).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -77,7 +77,7 @@ fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again
     let profile = peers[0].step(|_, relationship| relationship.their_profile);
     let found = Profile { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()], ..profile };
     peers[0].claims(&mut ours, &Body::Profile(found), None).unwrap();
-    // It is lost and called, and comes by itself.
+    // The peer disconnects and is dialled, but reconnects by itself.
     ours.takes(Event::LinkDown { link: Link(1) });
     ours.lines.remove(&Link(1));
     assert_eq!(dials(&mut ours), 1);
@@ -129,7 +129,7 @@ fn what_nobody_confirmed_leaves_no_link_behind() {
     assert!(ours.lines.is_empty());
 }
 
-/// It can be dialled, and has taken our person's word.
+/// A pending peer that can be dialled, and whose pairing our user has confirmed.
 fn unheard() -> (Ours, RelationshipId) {
     let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Pending);
     let id = peers[0].ours;
@@ -143,7 +143,7 @@ fn unheard() -> (Ours, RelationshipId) {
     (ours, id)
 }
 
-/// Its node was locked before it was switched off for a week, and is locked when it is back.
+/// The peer's node is locked, is switched off for a week, and comes back still locked.
 #[test]
 fn who_refuses_twice_and_was_away_in_between_has_not_refused_for_a_week() {
     let (mut ours, id) = unheard();
@@ -156,7 +156,7 @@ fn who_refuses_twice_and_was_away_in_between_has_not_refused_for_a_week() {
     assert!(ours.sees(|tx| Relationship::find(tx, id).unwrap()).is_some());
 }
 
-/// Its node was started again and is locked: it refuses every hello.
+/// The peer's node was restarted and is locked, so it refuses every hello.
 #[test]
 fn who_may_have_taken_our_word_is_called_for_days_although_it_refuses() {
     let (mut ours, id) = unheard();

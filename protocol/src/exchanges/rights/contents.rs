@@ -1,4 +1,4 @@
-//! What a parcel holds, how it is cut into parts, and how the parts of an answer are sealed to the key of the request.
+//! Splits a parcel's values into parts, and seals the parts of an answer to the request's key.
 
 use allod_crypto::{
     Aad, CryptoRng, Domain, Padding, SecretKey, XWingSecret, Zeroizing, hkdf, open, seal_behind, sha256, xwing,
@@ -11,7 +11,7 @@ use crate::{
     wire::{extras::AnswerKey, header::Hash},
 };
 
-/// Values in one part. The receiver writes them in one step.
+/// The most values in one part. The receiver writes them in one step.
 const ITEMS_MAX: usize = 200;
 
 /// The kind of an answer's records that show the company's copies of what the person lent.
@@ -21,11 +21,11 @@ pub const FORMER_VALUE: &str = "former_value";
 /// The kind of those that show the company's log.
 pub const COMPANY_LOG: &str = "company_log";
 
-/// One value, under the name that the company has for it.
+/// One value, under the company's path for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
     pub path: FieldPath,
-    /// The record's name under a `*`, so that a record that was given before is not made twice.
+    /// The record's pseudonym under a `*`, so that a record that was given before is not duplicated.
     pub pseudonym: Option<Pseudonym>,
     pub value: Value,
 }
@@ -45,7 +45,7 @@ pub struct Place<'a> {
 }
 
 impl Contents {
-    /// Cuts values into parts that each fit an entry.
+    /// Splits values into parts that each fit in an entry.
     pub(crate) fn cut(items: Vec<Item>) -> Vec<Self> {
         let (mut parts, mut bytes) = (Vec::<Self>::new(), 0);
         for item in items {
@@ -62,14 +62,13 @@ impl Contents {
         parts
     }
 
-    /// Reads a part that a peer wrote.
     pub(super) fn read(plain: &[u8]) -> Option<Self> {
         let Self(items) = Self::decode(plain).ok().filter(|contents| contents.0.len() <= ITEMS_MAX)?;
         let checked = items.into_iter().map(|item| Some(Item { value: item.value.checked().ok()?, ..item }));
         checked.collect::<Option<_>>().map(Self)
     }
 
-    /// Seals it so that only the asker can open it. Returns none if the key is unusable.
+    /// Seals it with X-Wing so that only the asker can open it. Returns `None` if the key is unusable.
     pub fn seal(&self, to: &AnswerKey, place: Place<'_>, rng: &mut dyn CryptoRng) -> Option<Vec<u8>> {
         let (ciphertext, shared) = xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
         let (key, plain) = (place.key(&shared, &ciphertext), Zeroizing::new(self.encode()));

@@ -1,4 +1,4 @@
-//! The two entries of a rights request: their limits, who may write them, and what they change.
+//! Bodies, limits and handlers of the two log entries of a rights request.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,9 +25,9 @@ use crate::{
     wire::extras::WithinLimits,
 };
 
-/// Recipients that one answer names.
+/// The most recipients that one answer names.
 const TOLD_MAX: usize = 64;
-/// The length of one path or recipient's name. The longest path has 258 bytes.
+/// The maximum length of a path or a recipient's name. The longest valid path has 258 bytes.
 const ITEM_MAX_BYTES: usize = 258;
 
 /// What a person asks for.
@@ -39,7 +39,7 @@ pub enum Right {
     Rectify,
     Restrict,
     Object,
-    /// A human is to look again at an automated decision.
+    /// Asks that a human review an automated decision.
     Review,
     /// Ends a running contract.
     Cancel,
@@ -80,21 +80,22 @@ impl Right {
     }
 }
 
-/// A request.
+/// The body of the entry that opens a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Requested {
     pub request: RequestId,
     pub right: Right,
-    /// The records, fields or columns that it is about; none for everything.
+    /// The records, fields or columns that it is about. An empty list means everything.
     pub paths: Vec<String>,
     pub text: String,
     pub asked: Timestamp,
-    /// This and `extended` are sent only to a company that lost the request in a restore, so that its month does not start again.
+    /// This and `extended` are sent only to a company that lost the request in a restore, so that its month does not
+    /// start again.
     pub received: Option<Timestamp>,
     pub extended: bool,
 }
 
-/// One step of a request after the asking.
+/// The body of each later step of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answered {
     pub request: RequestId,
@@ -104,7 +105,7 @@ pub struct Answered {
     pub explanation: Explanation,
 }
 
-/// The company takes the first five steps, and the person the last two.
+/// The steps of a request. The company takes the first five, and the person the last two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Step {
     Received,
@@ -113,11 +114,11 @@ pub enum Step {
     Partly,
     Refused,
     Withdrawn,
-    /// It was answered before a restore that lost the answer.
+    /// The request had been answered before a restore lost the answer.
     Settled,
 }
 
-/// What comes with a step, in its writer's words.
+/// The free text that accompanies a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explanation {
     /// Why something is refused, kept or late.
@@ -128,7 +129,6 @@ pub struct Explanation {
 }
 
 impl Requested {
-    /// Whether the person has a parcel with the right values.
     pub(super) fn has_corrections(&self) -> bool {
         self.right == Right::Rectify && !self.paths.is_empty()
     }
@@ -140,7 +140,6 @@ impl Step {
     }
 }
 
-/// Checks that a text names a record, a field or a column.
 pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
     match text.parse::<Path>() {
         Err(error) if text.parse::<Selector>().is_err() => Err(Refusal::bad_path(text, &error)),
@@ -148,7 +147,8 @@ pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
     }
 }
 
-/// Whether a path of a request names this field. The id `me` stands for any record about the person, and criteria go with their field.
+/// Whether a request's path covers this field. The id `me` stands for any record about the person, and a field's
+/// criteria are covered with the field.
 #[must_use]
 pub fn names(path: &str, kind: &str, id: &str, field: &str) -> bool {
     let mut parts = path.split('/');
@@ -187,7 +187,7 @@ impl EntryHandler for Requested {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Only a company is asked. Otherwise a company that was forgotten could keep a person's node calling it.
+    /// Only a company receives requests. Otherwise a forgotten company could make a person's node keep dialling it.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
         let is_new = Request::find(tx, peer.id, self.request)?.is_none();
         Ok((is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?).then_some(()))
@@ -201,7 +201,7 @@ impl EntryHandler for Requested {
         request.answer_key = said.extras().get();
         request.begin(tx)?;
         watch_event::of_case(tx, peer, "right_requested", request.shown);
-        // A resent request has its receipt.
+        // A resent request already has its receipt.
         if earlier.is_none() {
             offer(tx, peer, &request.step(Step::Received, now), None)?;
         }
@@ -243,7 +243,7 @@ impl EntryHandler for Answered {
         let may = match self.step {
             step if !request.is_ours => step.is_the_askers(),
             Step::Received => request.body.received.is_none(),
-            // Whatever date it claims, it was written after the last head that we have.
+            // Whatever date the extension claims, it was written after the last head that we have.
             Step::Extended => {
                 request.can_be_extended(log::theirs(tx, peer)?.head.map_or(self.at, |head| head.at.max(self.at)))
             }
@@ -259,9 +259,10 @@ impl EntryHandler for Answered {
         tx: &mut Tx<'_>,
     ) -> Result<(), StepError> {
         let body = said.body().clone();
-        // A company that calls our request withdrawn will not act on it, and we may never have withdrawn it.
+        // A company that marks our request as withdrawn will not act on it, and we may never have withdrawn it. That
+        // counts as a refusal.
         let step = if request.is_ours && body.step == Step::Withdrawn { Step::Refused } else { body.step };
-        // A receipt comes with the first acknowledgement of the request. One that was held back wins no time.
+        // A receipt is due with the first acknowledgement of the request. Delaying it gains the company no time.
         let own = log::own(tx, peer)?;
         let is_prompt = request.entry.is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
         let latest = if step == Step::Received && !is_prompt { request.body.asked } else { tx.wall() };

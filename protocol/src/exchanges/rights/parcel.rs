@@ -1,7 +1,8 @@
-//! A parcel: the values that belong to a request. It needs no grant, so it also travels after the relationship has ended.
+//! Transfers parcels, which hold the values that belong to a rights request.
 //!
-//! The company sends one with its answer to access or portability, and the person sends one with a rectification. The sender stores all
-//! parts at once, and the receiver fetches them one at a time. After a restore the receiver asks again for the part that it lacks.
+//! A parcel needs no grant, so it can be sent after the relationship has ended. The company sends one with its answer
+//! to access or portability, and the person sends one with a rectification. The sender stores all parts at once, and
+//! the receiver fetches them one at a time. After a restore the receiver asks again for the part that it lacks.
 
 use std::time::Duration;
 
@@ -35,7 +36,7 @@ use crate::{
     wire::{extras::WithinLimits, statement::Open},
 };
 
-/// How long a parcel can be fetched: by somebody who was away, or again by somebody who restored a backup.
+/// How long a parcel can be fetched. This allows for a long absence, or for fetching it again after a restore.
 const FETCHABLE: Duration = Duration::from_secs(366 * 86_400);
 
 /// Asks for one part.
@@ -45,23 +46,23 @@ pub struct Fetch {
     pub part: u32,
 }
 
-/// One part, which is the entry's payload.
+/// The body of an entry whose payload is one part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Part {
     pub request: RequestId,
     pub part: u32,
-    /// The writer does not have it, and there is no payload.
+    /// Whether the sender lacks the part, in which case there is no payload.
     pub gone: bool,
 }
 
-/// How far the values of a request have come.
+/// The progress of a parcel's transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transfer {
     UnderWay,
-    /// They wait on our side, because the peer may not be who it was.
+    /// We hold the values back, because the peer's identity is in doubt.
     Held,
     Complete,
-    /// Some never came, and will not.
+    /// Some parts will never arrive.
     Lost,
 }
 
@@ -85,7 +86,8 @@ pub struct Parcel {
 
 impl Coded for Parcel {}
 
-/// Until when the peer gets no values; none if it gets them now. [`Timestamp::NEVER`] stands for a doubt that no clock here ends.
+/// Until when values are withheld from the peer, or `None` if they are not. [`Timestamp::NEVER`] means that waiting
+/// alone will not release them.
 pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
     if peer.state != PeerState::Closed || peer.frozen.is_some() {
         return Ok((!peer.gets_values()).then_some(Timestamp::NEVER));
@@ -105,7 +107,7 @@ pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) ->
     Ok(Parcel::open_with(tx, peer)?.iter().any(|parcel| parcel.sent == Some(entry)))
 }
 
-/// Drops the parts that were under way in a log of ours that ends. The peer asks for them again.
+/// Drops the in-flight parts when our log ends. The peer asks for them again.
 pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
     for mut parcel in Parcel::open_with(tx, peer)? {
         parcel.drop_payload(tx);
@@ -185,7 +187,7 @@ impl Parcel {
         }
     }
 
-    /// Takes in the next part. Returns whether it could be read.
+    /// Stores the next part. Returns whether it could be read.
     fn unpack(
         &self,
         tx: &mut Tx<'_>,
@@ -244,7 +246,7 @@ impl Case for Parcel {
             return self.serve(tx, peer);
         }
         if !self.is_settled() {
-            // One more exchange lets the two part.
+            // One more exchange lets the two sides stop dialling each other.
             tx.touch(peer.id);
         }
         Ok(self.close(tx)?)
@@ -302,7 +304,8 @@ impl EntryHandler for Part {
     const LINES: Lines = &[("log-right-part", &["id"]), ("log-right-part-gone", &["id"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Only the part that we wait for counts. Otherwise a company that was left could go on writing records here.
+    /// Only the part that we are waiting for is accepted. Otherwise a company that the person has left could keep
+    /// writing records here.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
         let parcel = Parcel::find(tx, peer.id, self.request)?;
         let awaited = parcel.filter(|one| one.is_incoming && !one.is_over && one.passed == self.part);

@@ -1,4 +1,6 @@
-//! The rows beside a request. They all lie in the bucket of their relationship, so one rotation shreds those that were deleted.
+//! Auxiliary rows of a rights request.
+//!
+//! They are all in their relationship's bucket, so one key rotation shreds the deleted ones.
 
 use allod_crypto::XWingSecret;
 use serde::{Deserialize, Serialize};
@@ -18,10 +20,9 @@ use crate::{
 
 pub(crate) type Of = (RelationshipId, RequestId);
 
-/// What a row holds.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
-    /// The seed of the request's key, until the answer is here.
+    /// The seed of the request's key, until the answer has arrived.
     Secret,
     /// The parts that the peer may fetch.
     Outgoing,
@@ -51,7 +52,7 @@ impl Slot {
 #[derive(Serialize, Deserialize)]
 pub(super) struct SecretRow(pub(super) StoredKey);
 
-/// A part as it travels.
+/// A part in its wire form.
 #[derive(Serialize, Deserialize)]
 pub(super) struct PartRow(#[serde(with = "serde_bytes")] pub(super) Vec<u8>);
 
@@ -85,12 +86,12 @@ pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> Result<Vec<FieldPath>, StoreFault>
         .collect())
 }
 
-/// Notes that the peer of a closed relationship came back from a backup. A running relationship has its own pause for that.
+/// Records that the peer of a closed relationship was restored from a backup. An open relationship has its own pause
+/// for that.
 pub(crate) fn note_restore(tx: &mut Tx<'_>, peer: RelationshipId) {
     tx.put(&Key::table(Table::Rights).and(peer.as_bytes()), &RestoredRow(tx.wall()));
 }
 
-/// When that last happened.
 pub(super) fn restored_at(tx: &Tx<'_>, peer: RelationshipId) -> Result<Option<Timestamp>, StoreFault> {
     Ok(tx.get::<RestoredRow>(&Key::table(Table::Rights).and(peer.as_bytes()))?.map(|row| row.0))
 }

@@ -1,4 +1,4 @@
-//! What our side does with rights requests: make one, reply to one, and look at them.
+//! Tasks that make, answer, show and list rights requests.
 
 use std::collections::BTreeSet;
 
@@ -37,9 +37,9 @@ pub struct View {
     pub request: Request,
     pub peer: String,
     pub state: State,
-    /// The other side is frozen or was restored lately, so it may not be who it was.
+    /// Whether the peer's identity is in doubt, because it is frozen or was restored recently.
     pub in_doubt: bool,
-    /// None if no values belong to it.
+    /// `None` if the request has no parcel.
     pub transfer: Option<Transfer>,
 }
 
@@ -51,13 +51,13 @@ pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, StepError> {
     Ok(View { state: request.state_at(tx.wall()), request, peer: peer.petname, in_doubt, transfer })
 }
 
-/// Whether the peer is a company whose program reads no request at all.
+/// Whether the peer is a company whose program cannot read any request.
 pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
     Ok(peer.their_profile.kind == NodeKind::Vendor
         && !capabilities::peer_reads(tx, peer.id, (Requested::KIND, 1), &Extras::default())?)
 }
 
-/// Sends a request to a company. A rectification takes our present values of its paths along.
+/// Sends a request to a company. A rectification includes our current values of its paths.
 #[derive(Debug)]
 pub struct New {
     pub peer: String,
@@ -136,7 +136,7 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec
         let theirs = as_theirs(tx, peer, &record)?;
         for FieldView { path, value, .. } in fields {
             let field = FieldName::known(path.rsplit('/').next().unwrap_or_default());
-            // What could not be lent does not leave in this way either.
+            // A value that could not be lent must not be sent as a correction either.
             grant::check_terms(&[Selector::Field(record.field(field.clone()))], None, None, tx.wall())?;
             about::refuse_another(tx, Some(peer.id), &record.field(field.clone()))?;
             items.push(Item { path: theirs.field(field), pseudonym: None, value });
@@ -148,7 +148,7 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec
     }
 }
 
-/// Answers a request to us in words alone, extends it, or withdraws one of ours.
+/// Answers an incoming request with text only, extends it, or withdraws a request of ours.
 #[derive(Debug)]
 pub struct Reply {
     pub request: String,
@@ -157,7 +157,7 @@ pub struct Reply {
 }
 
 impl Reply {
-    /// Its request, if our side may take this step now.
+    /// Returns the request, if our side may take this step now.
     pub(crate) fn checked(&self, tx: &Tx<'_>) -> Result<Request, StepError> {
         let (step, explanation) = (self.step, &self.explanation);
         let request = Request::named(tx, &self.request)?;
@@ -186,7 +186,7 @@ impl Task for Reply {
         let mut request = self.checked(tx)?;
         let body = Answered { explanation: self.explanation, ..request.step(self.step, tx.wall()) };
         match log::append(tx, &Relationship::load(tx, request.relationship)?, &body, None) {
-            // A company must not be able to keep a request open by no longer reading its steps.
+            // A company must not be able to keep a request open by claiming that it cannot read the withdrawal.
             Err(StepError::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
             appended => drop(appended?),
         }
@@ -213,7 +213,7 @@ impl Task for Arrived {
     }
 }
 
-/// Shows the request whose id begins like this.
+/// Shows the request with this id prefix.
 #[derive(Debug)]
 pub struct Show(pub String);
 
@@ -225,10 +225,10 @@ impl Task for Show {
     }
 }
 
-/// Lists requests, oldest first. Those to us alone are a queue: the open ones come first, by due date.
+/// Lists requests, oldest first. A list of only incoming requests starts with the open ones, by due date.
 #[derive(Debug)]
 pub struct List {
-    /// Only ours, or only those to us.
+    /// `Some(true)` lists only our requests, and `Some(false)` only incoming ones.
     pub ours: Option<bool>,
     pub page: Page,
 }

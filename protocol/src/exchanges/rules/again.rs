@@ -1,4 +1,4 @@
-//! What a rule may lend: never more than the person lent this company by hand.
+//! Works out what a rule may lend, which is never more than the person lent this company by hand.
 
 use std::time::Duration;
 
@@ -9,7 +9,12 @@ use crate::{
         rights::{Request, Right},
     },
     model::{path::Selector, time::Timestamp},
-    peer::{case::Case, domain, domain::State, incarnation, log, relationship::Relationship},
+    peer::{
+        case::Case,
+        domain::{self, State},
+        incarnation, log,
+        relationship::Relationship,
+    },
     record,
     sharing::{
         agreement,
@@ -24,12 +29,12 @@ use crate::{
     },
 };
 
-/// Loans to one company in 24 hours, after which its asks wait for the person.
+/// After this many loans to one company in 24 hours, its asks wait for the person.
 const LOANS_A_DAY: usize = 10;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// From when on loans by hand count: a restore of either side, a breach, another domain or a request to stop calls for a new yes.
-/// None if no loan counts.
+/// The time from which loans made by hand count, or `None` if none does. A restore of either side, a breach, a change
+/// of domain or a request to stop requires new consent.
 fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
     let domain = domain::standing(tx, peer)?;
     let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::NotNamed));
@@ -49,7 +54,7 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, 
     Ok(Some(doubts.into_iter().flatten().max().unwrap_or_default()))
 }
 
-/// The loans by hand, newest first, each cut down to the fields that a rule may lend again.
+/// The loans made by hand, newest first, each reduced to the fields that a rule may lend again.
 pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>, StoreFault> {
     let Some(since) = trusted_since(tx, peer)? else { return Ok(Vec::new()) };
     let mut given = Grant::with(tx, peer.id)?;
@@ -57,7 +62,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>,
     given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
     let mut taken_back = Vec::new();
     for grant in &given {
-        // What the company gave back was no decision of the person's.
+        // What the company gave back was not revoked by the person.
         let returned = grant.ended_at().filter(|_| grant.given_back);
         taken_back
             .extend(grant.selectors.iter().filter(|lent| lent.taken_back.is_some() && lent.taken_back != returned));
@@ -69,7 +74,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>,
         }
         let mut selectors = Vec::new();
         for lent in &grant.selectors {
-            // A column has grown since, by records that the person never lent.
+            // A column may since have gained records that the person never lent.
             let Selector::Field(path) = &lent.selector else { continue };
             let mut later = taken_back.iter().filter(|taken| taken.taken_back >= Some(grant.not_before));
             if !lent.selector.is_delicate()
@@ -84,7 +89,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>,
     Ok(precedents)
 }
 
-/// What a rule lends for this ask; none if the person has to decide.
+/// The terms that a rule lends for this ask. `None` if the person has to decide.
 pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) -> Result<Option<Terms>, StoreFault> {
     let is_recent = |grant: &&Grant| grant.is_ours() && tx.wall().since(grant.not_before) < DAY;
     if ask.terms.is_some()
@@ -108,7 +113,7 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
             None => {}
         }
     }
-    // What the person lent under signed terms goes again only under the same ones.
+    // What the person lent under signed terms is only lent again under the same terms.
     let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
         Ok(hash) if used.iter().all(|grant| [hash, agreement::built_in()].contains(&grant.agreement)) => Some(hash),
         Ok(_) | Err(StepError::Refused(_)) => return Ok(None),

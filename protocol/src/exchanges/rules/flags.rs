@@ -1,4 +1,4 @@
-//! What a person should notice about an ask before answering: it wants more than its purpose needs, or more than before.
+//! Flags an ask that wants more than its purpose needs, or more than the peer asked for before.
 
 use super::{Ruled, parts};
 use crate::{
@@ -13,7 +13,8 @@ use crate::{
     },
 };
 
-/// The sorts of things that a purpose usually needs. A purpose that is not listed can need anything but other people's details.
+/// The categories of data that a purpose usually needs. An unlisted purpose can need anything but other people's
+/// details.
 const NEEDS: &[(&str, &str)] = &[
     ("DeliveryOfGoods", "name address reach order preference"),
     ("PaymentManagement", "name address reach order bank customer consumption"),
@@ -31,7 +32,7 @@ const NEEDS: &[(&str, &str)] = &[
     ("VendorSelectionAssessment", "name address reach preference consumption"),
 ];
 
-/// What sort of thing a selector names: one of a few words, or else its kind.
+/// The category of a selector, such as `address` or `bank`. It falls back to the selector's kind.
 #[must_use]
 pub fn sort_of(selector: &Selector) -> &str {
     match parts(selector) {
@@ -52,7 +53,7 @@ pub fn sort_of(selector: &Selector) -> &str {
 
 fn is_beyond(purpose: &str, selector: &Selector) -> bool {
     let sort = sort_of(selector);
-    // Nothing can be said about a kind that the person made up, unless it is delicate.
+    // A kind that the person made up cannot be judged, unless it is delicate.
     let is_known = Schema::of(selector.kind()).is_some() || selector.is_delicate();
     match NEEDS.iter().find(|(listed, _)| *listed == purpose) {
         Some((_, needs)) => is_known && !needs.split(' ').any(|needed| needed == sort),
@@ -60,8 +61,8 @@ fn is_beyond(purpose: &str, selector: &Selector) -> bool {
     }
 }
 
-/// What an ask wants for the first time, unless it is the peer's first. Asks that the person never saw do not count, or a company could
-/// ask and withdraw to make a thing look familiar.
+/// The selectors that a peer asks for the first time, except in its very first ask. Asks that the person never saw do
+/// not count, or a company could ask and withdraw to make a field look familiar.
 pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> Result<Vec<Selector>, StoreFault> {
     let (mut before, mut waiting) = (Vec::new(), Vec::new());
     for other in Ask::with(tx, ask.relationship)?.into_iter().filter(|other| !other.is_ours()) {
@@ -80,14 +81,14 @@ pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> Result<Vec<Selector>, StoreFault
     Ok(ask.selectors().filter(|selector| !before.contains(selector)).cloned().collect())
 }
 
-/// What stands out in an open ask to us.
+/// The warnings about an open incoming ask.
 #[derive(Debug, Default)]
 pub struct Flags {
     pub beyond_purpose: Vec<Selector>,
     pub beyond_before: Vec<Selector>,
 }
 
-/// The flags of the ask whose id begins like this.
+/// Returns the flags of the ask with this id prefix.
 #[derive(Debug)]
 pub struct FlagsOf(pub String);
 

@@ -1,4 +1,6 @@
-//! What the person does with rules: add one, list them, and look at what they did. A rule ends when its record is removed.
+//! Tasks that add rules, list them, and show what they answered.
+//!
+//! A rule ends when its record is removed.
 
 use super::{Rule, Ruled, again};
 use crate::{
@@ -10,8 +12,7 @@ use crate::{
         value::Value,
     },
     peer::{case::Case, relationship::Relationship},
-    record,
-    record::SOURCE_TYPED,
+    record::{self, SOURCE_TYPED},
     sharing::{ask::Ask, grant::Grant},
     step::{
         command::NodeKind,
@@ -27,7 +28,7 @@ use crate::{
 pub struct View {
     pub id: String,
     pub rule: Rule,
-    /// The present name of its company. A rule that was imported from another home has none, and never applies.
+    /// The current petname of its company. A rule that was imported from another home has none, and never applies.
     pub name: Option<String>,
     /// What it would lend now.
     pub lends: Vec<Selector>,
@@ -53,7 +54,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, StepError> {
     Ok(View { id, rule, name: peer.map(|peer| peer.petname), lends: lends.unwrap_or_default() })
 }
 
-/// Adds a rule, unless it exists. Here its `peer` may be a name.
+/// Adds a rule, unless an equal one exists. Its `peer` may be a petname here.
 #[derive(Debug)]
 pub struct Add(pub Rule);
 
@@ -87,7 +88,7 @@ impl Task for Add {
         let fields = [
             ("action", if rule.lends { "lend" } else { "refuse" }.to_owned()),
             ("who", rule.peer.clone().unwrap_or_default()),
-            // The name is only there to be found by a search.
+            // The name is stored only so that a search finds the rule.
             ("name", company),
             ("purposes", rule.purposes.join(" ")),
             ("what", rule.things.join(" ")),
@@ -107,11 +108,11 @@ pub struct Deed {
     pub rule: String,
     pub at: Timestamp,
     pub peer: String,
-    /// Its loan, until the person has kept it or taken it back.
+    /// The loan that it made, until the person has kept or revoked it.
     pub unseen: Option<Grant>,
 }
 
-/// Lists the rules, and all that rules have done, newest first.
+/// Lists the rules, and all answers that rules have given. The newest answer comes first.
 #[derive(Debug)]
 pub struct List;
 
@@ -139,7 +140,7 @@ impl Task for List {
     }
 }
 
-/// The person keeps what a rule lent under this grant.
+/// Records that the person has reviewed and kept the grant with this id prefix, which a rule made.
 #[derive(Debug)]
 pub struct Seen(pub String);
 

@@ -1,4 +1,4 @@
-//! How a session begins: the hello, its answer, and which older session makes room for it.
+//! The session handshake, and the eviction of older sessions for a new one.
 
 use std::time::Duration;
 
@@ -20,10 +20,10 @@ use crate::{
     wire::session::{PROTOCOL, RESTORE_GENERATION, SessionAnswer, SessionId, SessionRequest},
 };
 
-/// Sessions of one peer that nobody proved yet: two nodes that call each other at once need two.
+/// Most unproved sessions of one peer. Two nodes that dial each other at once need two.
 const UNPROVED_MAX: usize = 4;
 
-/// Sessions of one peer in all. It exceeds a peer's links, and beyond it a peer evicts only its own sessions.
+/// Most sessions of one peer. This exceeds a peer's links, and beyond it a peer evicts only its own sessions.
 const OF_ONE_PEER_MAX: usize = 8;
 
 /// A hello of ours that waits for its answer.
@@ -36,7 +36,7 @@ pub struct Hello {
     initiator: SessionInitiator,
 }
 
-/// `name ‖ route of whoever answers ‖ route of whoever asks ‖ role of whoever asks ‖ generation`.
+/// `name ‖ responder's route ‖ initiator's route ‖ initiator's role ‖ generation`.
 fn prologue(answerer: RouteId, asker: RouteId, asker_role: Role, generation: u32) -> Vec<u8> {
     let mut bytes = PROTOCOL.to_vec();
     bytes.extend(answerer.as_bytes());
@@ -81,12 +81,12 @@ impl Sessions {
         self.hellos.values().any(|hello| hello.relationship == relationship)
     }
 
-    /// Takes out the hello of an errand, if it was one.
+    /// Removes and returns the pending hello with this id, if there is one.
     pub fn take_hello(&mut self, outbound_id: OutboundId) -> Option<Hello> {
         self.hellos.remove(&outbound_id)
     }
 
-    /// The answer to a hello: the session lives.
+    /// Completes our handshake with the peer's answer, and opens the session.
     ///
     /// # Errors
     /// [`Misbehaviour::Forged`] if the other side does not hold the relationship's keys.
@@ -125,15 +125,15 @@ impl Sessions {
         Some(SessionAnswer::Welcome { noise: answer }.encode())
     }
 
-    /// Whether there is room for another peer, if necessary by eviction.
+    /// Whether another peer fits, if necessary by eviction.
     fn has_place(&self, running: Duration) -> bool {
         self.live.len() < SESSIONS_MAX || self.live.values().any(|session| !session.keeps_its_place(running))
     }
 
     fn insert(&mut self, id: SessionRef, whose: (RelationshipId, u32), keys: SessionKeys, running: Duration) {
         let (relationship, generation) = whose;
-        // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved sessions are kept, and they are evicted
-        // first.
+        // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved sessions are kept,
+        // and they are evicted first.
         let unproved = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship && !session.proved;
         if self.live.iter().filter(unproved).count() >= UNPROVED_MAX
             && let Some(oldest) =
@@ -153,7 +153,7 @@ impl Sessions {
             self.remove(oldest);
         }
         if self.live.len() >= SESSIONS_MAX {
-            // Then the one that was renewed longest ago: it is the least used.
+            // Among equals, the session that was renewed longest ago is evicted, since it is the least used.
             let use_of = |session: &Session| (session.keeps_its_place(running), session.proved, session.renewed);
             if let Some(oldest) = self.live.iter().min_by_key(|(_, session)| use_of(session)).map(|(id, _)| *id) {
                 self.remove(oldest);

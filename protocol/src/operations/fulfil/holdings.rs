@@ -1,6 +1,7 @@
-//! What a company's node holds about one person, and which of it a request covers.
+//! Collects the data that a company's node holds about one person.
 //!
-//! Everything is looked up within the person's relationship. A path in a request only narrows that, so it can never reach somebody else's record.
+//! Everything is looked up within the person's relationship. A path in a request only narrows the result, so it can
+//! never reach somebody else's record.
 
 use std::collections::BTreeMap;
 
@@ -14,8 +15,7 @@ use crate::{
     },
     operations::view,
     peer::{case::Case, relationship::Relationship},
-    record,
-    record::RecordRow,
+    record::{self, RecordRow},
     sharing::{grant::Grant, reading},
     step::{
         command::{Direction, LogQuery, Mode, Page},
@@ -25,11 +25,9 @@ use crate::{
     },
 };
 
-/// So many lines of the log fit one value.
 const LINES_PER_RECORD: usize = 100;
 const LINE_MAX_CHARS: usize = 500;
 
-/// One record's fields.
 pub(super) struct Holding {
     pub(super) record: RecordPath,
     pub(super) fields: Vec<(FieldName, Value)>,
@@ -88,7 +86,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stor
     Ok(all)
 }
 
-/// Each loan of the person with the copies that are stored under it, also where its lease has run out.
+/// Each loan from the person with its stored copies, even if its lease has run out.
 pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<Holding>)>, StoreFault> {
     let mut loans = Vec::new();
     for grant in Grant::open_with(tx, peer.id)? {
@@ -114,14 +112,15 @@ pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<H
     Ok(loans)
 }
 
-/// A copy as an answer shows it. Under its own kind it would count twice in the person's sums.
+/// Converts a lent copy to its form in an answer. Under its original kind it would count twice in the person's sums.
 pub(super) fn as_copy(peer: &Relationship, grant: &Grant, Holding { record, mut fields }: Holding) -> Holding {
     fields.push((FieldName::known("copy_of"), Value::text(record.to_string())));
     fields.push((FieldName::known("lent_for"), Value::text(grant.purpose.as_str())));
     Holding { record: made(LENT_COPY, &format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long())), fields }
 }
 
-/// The superseded values of a record's fields, each as a record of its own. Those from when it was about another peer stay here.
+/// The superseded values of a record's fields, each as a record of its own. Values from when the record was about
+/// another peer are left out.
 pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, StepError> {
     let mut all = Vec::new();
     let anothers = record::last_about_another(tx, &holding.record)?;
@@ -162,7 +161,8 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Step
     Ok(all)
 }
 
-/// The field that a correction means: in the record of that id, or else in the only record of its kind about the person that has the field.
+/// Finds the field that a correction refers to. It is in the record with that id, or else in the person's only record
+/// of that kind that has the field.
 pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Value)> {
     let is_exact = own.iter().any(|one| one.record == path.record);
     let records =
@@ -178,7 +178,7 @@ fn made(kind: &str, id: &str) -> RecordPath {
     RecordPath { kind: Kind::parse(kind).expect("a plain name"), id: RecordId::parse(id).expect("a plain id") }
 }
 
-/// A peer dates its entries as it likes. What no calendar holds is shown as the start of 1970.
+/// A peer can put any date on its entries. A date that is out of range is shown as the start of 1970.
 fn moment(at: Timestamp) -> Moment {
     let micros = i64::try_from(at.as_millis()).ok().and_then(|millis| millis.checked_mul(1_000));
     micros.and_then(Moment::from_micros).or(Moment::from_micros(0)).expect("1970 is a moment")

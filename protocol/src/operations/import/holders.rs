@@ -1,4 +1,4 @@
-//! Whom a change of a field would reach: those who follow it and those who read it live.
+//! Finds the peers that would see a change of a field, because they follow it or read it live.
 //!
 //! A `once` grant is not affected by later changes.
 
@@ -29,8 +29,8 @@ impl Holders {
         Ok(Self { followers: Followers::of(tx)?, live: None })
     }
 
-    /// The names of the peers that would see the change. A new field counts only for peers that borrow it by name, since lending a column
-    /// includes its future values.
+    /// The names of the peers that would see the change. A new field counts only for peers that borrow it by name,
+    /// since lending a column includes its future values.
     pub(super) fn named(
         &mut self,
         tx: &Tx<'_>,

@@ -1,7 +1,7 @@
 //! Matches an imported item to an existing record, or names a new one.
 //!
-//! It matches by the source's identifier first and by natural keys second, never by position in the file. It matches by name alone only if the
-//! file uses our own paths. Identities are stored blinded, each with its records.
+//! It matches by the source's identifier first and by natural keys second, never by position in the file. It matches by
+//! name alone only if the file uses our own paths. Identities are stored blinded, each with its records.
 //!
 //! On a company's node each customer has identities of their own, since invoice numbers may restart for each branch.
 
@@ -31,11 +31,11 @@ use crate::{
     },
 };
 
-/// Records that one identity stands for. Count.
+/// The most records that one identity can refer to.
 const SAME_IDENTITY_MAX: usize = 16;
-/// Numbers that are tried behind a name before letters are drawn. Count.
+/// How many numbers are tried as a name's suffix before a hash is used instead.
 const NUMBERS_MAX: usize = 100;
-/// What tells two people of one name apart, where nothing else is known of them.
+/// The fields that distinguish two people of the same name, when nothing else is known about them.
 const TELLING: [&str; 4] = ["email", "phone", "birthday", "iban"];
 
 /// A blinded identifier: its prefix, and the whole text.
@@ -57,28 +57,27 @@ struct IdentityRow(Vec<Known>);
 
 impl Coded for IdentityRow {}
 
-/// Which record an item is.
+/// The record that an item was matched to.
 pub(super) struct Who {
     pub(super) record: RecordPath,
     pub(super) tag: [u8; 16],
-    /// The record as it stands; none if it is new.
+    /// The stored record. `None` if it is new.
     pub(super) row: Option<RecordRow>,
     pub(super) is_known_by_identifier: bool,
-    /// A person removed it, and the file brings nothing that it did not bring before.
+    /// The person removed it, and the file has no value that it did not have before.
     pub(super) stays_removed: bool,
     given: Option<Given>,
     marks: Vec<[u8; 16]>,
 }
 
-/// The context of a match.
 pub(super) struct Circumstances<'i> {
-    /// The card of our person, which takes part only where the person says so.
+    /// The person's own card. It is matched only if `is_me` is set.
     pub(super) me: &'i RecordPath,
     pub(super) me_tag: [u8; 16],
     pub(super) is_me: bool,
-    /// Whom the item says that it is about.
+    /// The subject that the item names.
     pub(super) said: Option<Whose>,
-    /// Whom the records are about that this step has assigned.
+    /// The subjects that this step has assigned to records.
     pub(super) assigned: &'i BTreeMap<[u8; 16], Whose>,
     /// Whether a record was taken by another item of the same import.
     pub(super) is_taken: &'i dyn Fn([u8; 16]) -> bool,
@@ -94,7 +93,6 @@ impl Circumstances<'_> {
         }
     }
 
-    /// Whether the item names somebody, and the record is about somebody else.
     fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<bool, StoreFault> {
         let Some(said) = self.said else { return Ok(false) };
         Ok(![said, Whose::Nobody].contains(&self.whose(tx, record)?))
@@ -106,7 +104,7 @@ impl Who {
         let kind = &item.record.kind;
         let own_words;
         let identity = if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
-            // Somebody's own card, in their export: its path says nothing here.
+            // This is the own card in somebody else's export, so its path identifies nothing here.
             own_words = Identity { given: None, likely: vec![content(tx, item)] };
             &own_words
         } else {
@@ -255,12 +253,12 @@ impl Who {
     }
 }
 
-/// `uid` of `uid:77aa`.
+/// The scheme of an identifier, such as `uid` for `uid:77aa`.
 fn sort_of(given: &str) -> &str {
     given.split_once(':').map_or(given, |(sort, _)| sort)
 }
 
-/// Two identifiers of one sort that are not the same are two records.
+/// Whether two identifiers have the same scheme but different values, and so belong to different records.
 fn differ(one: Option<Given>, other: Option<Given>) -> bool {
     matches!((one, other), (Some(one), Some(other)) if one.sort == other.sort && one.whole != other.whole)
 }
@@ -275,8 +273,8 @@ fn within(said: Option<Whose>) -> Vec<u8> {
     }
 }
 
-/// Whether the item repeats all that a record holds, and the record has no past. A record about nobody may belong to a
-/// customer who has not paired, so only then does an import make it somebody's.
+/// Whether the item repeats all of a record's values, and the record has no history. Only then may an import assign a
+/// record about nobody to a customer, because it could belong to another customer who has not paired.
 pub(super) fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
     let path = row.path();
     for field in &row.fields {
@@ -294,7 +292,8 @@ fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
     parts.join(" ")
 }
 
-/// Whether a removed record was brought with all of these values before. When it was revised last says nothing about anybody.
+/// Whether all of these values had already been imported into a removed record. The field `revised` is ignored, since
+/// it is only a timestamp.
 fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
     let brought = ImportDigests::load(tx, record)?;
     let mut telling = item.fields.iter().filter(|(name, _)| name.as_str() != "revised");
@@ -332,7 +331,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, Sto
     Ok(agrees)
 }
 
-/// The n-th record that could have this name: `jean`, `jean-2`. After many it gets digits of its own.
+/// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After [`NUMBERS_MAX`] the suffix is a hash.
 fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> Result<RecordPath, StoreFault> {
     let kind = proposed.kind.clone();
     if number == 1 {

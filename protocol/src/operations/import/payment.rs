@@ -1,8 +1,8 @@
-//! Tells a payment that changed from another one under the same identifier.
+//! Distinguishes an updated payment from a different payment with the same identifier.
 //!
-//! Banks use identifiers again: some count from 1 in each download, and some begin anew each day or year. But a pending
-//! payment keeps its identifier when it is booked, and may get a later day, a fuller text, or a tip on top. No reader
-//! can tell the two apart, since it sees one file. So the stored payment is compared here.
+//! Banks reuse identifiers: some count from 1 in each download, and some restart each day or year. But a pending
+//! payment keeps its identifier when it is booked, and may get a later date, a fuller text, or an added tip. A file
+//! reader sees only one file and cannot tell these cases apart, so the item is compared with the stored payment here.
 
 use crate::{
     model::value::{Moment, Value},
@@ -10,15 +10,15 @@ use crate::{
     step::{command::ImportItem, store::StoreFault, table::Key, tx::Tx},
 };
 
-/// The longest time from pending to booked: a long weekend, and less than a weekly payment's step. Days.
+/// The most days from pending to booked. This covers a long weekend, and is less than the interval of a weekly payment.
 const BOOKED_WITHIN: u64 = 6;
-/// An identifier below this number is taken for a place in its download.
+/// An identifier below this number is assumed to be a position in its download.
 const COUNTER_MAX: u32 = 10_000;
 /// The fields that say who was paid, best first.
 const TEXTS: [&str; 2] = ["counterparty", "description"];
 const DAY_MICROS: u64 = 86_400_000_000;
 
-/// Whether the item is another payment than the stored one. What the person typed is no evidence either way.
+/// Whether the item is a different payment from the stored one. Values that the person typed are ignored.
 pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
     let kind = &item.record.kind;
     if kind.as_str() != "transaction" {

@@ -1,8 +1,8 @@
 //! Matches the values of a newer card to the fields of an existing record.
 //!
-//! A card's second phone number arrives as `phone_2`, but positions change between exports. So a known value keeps its field, a new value
-//! replaces one that left the card (of the same sort if possible), and the rest get the next free number. Related fields, such as a street and
-//! its city, move together.
+//! A card's second phone number arrives as `phone_2`, but positions change between exports. So a known value keeps its
+//! field, a new value replaces one that left the card (of the same sort if possible), and the rest get the next free
+//! number. Related fields, such as a street and its city, move together.
 
 use std::{
     cmp::Reverse,
@@ -18,7 +18,7 @@ use crate::{
     step::store::StoreFault,
 };
 
-/// Fields that are one thing in life: they share a number, under the first one's name.
+/// Groups of fields that describe one thing. A group shares one number, and is named by its first element.
 const TOGETHER: [(&str, &[&str]); 9] = [
     ("name", &["family_name", "given_name", "additional_names", "name_prefix", "name_suffix", "name_parts"]),
     ("address", &["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"]),
@@ -44,9 +44,8 @@ pub(super) struct Slot {
     pub(super) fields: Vec<(FieldName, Value)>,
 }
 
-/// What a record holds already.
+/// The existing contents of a record.
 pub(super) trait Former {
-    /// The names of its fields.
     fn names(&self) -> Vec<&FieldName>;
 
     /// Whether the field has this value, or had it by an import before a person changed it.
@@ -56,8 +55,8 @@ pub(super) trait Former {
     fn is_typed(&self, name: &FieldName) -> Result<bool, StoreFault>;
 }
 
-/// Whether the records of a kind hold lists of equal things, in no order that means anything. Elsewhere a number may be part of a name:
-/// `hour_2` is no second `hour`.
+/// Whether records of this kind hold unordered lists of numbered fields. In other kinds a number may be part of a name:
+/// `hour_2` is not a second `hour`.
 pub(super) fn has_lists(kind: &Kind) -> bool {
     kind.as_str() == "contact"
 }
@@ -77,7 +76,7 @@ impl Place {
     }
 }
 
-/// `phone_2.property` is `phone`, 2, `.property`.
+/// Splits a field name. For example, `phone_2.property` becomes `phone`, 2 and `.property`.
 fn parts(name: &str) -> (&str, usize, &str) {
     let (stem, rest) = name.split_at(name.find('.').unwrap_or(name.len()));
     let numbered = unnumbered(stem).and_then(|base| Some((base, stem[base.len() + 1..].parse().ok()?)));
@@ -91,7 +90,7 @@ fn renumbered(name: &FieldName, number: usize) -> Option<FieldName> {
     FieldName::parse(&format!("{base}{number}{rest}")).ok()
 }
 
-/// Gives each value of a file its field.
+/// Assigns each value of an item to a field.
 pub(super) fn arrange(
     kind: &Kind,
     fields: Vec<(FieldName, Value)>,
@@ -130,7 +129,7 @@ pub(super) fn arrange(
         for (mut slot, number) in slots.into_iter().zip(numbers) {
             slot.place.number = number;
             for (name, _) in &mut slot.fields {
-                // A name that has no room for its number keeps its own.
+                // A name that would become too long with the new number is left unchanged.
                 *name = renumbered(name, number).unwrap_or_else(|| name.clone());
             }
             arranged.push(slot);
@@ -139,7 +138,7 @@ pub(super) fn arrange(
     Ok(arranged)
 }
 
-/// The number of each of these, which are all of one thing.
+/// Assigns a number to each of these slots, which all belong to one group.
 fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Result<Vec<usize>, StoreFault> {
     let mut given: Vec<Option<usize>> = vec![None; slots.len()];
     // There are enough numbers even if every existing one is kept for a typed value.
@@ -174,7 +173,8 @@ fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Res
     Ok(numbers)
 }
 
-/// The first value replaces any earlier one. A further value never replaces a typed one.
+/// Picks a free number for a slot. The first value may replace any earlier one, but a further value never replaces a
+/// typed one.
 fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl Former) -> Result<usize, StoreFault> {
     let own = slot.place.number;
     for number in free.contains(&own).then_some(own).into_iter().chain(free.iter().copied()) {

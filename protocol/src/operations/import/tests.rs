@@ -1,4 +1,4 @@
-//! Files as people have them: read again, put in another order, a little newer, about people of one name.
+//! Tests of imports with repeated, reordered and updated files, and with people of the same name.
 
 use proptest::prelude::*;
 
@@ -23,7 +23,7 @@ use crate::{
     },
 };
 
-/// A card as a reader gives it: its numbers have names by their places.
+/// A card as a file reader returns it, with its phone fields numbered by position.
 fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
     let mut fields = vec![field("name", name)];
     for (place, phone) in phones.iter().enumerate() {
@@ -49,7 +49,7 @@ fn with(mut item: ImportItem, name: &str, value: &str) -> ImportItem {
     item
 }
 
-/// Ids as a reader gives them within one file: those of one name get numbers by their places.
+/// Assigns ids as a file reader does, numbering cards of the same name by position.
 fn file(mut cards: Vec<ImportItem>) -> Vec<ImportItem> {
     for at in 0..cards.len() {
         let same = cards[..at].iter().filter(|card| card.fields[0] == cards[at].fields[0]).count();
@@ -206,7 +206,7 @@ fn a_city_never_stands_beside_the_street_of_another_address() {
         |item, number: &str| with(with(item, &format!("street{number}"), "1 quai"), &format!("city{number}"), "Paris");
     imports(&mut ours, vec![work(home(card("a", "Ana", &[]), ""), "_2")]);
     did(&imports(&mut ours, vec![home(work(card("a", "Ana", &[]), ""), "_2")]), 0, 0, 1);
-    // The one at home is gone, and another came.
+    // The home address is removed, and another address is added.
     let new = with(with(card("a", "Ana", &[]), "street_2", "3 cours"), "city_2", "Nice");
     imports(&mut ours, vec![work(new, "")]);
     let read = |ours: &mut Ours, field: &str| value(ours, &format!("contact/ana/{field}"));
@@ -245,7 +245,7 @@ fn what_was_typed_stays_until_the_file_brings_something_new() {
     assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
     did(&imports(&mut ours, vec![card("a", "Ana", &["112"])]), 0, 1, 0);
     assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
-    // What was typed is what the file then brings, and after that something else is typed.
+    // The file catches up with the typed value, and then the person types another one.
     sets(&mut ours, "contact/ana/phone", "113");
     did(&imports(&mut ours, vec![card("a", "Ana", &["113"])]), 0, 0, 1);
     sets(&mut ours, "contact/ana/phone", "999");
@@ -281,7 +281,7 @@ fn ones_own_card_is_written_only_where_the_person_says_so() {
     did(&takes(&mut ours, page()), 0, 1, 0);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
     did(&takes(&mut ours, page()), 0, 0, 1);
-    // The same card in a whole address book is an entry of it.
+    // The same card in a whole address book is an ordinary contact.
     did(&imports(&mut ours, vec![card("ana", "Ana", &["0633"])]), 1, 0, 0);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
 }
@@ -312,7 +312,7 @@ fn what_somebody_has_waits_for_a_yes_and_the_rest_comes_in() {
         }
         did(&agrees(&mut ours, newer()), 0, 1, 1);
         assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
-        // Gone from the card is a change too.
+        // Removing a value from the card is a change too.
         let view = imports(&mut ours, vec![card("a", "Ana", &[])]);
         assert_eq!(held(&view.held_back)[0].3, "");
         assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
@@ -365,7 +365,7 @@ fn an_import_is_undone_but_for_what_was_changed_since() {
     assert_eq!((undone.removed, undone.next), (1, None));
     assert_eq!(records(&mut ours), ["contact/ana", "contact/cleo"]);
     assert!(matches!(undoes(&mut ours, &import.long(), Consent::Given), Err(Refusal::ImportIsUndone { .. })));
-    // The older file is still known, and the undone one can come again.
+    // The older file is still known, and the undone one can be imported again.
     did(&imports(&mut ours, vec![card("a", "Ana", &["111", "777"])]), 0, 0, 1);
     did(&imports(&mut ours, newer()), 1, 1, 1);
 }
@@ -437,7 +437,7 @@ proptest! {
                 let uid = if uids { person.to_string() } else { String::new() };
                 let mut card = card(&uid, if person.is_multiple_of(2) { "Jan Novak" } else { "Ana" }, &phones);
                 let fields = card.fields.clone();
-                // The name stays in front: the ids of this test's files follow from it.
+                // The name stays first, because this test derives the ids from it.
                 card.fields.truncate(1);
                 card.fields.extend(columns.iter().filter_map(|column| fields.get(column + 1).cloned()));
                 card

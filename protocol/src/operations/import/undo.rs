@@ -1,8 +1,8 @@
-//! What each import brought, and how it is taken back.
+//! Records what each import wrote, and undoes it on request.
 //!
-//! Each page of an import leaves a row of what it wrote, without names or values: records that it made, and the versions that its changes
-//! superseded. Undoing goes through them, newest first. Only what still is as the import left it goes: what a person or a later import
-//! changed since stays.
+//! Each page of an import leaves a row without names or values. It lists the records that the page created and the
+//! versions that it superseded. Undoing goes through these rows, newest first, and keeps anything that the person or a
+//! later import has changed since.
 
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +33,6 @@ use crate::{
     },
 };
 
-/// One import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct ImportRow {
     at: Timestamp,
@@ -62,7 +61,7 @@ pub(super) struct Wrote {
     pub(super) kind: [u8; 8],
     pub(super) record: [u8; 16],
     pub(super) made: bool,
-    /// None of a record that it made.
+    /// The changed fields. Empty if the import created the record.
     pub(super) fields: Vec<FieldChange>,
 }
 
@@ -71,9 +70,9 @@ pub(super) struct FieldChange {
     pub(super) field: [u8; 8],
     /// The version that it superseded, if there was one.
     pub(super) before: Option<u64>,
-    /// What was known of an earlier import.
+    /// The digest that an earlier import left for this field.
     pub(super) brought: Option<[u8; 8]>,
-    /// The import took the field out.
+    /// Whether the import removed the field.
     pub(super) gone: bool,
 }
 
@@ -84,7 +83,6 @@ impl FieldChange {
 }
 
 impl ImportRow {
-    /// Adds a page to an import.
     pub(super) fn add(
         tx: &mut Tx<'_>,
         id: ImportId,
@@ -115,10 +113,10 @@ impl ImportRow {
     }
 }
 
-/// A page of all imports, newest first. The cursor is an import's whole id.
+/// Lists one page of imports, newest first. The cursor is an import's full id.
 ///
 /// # Errors
-/// [`Refusal::NoSuchImport`] for a cursor that is none.
+/// [`Refusal::NoSuchImport`] for an unknown cursor.
 pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, StepError> {
     let rows = tx.scan::<ImportRow>(&Key::table(Table::Imports), None, usize::MAX)?;
     let mut items: Vec<ImportView> =
@@ -213,7 +211,7 @@ struct Undoing {
 }
 
 impl Undoing {
-    /// Takes back what was done to one record; `false` if it has to wait.
+    /// Undoes the changes to one record. Returns `false` if that has to wait for consent.
     fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> Result<bool, StepError> {
         let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
         let Some(row) = tx.get::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
@@ -245,7 +243,7 @@ impl Undoing {
                 Some(version) => tx.get::<VersionRow>(&Key::version(wrote.record, change.field, version))?,
                 None => None,
             };
-            // A person who removed the field removed its past too.
+            // If the person removed the field, its history is gone too.
             if is_as_left && former.is_some() == change.before.is_some() {
                 changes.push((change, present, former.map(|row| row.0)));
             }

@@ -1,8 +1,10 @@
-//! Whether to believe a node that says it is our peer, restored from a backup. A thief of the backup can say the same.
+//! Decides whether to believe a node that claims to be our peer, restored from a backup (docs/PROTOCOL.md §7.3).
 //!
-//! - While the peer is connected under the present keys, an offer is passed over.
-//! - A very old backup, or one restore too many, waits for our person's yes.
-//! - After an offer is taken, the peer gets no values for 72 hours, unless our person says yes.
+//! A thief of the backup can make the same claim, so these rules apply:
+//!
+//! - While the peer is connected under the current keys, an offer is ignored.
+//! - A very old backup, or one restore too many, waits for our user's approval.
+//! - After an offer is accepted, the peer gets no values for 72 hours, unless our user approves.
 //! - If the old home shows up within 30 days, the relationship is frozen and both claimants are told.
 
 use super::former_keys::{FormerHome, FormerKeys};
@@ -35,14 +37,13 @@ use crate::{
     },
 };
 
-/// An offer that may be taken.
 pub(crate) struct Admitted {
     former: FormerKeys,
     replaces: FormerHome,
     by_our_person: bool,
 }
 
-/// Decides on the offer of a new log, given its first entry. An offer that needs a yes is noted for our person.
+/// Decides on the offer of a new log, given its first entry. An offer that needs approval is recorded for our user.
 pub(crate) fn judge(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -68,7 +69,7 @@ pub(crate) fn judge(
     // A thief who restores one backup again and again must not lock out the owner's newer one.
     let spare = if is_newer && !is_first { RESTORES_AHEAD_MAX } else { 0 };
     let is_too_often = Incarnation::of(tx, relationship)?.is_some_and(|row| row.is_too_often(tx, relationship, spare));
-    // After the end nothing is lent, and the restored side has to learn of that end.
+    // A closed relationship lends nothing, and the restored side has to learn that it is closed.
     let is_too_old = tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
     let by_our_person = relationship.doubts.waiting.is_some_and(|known| known.log == offer.log && known.is_accepted);
     if (is_contested || is_too_often || is_too_old) && !by_our_person {
@@ -79,7 +80,8 @@ pub(crate) fn judge(
     Ok(Ok(Admitted { former, replaces: FormerHome::of(relationship, tx.wall()), by_our_person }))
 }
 
-/// When we wrote the entry that a backup names as the last it had. Nobody knows the hash of an entry that is later than his backup.
+/// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an entry that is newer
+/// than its backup.
 fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) -> Result<Option<Timestamp>, StoreFault> {
     let is_ours = super::logs(tx, relationship)?.contains(&(named.log, "sent"));
     let header = log::kept_header(tx, relationship.id.scope(named.log), named.sequence)?;
@@ -89,7 +91,8 @@ fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) ->
     Ok(log::kept(tx, relationship, named.log, named.sequence)?.map(|wire| wire.at))
 }
 
-/// An offer keeps its place while it is repeated, so that a yes goes to the backup whose date our person saw.
+/// Records an offer for approval. A waiting offer is not replaced while it is being repeated, so that the approval goes
+/// to the backup whose date our user saw.
 fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
     match relationship.doubts.waiting {
         Some(known) if known.log == offer.log => {}
@@ -101,13 +104,14 @@ fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: Waiting
 }
 
 impl Admitted {
-    /// To be called once the keys are replaced, and before any entry of the new log is acted upon.
+    /// Updates the doubts about the peer. Call it after the keys are replaced, and before any entry of the new log is
+    /// applied.
     pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) {
         let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
         let rival_at = relationship.doubts.rival_at;
         relationship.doubts = Doubts::default();
         if relationship.is_contested() {
-            // Our person chose between the claimants, so the others can't freeze the relationship again.
+            // Our user chose between the claimants, so the others can't freeze the relationship again.
             self.former.expire(tx, relationship.id, Timestamp::NEVER);
             relationship.state = if was_restored { PeerState::Restored } else { PeerState::Paired };
             relationship.frozen = None;
@@ -124,7 +128,7 @@ impl Admitted {
     }
 }
 
-/// Our person says yes to the offer that waits. It is taken when it is next repeated.
+/// Approves the waiting offer. It takes effect when the peer next repeats it.
 pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     let Some(waiting) = &mut relationship.doubts.waiting else {
         return Err(Refusal::NoBackupWaits { peer: relationship.petname.clone() }.into());
@@ -149,10 +153,10 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<b
     Ok(true)
 }
 
-/// The connected peer answered after another node offered to take its place, so there are two.
+/// Records that two nodes claim to be the peer: the connected one answered after another offered to replace it.
 pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     if relationship.doubts.paused_until.is_some() {
-        // The connected one has just come from a backup itself, and has no better claim.
+        // The connected node was itself just restored from a backup, so its claim is no better.
         return contest(tx, relationship);
     }
     let is_news = relationship.doubts.rival_at.is_none_or(|at| tx.wall().since(at) >= RIVAL_TOLD_EVERY);
@@ -165,7 +169,7 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Re
     Ok(())
 }
 
-/// Two nodes have proved to be the peer, and nothing tells which one is right.
+/// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which is genuine.
 pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
     if is_open(relationship) {
         say(tx, relationship, Doubt::Contested)?;
@@ -177,7 +181,7 @@ pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Resul
     Ok(())
 }
 
-/// The peer says why our session carries nothing.
+/// Handles the peer's reason for not serving our session.
 pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Objection) -> Result<(), StoreFault> {
     match (why, super::waits(tx, relationship)?) {
         (Objection::Replaced, false) if is_open(relationship) => {
@@ -194,7 +198,7 @@ pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Ob
     Ok(())
 }
 
-/// Tells the peer, if it reads such entries. The rules hold either way.
+/// Tells the peer about a doubt, if it can read such entries. The rules apply either way.
 pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), StepError> {
     unless_too_old(log::append(tx, relationship, &doubt, None)).map(drop)
 }

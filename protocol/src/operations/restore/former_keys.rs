@@ -1,4 +1,6 @@
-//! The session keys that a peer's restore replaced. They are kept for 30 days, only to notice that the peer's old home is still in use.
+//! Keeps the session keys that a peer's restore replaced.
+//!
+//! They are kept for 30 days, only to detect that the peer's old home is still in use.
 
 use serde::{Deserialize, Serialize};
 
@@ -14,27 +16,26 @@ use crate::{
     wire::body::Acknowledged,
 };
 
-/// One row for each peer that began anew in the last 30 days.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct FormerKeys {
     pub(crate) homes: Vec<FormerHome>,
-    /// How far the newest backup that was restored had the log of ours that the first of these restores ended.
+    /// The furthest position that any restored backup acknowledged, in the log of ours that the first of these restores
+    /// ended.
     pub(super) newest_backup: Option<Acknowledged>,
 }
 
 impl Coded for FormerKeys {}
 
-/// A home of the peer that a restore replaced.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct FormerHome {
-    /// One set, or two if the keys were being changed. The first is the one with which we said hello.
+    /// One set, or two during a key rotation. The first is the one that our hellos used.
     pub(crate) sets: Vec<KeySet>,
     pub(crate) addresses: Vec<String>,
     pub(crate) until: Timestamp,
 }
 
 impl FormerHome {
-    /// The peer as we know it before its offer is taken.
+    /// Captures the peer's keys and addresses before its offer is accepted.
     pub(super) fn of(relationship: &Relationship, now: Timestamp) -> Self {
         let mut sets: Vec<KeySet> = relationship.key_sets.iter().map(KeySet::duplicate).collect();
         sets.sort_by_key(|set| set.generation != relationship.speaks);
@@ -53,7 +54,8 @@ impl FormerKeys {
         sets.filter(move |set| set.my_route == route && set.generation == generation)
     }
 
-    /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief can't push out the owner's.
+    /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief can't push out the
+    /// owner's.
     pub(super) fn keep(mut self, tx: &mut Tx<'_>, id: RelationshipId, home: FormerHome) {
         if self.homes.len() < FORMER_HOMES_MAX {
             for set in &home.sets {

@@ -1,6 +1,7 @@
-//! The statement after a restore. Each side lists its open cases once. A case that only one side knows ends, or is resent in ordinary entries.
+//! Applies the statement of open cases that each side sends after a restore.
 //!
-//! A statement can only end things, or ask for what is lent anyway: nobody has to be believed.
+//! A case that only one side knows either ends or is resent in ordinary entries. A statement can only end things or ask
+//! for what is lent anyway, so it does not have to be trusted.
 
 use crate::{
     dispatch::{capability_entries, cases},
@@ -25,7 +26,7 @@ use crate::{
     },
 };
 
-/// Whether both new logs have their first entries, and the other side's is a statement: nothing else ends the waiting.
+/// Whether both new logs have their first entries, and the peer's is a statement.
 pub(crate) fn has_begun(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     Ok(stated(tx, relationship)?.is_some() && log::own(tx, relationship)?.next > 1)
 }
@@ -35,8 +36,8 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<
     log::kept_as(tx, relationship, log::theirs(tx, relationship)?.log, 1)
 }
 
-/// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the restored side, nothing is
-/// lent until our person resumes.
+/// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the
+/// restored side, nothing is lent until our user resumes.
 pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), StepError> {
     let is_restored = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
@@ -60,7 +61,6 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     Ok(())
 }
 
-/// Whether anything is lent to a peer.
 fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
     let grants = Grant::open_with(tx, relationship.id)?;
     Ok(grants.iter().any(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall())))

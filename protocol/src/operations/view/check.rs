@@ -1,4 +1,4 @@
-//! The check of whole logs, for `log --verify` and `doctor`.
+//! Verifies whole logs, for `log --verify` and `doctor`.
 
 use allod_crypto::sha256;
 
@@ -19,7 +19,8 @@ use crate::{
     wire::header::{ENTRY_DOMAIN, Header},
 };
 
-/// Checks logs entry by entry: chain, signatures, hashes, bodies, and where the rows say that they stand.
+/// Checks each entry's signature, chain link and body, and that each log ends at its stored head. Without `peer`, it
+/// checks all logs and the record counts.
 pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, StepError> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let facts = |peer: &str, log, sequence| vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)];

@@ -1,4 +1,4 @@
-//! The newest entries of the logs, read from their ends.
+//! Lists the newest log entries by reading each log backwards.
 
 use std::collections::BinaryHeap;
 
@@ -11,7 +11,8 @@ use crate::{
     },
 };
 
-/// Lines for what nodes tell each other by themselves. Lending one column can make thousands of them.
+/// The message ids of routine entries that nodes exchange automatically. Lending one column can cause thousands of
+/// them.
 const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-served", "log-profile", "log-rekey"];
 
 /// The entries of one relationship or of all, newest first, without routine ones.

@@ -1,6 +1,6 @@
-//! What a peer says that it has of our log, checked against our own headers.
+//! Checks a peer's acknowledgements of our log against our own headers.
 //!
-//! It says so twice: in `have` with each message, which nobody signs, and in each entry that it signs.
+//! A peer acknowledges in two places: in the unsigned `have` of each message, and in each entry that it signs.
 
 use super::{OwnLog, TheirLog, drop_payload, kept_header, own, their_entry_missing};
 use crate::{
@@ -17,7 +17,7 @@ use crate::{
     },
 };
 
-/// What the `have` of a message is worth.
+/// The verdict on a message's `have`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Claim {
     /// It names an entry of our log.
@@ -34,7 +34,7 @@ pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Resu
     Ok(tx.get_raw(&newest)?.unwrap_or_default())
 }
 
-/// Judges a `have`. The proof is read only if our own log does not bear it out.
+/// Checks a `have`. The proof is read only if our own log does not confirm it.
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if it names a log that is not ours.
@@ -67,7 +67,7 @@ fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowle
     Ok(hash == said.hash)
 }
 
-/// Takes in a true `have`, and drops the payloads that it covers. Returns whether it says anything new.
+/// Records a true `have`, and drops the payloads that it covers. Returns whether it advanced.
 pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<bool, StoreFault> {
     let mut own = own(tx, relationship)?;
     if through <= own.acknowledged {
@@ -84,14 +84,14 @@ pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through:
     Ok(true)
 }
 
-/// Checks what the peer's next entry acknowledges. Returns the receipt that the entry after it must not go back on.
+/// Checks the acknowledgement in the peer's next entry. Returns the position that later entries must not fall below.
 pub(super) fn checked(
     tx: &Tx<'_>,
     relationship: &Relationship,
     their: &TheirLog,
     said: &Acknowledged,
 ) -> Result<Option<(LogId, u64)>, StepError> {
-    // Our own headers may be the wrong ones then, and revocations must still come in.
+    // In a frozen relationship our own headers may be the wrong ones, and revocations must still arrive.
     if relationship.frozen.is_some() {
         return Ok(their.receipt);
     }

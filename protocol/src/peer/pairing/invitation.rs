@@ -1,4 +1,4 @@
-//! An invitation's row, and how its text is read.
+//! Storage and parsing of invitations (`docs/PROTOCOL.md` §5).
 
 use allod_crypto::pairing::{Invitation, InvitationError};
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ pub(super) struct InvitationRow {
     pub(super) expires: Timestamp,
     #[serde(with = "serde_bytes")]
     pub(super) raw: Vec<u8>,
-    /// Gone once the invitation was used.
+    /// Empty once the invitation is used or cancelled.
     #[serde(with = "serde_bytes")]
     pub(super) secrets: Vec<u8>,
     pub(super) account: Option<Account>,
@@ -41,7 +41,7 @@ impl Drop for InvitationRow {
 /// Parses an invitation.
 ///
 /// # Errors
-/// The refusal for each way in which it is none.
+/// A refusal that says whether the text is no invitation, cut short, damaged, or from a newer version.
 pub fn read_invitation(text: &str) -> Result<Invitation, Refusal> {
     Invitation::find(text).map_err(|error| match error {
         InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
@@ -52,7 +52,7 @@ pub fn read_invitation(text: &str) -> Result<Invitation, Refusal> {
     })
 }
 
-/// Takes an invitation back, if it was not used. Returns whether it was open.
+/// Cancels an unused invitation. Returns whether it was open.
 pub(super) fn cancel(tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
     let key = Key::invitation(id);
     let Some(mut row) = tx.get::<InvitationRow>(&key)?.filter(|row| row.state == InvitationState::Open) else {

@@ -35,8 +35,8 @@ use crate::{
     },
 };
 
-/// The addresses for an invitation: the first name, IPv4 and IPv6 address of each transport, since the scanner may be
-/// able to use only one of them. A second place that stays free goes to the next address.
+/// Picks the addresses for an invitation: the first name, IPv4 and IPv6 address of each transport, since the scanner
+/// may be able to use only one of them. If that gives only one, the next address is added.
 fn to_name(addresses: &[String]) -> Vec<DialAddress> {
     let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
     let (mut chosen, mut others) = (Vec::new(), Vec::new());
@@ -52,7 +52,7 @@ fn to_name(addresses: &[String]) -> Vec<DialAddress> {
 }
 
 impl Pairings {
-    /// Opens an invitation.
+    /// Opens an invitation, and returns its id, text and expiry.
     pub fn invite(
         &mut self,
         tx: &mut Tx<'_>,
@@ -92,7 +92,7 @@ impl Pairings {
         Ok((id, invitation.to_text().to_string(), expires))
     }
 
-    /// Answers a request on the pairing channel. `None` refuses it in silence.
+    /// Answers a request on the pairing channel. `None` refuses it without an answer.
     pub fn request(
         &mut self,
         tx: &mut Tx<'_>,
@@ -162,13 +162,14 @@ impl Pairings {
         found.map(|(id, _)| *id)
     }
 
-    /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw the failure.
+    /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw
+    /// the failure.
     fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, StepError> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
         Ok(Some(PairAnswer::Failed))
     }
 
-    /// The one place where an invitation is used up.
+    /// Handles the first message. This is the only place where an invitation is marked used.
     fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<Option<PairAnswer>, StepError> {
         let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
         if !pace.allows(tx.now.running) {

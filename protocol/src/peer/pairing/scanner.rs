@@ -34,10 +34,11 @@ use crate::{
 type Next = Option<(Link, PairRequest)>;
 
 impl Pairings {
-    /// Accepts an invitation, and returns the addresses to dial. `connected_at` names a connected peer that has these addresses.
+    /// Accepts an invitation, and returns the addresses to dial. `connected_at` names a connected peer that has these
+    /// addresses.
     ///
     /// # Errors
-    /// [`StepError::Refused`] for each way in which a text is not an invitation to use.
+    /// [`StepError::Refused`] if the invitation is invalid, expired or our own, or if too many pairings are open.
     pub fn accept(
         &mut self,
         tx: &mut Tx<'_>,
@@ -75,7 +76,7 @@ impl Pairings {
         Ok((id, addresses))
     }
 
-    /// The inviter's node is connected: the first message.
+    /// Returns the first message, once the inviter's node is connected.
     pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, StepError> {
         let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
@@ -97,7 +98,7 @@ impl Pairings {
         }
     }
 
-    /// The answer to a request of ours.
+    /// Handles the inviter's answer, and returns the next request.
     pub fn answered(
         &mut self,
         tx: &mut Tx<'_>,

@@ -1,4 +1,4 @@
-//! How peers are named and found.
+//! Tests of how peers are named and found.
 
 use super::*;
 use crate::{

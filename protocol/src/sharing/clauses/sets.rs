@@ -1,6 +1,8 @@
-//! Named sets of clauses: the ready ones, our own, the defaults of a person, and those that a company signs without being asked.
+//! Named sets of clauses: the ready sets, our own sets, a person's defaults, and the sets that a company signs
+//! automatically.
 //!
-//! Our own are records of the kind `terms`, so they are searched, exported and removed like any other. Their names never travel.
+//! Our own sets are records of the kind `terms`, so they can be searched, exported and removed like any other. Their
+//! names are never sent.
 
 use crate::{
     model::{
@@ -12,12 +14,8 @@ use crate::{
         value::{Scalar, Value},
     },
     peer::about,
-    record,
-    record::SOURCE_TYPED,
-    sharing::{
-        clauses,
-        clauses::{Text, are_same, fits},
-    },
+    record::{self, SOURCE_TYPED},
+    sharing::clauses::{self, Text, are_same, fits},
     step::{
         command::Page,
         store::StoreFault,
@@ -28,7 +26,7 @@ use crate::{
     wire::extras::{AcceptedTerms, Clause},
 };
 
-/// The set that says what the built-in agreement says. Lending under it needs no signature.
+/// The set that matches the built-in agreement. Lending under it needs no signature.
 pub const BUILT_IN: &str = "built-in";
 /// The ready sets. All but the first are named after the codes of the IEEE 7012 roster.
 pub const READY: [(&str, &str); 4] = [
@@ -85,7 +83,8 @@ fn ready(name: &str) -> Option<Set> {
     Some(Set { name: (*name).to_owned(), clauses: words.split(' ').filter_map(clauses::parse).collect() })
 }
 
-/// Reads clauses and ready sets. A later clause replaces an earlier one on its topic. The order is fixed, so that it identifies nobody.
+/// Combines typed clauses and ready sets. A later clause replaces an earlier one on its topic. The result has a fixed
+/// order, so that the order identifies nobody.
 fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refusal> {
     let mut all: Vec<Clause> = Vec::new();
     for typed in typed {
@@ -110,21 +109,19 @@ pub(crate) fn named(tx: &Tx<'_>, name: &str) -> Result<Set, StepError> {
     Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms { name: name.to_owned() })?)
 }
 
-/// Whether clauses with these machine lines say something on each topic of the built-in agreement.
+/// Whether these machine lines cover every topic of the built-in agreement.
 #[must_use]
 pub fn covers_basics(machine_lines: &[&str]) -> bool {
     let mut basics = READY[0].1.split(' ').filter_map(clauses::Ready::named);
     basics.all(|basic| machine_lines.iter().any(|line| clauses::topic(line) == Some(basic.topic)))
 }
 
-/// Gives clauses a fresh salt.
 pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
     let mut salt = [0; 16];
     tx.rng.fill_bytes(&mut salt);
     Text { salt, clauses }
 }
 
-/// The code of the ready set with these clauses.
 pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
     READY.iter().filter_map(|(code, _)| ready(code)).find(|set| are_same(&set.clauses, clauses)).map(|set| set.name)
 }
@@ -138,7 +135,8 @@ pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, StepError> {
     Ok(names.filter_map(|name| find(tx, name).transpose()).collect::<Result<_, _>>()?)
 }
 
-/// The default for a purpose. One whose set was removed is refused, so that nothing is lent under weaker terms unnoticed.
+/// The default set for a purpose. A default whose set was removed is an error, so that nothing is silently lent under
+/// weaker terms.
 pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, StepError> {
     for scope in [purpose.as_str(), class(purpose), ALL] {
         if let Some(name) = read(tx, DEFAULTS, scope)? {
@@ -166,12 +164,13 @@ fn told_key(peer: RelationshipId) -> Key {
     Key::table(Table::Terms).and(peer.as_bytes())
 }
 
-/// Whether what we accept has changed since this peer got our profile.
+/// Whether the sets that we accept have changed since this peer got our profile.
 pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
     Ok(announced(tx)? != tx.get(&told_key(peer))?)
 }
 
-/// What we accept, for a profile that is appended in this step.
+/// Returns the sets that we accept, and records them as sent to this peer. The caller appends the profile in the same
+/// step.
 pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Option<AcceptedTerms>, StoreFault> {
     let accepted = announced(tx)?;
     match &accepted {
@@ -188,11 +187,11 @@ pub struct Listed {
     pub set: Set,
     /// The purposes and classes that it is the default for, or [`ALL`].
     pub default_for: Vec<String>,
-    /// The company signs it without being asked.
+    /// Whether the company signs it automatically.
     pub is_accepted: bool,
 }
 
-/// What is done with sets. Each returns the sets that it concerns.
+/// Operations on sets. Each returns the sets that it concerns.
 #[derive(Debug)]
 pub enum Sets {
     List,
@@ -208,7 +207,7 @@ pub enum Sets {
         name: String,
         scope: String,
     },
-    /// From now on the company signs these sets, and no others, without being asked.
+    /// Replaces the list of sets that the company signs automatically.
     Accept(Vec<String>),
 }
 

@@ -23,13 +23,13 @@ use crate::{
 /// The followers of fields, cached for one step so that each column is looked up once.
 #[derive(Debug)]
 pub struct Followers {
-    /// Nobody follows anything.
+    /// No grant follows any field.
     none: bool,
     columns: BTreeMap<(Kind, FieldName), Vec<(GrantId, FollowerRow)>>,
 }
 
 impl Followers {
-    /// An empty cache for this step.
+    /// Creates an empty cache for this step.
     pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
         Ok(Self { none, columns: BTreeMap::new() })

@@ -1,8 +1,8 @@
-//! Which given values count as our own: those whose giver and kind were accepted, and those that answer a request of
-//! ours.
+//! Decides which given values count as our own.
 //!
-//! All others wait. They can be listed and read, but no sum, no query and no new `*` takes them. A decision belongs to
-//! a relationship, never to a name, and outlives its end. It is local: nothing of it is sent.
+//! A value counts if its giver and kind were accepted, or if it answers a request of ours. All others wait. They can be
+//! listed and read, but sums, queries and new `*` grants skip them. A decision belongs to a relationship, not to its
+//! name, and outlives its end. Decisions are local and never sent.
 
 use serde::{Deserialize, Serialize};
 
@@ -29,28 +29,27 @@ use crate::{
     },
 };
 
-/// What we said to one giver's records of one kind. Times are counts of [`count`], since clocks can be set back.
+/// Our decision on one giver's records of one kind. Times are values of [`count`], since clocks can be set back.
 #[derive(Debug, Serialize, Deserialize)]
 struct DecisionRow {
     giver: RelationshipId,
     kind: Kind,
-    /// The yes that stands; none after a no.
+    /// When the current acceptance began. `None` after a refusal.
     since: Option<u64>,
-    /// The first yes. A `*` that was lent after it may have passed such values on.
+    /// When we first accepted. A `*` that was lent later may have passed such values on.
     first: Option<u64>,
 }
 
-/// The digest of a value that an answer held, beside a field that a gift wrote.
+/// The digest of a value from an answer, for a field that a gift also wrote.
 #[derive(Debug, Serialize, Deserialize)]
 struct AnsweredRow([u8; 8]);
 
-/// How far this home's gifts are known to the rule of acceptance.
+/// Migration state for gifts that arrived before acceptance was introduced.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct EraRow {
-    /// Loans from before this count were made, and shown to the person, when every gift counted. They stay as they
-    /// were.
+    /// Loans from before this count were made and shown to the person when every gift counted. They are left unchanged.
     loans_from: u64,
-    /// The count up to which each gift has its giver noted.
+    /// The count up to which the giver of each gift is recorded.
     noted: u64,
 }
 
@@ -62,7 +61,7 @@ fn era(tx: &Tx<'_>) -> Result<Option<EraRow>, StoreFault> {
     tx.get(&Key::meta("gifts-era"))
 }
 
-/// Counts one more delivery or yes, and returns its number.
+/// Increments the gift counter for a delivery or an acceptance, and returns the new value.
 pub(super) fn advance(tx: &mut Tx<'_>) -> Result<u64, StoreFault> {
     let noted = count(tx)? + 1;
     let row = EraRow { noted, ..era(tx)?.unwrap_or_default() };
@@ -71,8 +70,8 @@ pub(super) fn advance(tx: &mut Tx<'_>) -> Result<u64, StoreFault> {
     Ok(noted)
 }
 
-/// Notes the givers of gifts that an earlier version took in, so that these wait too. It does nothing in any other
-/// home.
+/// Records the givers of gifts that an earlier release received, so that those gifts also wait for acceptance. It does
+/// nothing in any other home.
 pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     let known = era(tx)?;
     if known.as_ref().map_or(0, |known| known.noted) == count(tx)? {
@@ -90,7 +89,7 @@ fn is_gift(grant: &Grant) -> bool {
     grant.direction == Direction::Held && grant.mode == Mode::Give
 }
 
-/// Notes that what comes under this grant comes unasked. Values whose origin has no such row answered a request.
+/// Records that values under this grant are unsolicited. Values whose origin has no such row answered a request.
 pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
     if giver(tx, grant.scoped())?.is_none() {
         tx.put(&Key::giver(grant.scoped()), &PeerRef(grant.relationship));
@@ -107,7 +106,6 @@ pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) 
     tx.put(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)), &AnsweredRow(digest));
 }
 
-/// Whether an answer held the value with this digest.
 pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> Result<bool, StoreFault> {
     let row: Option<AnsweredRow> = tx.get(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)))?;
     Ok(row.is_some_and(|row| row.0 == digest))
@@ -117,9 +115,9 @@ fn decision(tx: &Tx<'_>, giver: RelationshipId, kind: &Kind) -> Result<Option<De
     tx.get(&Key::decision(giver, tx.kind_tag(kind)))
 }
 
-/// From which counts on a field is our own. 0 stands for always, and none for not.
+/// The counts from which a field is our own. 0 means always, and `None` means that it is not.
 struct Standing {
-    /// Who gave its present value unasked.
+    /// The giver of its current value, if that was unsolicited.
     giver: Option<RelationshipId>,
     /// For its present value.
     since: Option<u64>,
@@ -193,7 +191,8 @@ fn is_before(count: Option<u64>, loan: &Grant) -> bool {
     count.is_some_and(|count| count <= loan.gifts_before)
 }
 
-/// Fills in who gave a record unasked, and which of its fields wait. What the person typed over is their own.
+/// Fills in who gave a record unasked, and which of its fields wait for acceptance. Fields that the person overwrote
+/// are their own.
 pub fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), StoreFault> {
     if !is_given(&exported.record) {
         return Ok(());
@@ -208,8 +207,8 @@ pub fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), StoreFault
     Ok(())
 }
 
-/// Whether we take nothing under this grant. A company takes a gift only if it accepted all its kinds beforehand, and a
-/// person unless they said no to all of them.
+/// Whether we refuse this gift. A company takes a gift only if it accepted all its kinds beforehand. A person takes it
+/// unless they refused all of them.
 pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     if !is_gift(grant) {
         return Ok(false);
@@ -226,28 +225,28 @@ pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault
     })
 }
 
-/// One giver and kind, with what we said to it.
+/// Our decision on one giver and kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
     pub giver: RelationshipId,
     /// Our name for the giver.
     pub peer: String,
     pub kind: Kind,
-    /// None if we have said nothing yet.
+    /// `None` if we have not decided yet.
     pub accepted: Option<bool>,
 }
 
-/// Says yes or no to all that a giver gave and will give of a kind. Saying the same again changes nothing.
+/// Accepts or refuses all past and future gifts of one kind from one giver. Repeating a decision changes nothing.
 #[derive(Debug)]
 pub struct Decide {
-    /// A petname, or the beginning of a relationship's id.
+    /// A petname, or a prefix of a relationship's id.
     pub peer: String,
     pub kind: Kind,
     pub accepts: bool,
 }
 
 impl Task for Decide {
-    /// The decision, and the running gifts that a no leaves unwanted. The caller gives these back.
+    /// The decision, and the active gifts that a refusal makes unwanted. The caller gives these back.
     type Output = (Decision, Vec<GrantId>);
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
@@ -275,7 +274,7 @@ impl Task for Decide {
     }
 }
 
-/// Reads what we said to one giver and kind.
+/// Reads our decision on one giver and kind.
 #[derive(Debug)]
 pub struct Decided {
     /// As in [`Decide`].
@@ -293,12 +292,12 @@ impl Task for Decided {
     }
 }
 
-/// Lists all that we decided, and these givers and kinds where we have not.
+/// Lists all our decisions, plus the givers and kinds passed in that are still undecided.
 #[derive(Debug)]
 pub struct Decisions(pub Vec<(RelationshipId, Kind)>);
 
 impl Task for Decisions {
-    /// By name and kind.
+    /// Sorted by petname and kind.
     type Output = Vec<Decision>;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {

@@ -1,8 +1,8 @@
 //! The read cache: lenders, their grants, and unwrapped keys. It never holds a value.
 //!
-//! Every read still checks selector, grant, time and lease, and opens its cell. Each step's writes pass through [`ReadCache::forget`] before the
-//! next read, so changed grants, keys and heads leave the cache in the step that changes them, and keys are wiped. Misses and refusals fall back
-//! to [`super::read`], which gives the reason.
+//! Every read still checks selector, grant, time and lease, and opens its cell. Each step's writes pass through
+//! [`ReadCache::forget`] before the next read, so changed grants, keys and heads leave the cache in the step that
+//! changes them, and keys are wiped. Misses and refusals fall back to [`super::read`], which gives the reason.
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
@@ -22,8 +22,7 @@ use crate::{
     },
     peer::{
         case::Case,
-        log,
-        log::KnownHead,
+        log::{self, KnownHead},
         relationship::{PeerRef, Relationship},
     },
     sharing::{
@@ -40,7 +39,7 @@ use crate::{
     wire::{body::CellPlace, header::Hash},
 };
 
-/// The estimated size of one cached peer, and of one selector with its keys. Bytes.
+/// The estimated sizes of one cached peer, and of one selector with its keys.
 const PEER_BYTES: usize = 1_024;
 const SELECTOR_BYTES: usize = 448;
 
@@ -54,7 +53,6 @@ pub struct ReadCache {
     size_bytes: usize,
 }
 
-/// One peer that lends to us.
 struct Lender {
     petname: String,
     state: PeerState,
@@ -67,7 +65,7 @@ struct Lender {
     grants: Vec<Option<Held>>,
     /// The selectors by their text, so that a read needs one lookup.
     places: HashMap<Box<str>, Vec<CachedSelector>>,
-    /// Rows that changed since.
+    /// The rows that have changed since they were cached.
     stale: Stale,
     size_bytes: usize,
 }
@@ -85,25 +83,23 @@ struct Held {
     shown: String,
 }
 
-/// One selector of one grant, and its keys.
 struct CachedSelector {
     slot: usize,
     place: u16,
     keys: Keys,
 }
 
-/// The derived keys of one selector.
 #[derive(Default)]
 enum Keys {
     #[default]
     None,
-    /// Of the one cell of a single field, at one version.
+    /// The key of a single field's cell, at one version.
     Cell { epoch: u32, version: u64, key: Box<SealedKey> },
-    /// Of a column, by epoch: as many as it has cells under.
+    /// A column's keys, one for each epoch that it has cells under.
     Column(Vec<(u32, ExtractedKey)>),
 }
 
-/// A value, and under which grant it was handed out.
+/// A value that was read, with the grant and selector that allowed it.
 pub struct Reading {
     pub view: FieldView,
     pub grant: GrantId,
@@ -114,12 +110,12 @@ pub struct Reading {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CachedPeer {
     pub id: RelationshipId,
-    /// It is paired and has addresses: news can be asked for.
+    /// Whether it is paired and has addresses, so that we can ask it for updates.
     pub can_be_asked: bool,
 }
 
 impl ReadCache {
-    /// The peer of this name, loaded if there is room. `None` leaves the read to the store.
+    /// Looks up a peer by petname, and caches it if it fits. On `None` the caller reads from the store.
     pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> Result<Option<CachedPeer>, StoreFault> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)
@@ -153,10 +149,10 @@ impl ReadCache {
         Ok(Some(asked))
     }
 
-    /// Reads one field of a cached peer. `None` leaves the read to the store, which explains any refusal.
+    /// Reads one field of a cached peer. On `None` the caller reads from the store, which explains any refusal.
     ///
     /// # Errors
-    /// [`StoreFault`] if a cell that may be read does not open.
+    /// [`StoreFault`] if a readable cell does not decrypt.
     pub fn read(
         &mut self,
         tx: &Tx<'_>,
@@ -240,7 +236,7 @@ impl ReadCache {
         Ok(Some(Reading { view, grant, selector: place }))
     }
 
-    /// How many keys are kept.
+    /// How many keys are cached.
     #[must_use]
     pub fn keys(&self) -> usize {
         self.peers.values().flat_map(|peer| peer.places.values().flatten()).map(|at| at.keys.count()).sum()
@@ -284,7 +280,7 @@ impl ReadCache {
     fn freshen(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
         let Some(peer) = self.peers.get_mut(&id) else { return Ok(false) };
         if peer.stale.relationship {
-            // A name, a state or a key of its own changed: rare, and all of it is read again.
+            // The relationship's name, state or keys changed. That is rare, so the whole peer is reloaded.
             self.evict(id);
             return Ok(false);
         }
@@ -388,7 +384,7 @@ impl Lender {
         }
     }
 
-    /// The grant's row changed, or it ended: its keys go now, the row is read again when it is needed.
+    /// Evicts a grant that changed or ended. Its keys are dropped now, and its row is reloaded on demand.
     fn drop_grant(&mut self, id: GrantId) {
         self.stale.grants.insert(id);
         let Some(slot) = self.slot_of(id) else { return };

@@ -1,7 +1,8 @@
-//! The decision of every read: which grant, if any, a lent field is read under.
+//! Chooses the grant under which a lent field is read.
 //!
-//! The store and the cache each find the grants that cover a path and open the chosen cell. Everything in between is decided here.
-//! The use is reported under the chosen grant's purpose, so the lender must have no way to steer the choice between purposes.
+//! The store and the cache each find the grants that cover a path and open the chosen cell, but both leave the choice
+//! to this module. The use is reported under the chosen grant's purpose, so the lender must have no way to steer the
+//! choice between purposes.
 
 use std::collections::BTreeSet;
 
@@ -52,7 +53,7 @@ pub(super) enum Choice {
 }
 
 impl Question<'_> {
-    /// Chooses the grant to read under, or refuses with the most telling reason.
+    /// Chooses the grant to read under, or refuses with the most informative reason.
     pub(super) fn choose<'a>(
         &self,
         tx: &Tx<'_>,
@@ -73,7 +74,8 @@ impl Question<'_> {
                 continue;
             }
             let Some(stored) = tx.get_raw(&Key::cell(scoped, place, record))? else { continue };
-            // Each grant counts its own versions. A followed value is the present one; one lent once is as old as its grant.
+            // Versions of different grants are not comparable. A followed value is current, while a value lent once is
+            // as old as its grant.
             let follows = grant.mode == Mode::Follow;
             let rank = (follows, if follows { HeldCell::read(&stored)?.received } else { grant.not_before }, grant.id);
             if best.as_ref().is_none_or(|(known, _)| *known < rank) {
@@ -104,7 +106,6 @@ impl Question<'_> {
         Vec::from_iter(purposes).join(", ")
     }
 
-    /// Explains why no candidate may be read.
     fn refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
         let (peer, path) = (self.peer.to_owned(), self.path.to_string());
         let counting = candidates.clone().filter(|candidate| self.counts(candidate));
@@ -124,7 +125,7 @@ impl Question<'_> {
     }
 }
 
-/// Why a grant may not be read. If several grants refuse, the greatest reason is shown.
+/// Why a grant may not be read. If several grants refuse, the reason that sorts last is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Barred {
     Gift,
@@ -133,8 +134,8 @@ pub(super) enum Barred {
     LeaseOver { ended: Timestamp, heard: Timestamp },
 }
 
-/// Whether this selector of a grant may be read now: it is not taken back, its time is not over, and its lease holds.
-/// A grant begins when it arrives, whatever its lender's clock showed.
+/// Why this selector of a grant may not be read now, or `None` if it may. A grant begins when it arrives, whatever its
+/// lender's clock showed.
 pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<KnownHead>) -> Option<Barred> {
     if grant.mode == Mode::Give {
         return Some(Barred::Gift);

@@ -1,4 +1,6 @@
-//! Which terms a new loan goes under. Nothing is lent under weaker terms than the person chose without their word.
+//! Chooses the terms of a new loan.
+//!
+//! Nothing is lent under weaker terms than the person chose, unless they agree.
 
 use std::cmp::Reverse;
 
@@ -8,9 +10,12 @@ use crate::{
     peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
     sharing::{
         agent::Agent,
-        agreement, ask,
-        ask::Ask,
-        clauses::{are_same, sets, sets::BUILT_IN},
+        agreement,
+        ask::{self, Ask},
+        clauses::{
+            are_same,
+            sets::{self, BUILT_IN},
+        },
     },
     step::{
         command::NodeKind,
@@ -34,18 +39,18 @@ pub struct Choice {
     pub standing: Standing,
 }
 
-/// What stands between a choice of terms and the loan.
+/// How far the chosen terms are from being usable for the loan.
 #[derive(Clone, Debug)]
 pub enum Standing {
-    /// Nothing: the built-in agreement needs no signature.
+    /// The built-in agreement applies, and it needs no signature.
     BuiltIn,
-    /// They were proposed, and may be signed.
+    /// They were proposed, and may already be signed.
     Proposed(Box<Proposal>),
     /// They have yet to be proposed. The company may have announced that it accepts them.
     Unsent { is_announced: bool },
     /// The ask brings other terms, and the person has not answered them.
     Differs,
-    /// The peer is no company, or its program is too old to sign terms.
+    /// The peer is not a company, or its program is too old to sign terms.
     CannotSign,
 }
 
@@ -86,7 +91,7 @@ pub(super) fn choose(
     let found = match differing {
         Some(theirs) => newest(&|one| one.body.ask == ask.map(|ask| ask.id)).or(newest(&|one| signs(one, theirs))),
         None if mine.name == BUILT_IN => newest(&|one| signs(one, &mine.clauses)),
-        // An accepted counter-offer stands in for a default, but not for terms that were named.
+        // An accepted counter-offer can replace a default, but not terms that the person named.
         None => newest(&|one| {
             signs(one, &mine.clauses)
                 || (named.is_none() || one.agreement.is_none()) && are_same(&one.body.first.clauses, &mine.clauses)
@@ -141,12 +146,13 @@ pub enum Loan {
     Unasked { peer: String, purpose: Purpose },
 }
 
-/// Says which terms a loan would go under.
+/// Determines which terms a loan would use.
 #[derive(Debug)]
 pub struct Choose {
     pub loan: Loan,
+    /// The name of a set or the id of an agreement. `None` selects the person's default.
     pub named: Option<String>,
-    /// Proposes them too, if that is what is missing.
+    /// Whether to propose the terms if they have not been proposed yet.
     pub propose: bool,
 }
 

@@ -1,4 +1,6 @@
-//! The bytes that the two sides sign, and the orders of steps that count. Nothing here touches the store.
+//! The signed bytes of a negotiation and the valid sequences of its steps (docs/PROTOCOL.md §15.3).
+//!
+//! Nothing here touches the store.
 
 use allod_crypto::{Role, VerifyKey, sha256};
 use serde::{Deserialize, Serialize};
@@ -14,17 +16,17 @@ use crate::{
     },
 };
 
-/// The domain of each step's signature.
+/// The domain separator of each step's signature.
 pub const SIGNED_AS: &str = "allod/terms/1";
 /// The start of the year 9999. A receipt has to show every signed time as a date.
 const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
 
-/// A negotiation as far as it has come. The person takes the even steps, and the company the odd ones.
+/// A negotiation so far. The person takes the even steps, counted from 0, and the company the odd ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Negotiation {
     pub first: Text,
     pub counter: Option<Text>,
-    /// The ask whose terms this answers. Those were the company's one counter-offer.
+    /// The ask whose terms this answers. Those terms count as the company's one counter-offer.
     pub ask: Option<AskId>,
     /// No loan begins under the agreement after this time.
     pub until: Option<Timestamp>,
@@ -35,14 +37,14 @@ pub struct Negotiation {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
     pub verb: Verb,
-    /// By its signer's clock.
+    /// The time on its signer's clock.
     pub at: Timestamp,
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
     pub domain: Option<DomainSignature>,
 }
 
-/// What a step says about its text.
+/// What a step does with its text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verb {
     Proffer,
@@ -51,7 +53,7 @@ pub enum Verb {
     Decline,
 }
 
-/// Where a negotiation stands. After a refused counter-offer the first text is proposed again.
+/// The state of a negotiation. After a declined counter-offer the first text is proposed again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     Proposed,
@@ -60,7 +62,8 @@ pub enum State {
     Declined,
 }
 
-/// A domain key's signature of a company's step. It tells who signed only if the domain's own file names the key.
+/// A signature of a company's step by its domain key. It identifies the signer only if the domain's own file lists that
+/// key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainSignature {
     pub domain: String,
@@ -70,10 +73,11 @@ pub struct DomainSignature {
 }
 
 impl DomainSignature {
-    /// The signature's domain.
+    /// The signature's domain separator.
     pub const SIGNED_AS: &'static str = "allod/terms-domain/1";
 
-    /// What the domain's key signs. It names both keys, which a third party could not otherwise tie to the relationship.
+    /// The bytes that the domain key signs. They include both parties' keys, which a third party could not otherwise
+    /// tie to the relationship.
     #[must_use]
     pub fn statement(domain: &str, parties: &Parties, step: &[u8]) -> Vec<u8> {
         [step, &parties.person.key, &parties.company.key, domain.as_bytes()].concat()
@@ -139,13 +143,13 @@ impl Negotiation {
         }
     }
 
-    /// What the next step may be.
+    /// The actions allowed as the next step. Empty once the negotiation is over.
     #[must_use]
     pub fn next_verbs(&self) -> &'static [Verb] {
         self.verbs_in(self.steps.len())
     }
 
-    /// Where it stands.
+    /// The state after the last step.
     #[must_use]
     pub fn state(&self) -> State {
         match self.steps.last().map(|step| step.verb) {
@@ -171,7 +175,7 @@ impl Negotiation {
         self.text_in(self.offered_in())
     }
 
-    /// What each step signs.
+    /// The bytes that each step signs, in order.
     #[must_use]
     pub fn statements(&self, parties: &Parties) -> Vec<Vec<u8>> {
         let mut before = [0; 32];

@@ -1,6 +1,7 @@
-//! Receipts. Both sides sign what was lent under an agreement, for what and until when, so that a third party can check it.
+//! Receipts, which let a third party check a loan (docs/PROTOCOL.md §15.3).
 //!
-//! The signatures of a log cannot serve for this: they cover sealed bodies, and the hashes of values too.
+//! Both sides sign what was lent under an agreement, for what purpose and until when. The log's signatures cannot serve
+//! for this, because they cover sealed bodies and the hashes of values.
 
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +29,7 @@ use crate::{
     wire::{body::Granted, extras::WithinLimits},
 };
 
-/// The domain of a loan's signatures.
+/// The domain separator of a loan's signatures.
 pub const SIGNED_AS: &str = "allod/loan/1";
 
 /// One side's signature of a loan.
@@ -39,7 +40,7 @@ pub struct LoanSigned {
     pub signature: Vec<u8>,
 }
 
-/// What both sign of a loan. It is text, so that a reader needs no decoder.
+/// The statement that both sides sign for a loan. It is text, so that a reader needs no decoder.
 #[must_use]
 pub fn statement(loan: &Granted) -> String {
     let mut lines = vec![
@@ -106,26 +107,26 @@ impl EntryHandler for LoanSigned {
     }
 }
 
-/// An agreement covers what the person lends before its end.
+/// Whether the loan is one from the person that began before the agreement ended.
 fn covers(agreed: &Proposal, loan: &Grant) -> bool {
     agreed.is_ours == (loan.direction == Direction::Given) && !agreed.has_lapsed(loan.not_before)
 }
 
-/// All that a receipt holds. Nothing in it is local, so it is the same on both sides.
+/// The contents of a receipt. Nothing in it is local, so it is the same on both sides.
 #[derive(Clone, Debug)]
 pub struct Receipt {
     pub loan: Granted,
-    /// The lender stands as the person, and the holder as the company.
+    /// The lender is in `person`, and the holder in `company`.
     pub parties: Parties,
     /// What the holder calls itself.
     pub holder: String,
     /// None under the built-in agreement, which nobody signs.
     pub negotiation: Option<Negotiation>,
-    /// The lender's and the holder's signature of the loan, as far as they have arrived.
+    /// The lender's and the holder's signatures of the loan. A signature that has not arrived is `None`.
     pub signatures: [Option<Vec<u8>>; 2],
 }
 
-/// Makes the receipt of the grant whose id begins like this.
+/// Makes the receipt of the grant with this id prefix.
 #[derive(Debug)]
 pub struct Issue(pub String);
 

@@ -1,12 +1,19 @@
-//! What our side does with proposals: make one, answer one, and look at them.
+//! Tasks that make, answer, show and list proposals of terms.
 
 use super::{AgreementId, Proposal, State, VERB, Verb, choice, propose, signer};
 use crate::{
-    model::{id, id::AskId, refusal::Refusal, time::Timestamp},
+    model::{
+        id::{self, AskId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
     peer::{case::Case, relationship::Relationship},
     sharing::{
         ask,
-        clauses::{are_same, sets, sets::Set},
+        clauses::{
+            are_same,
+            sets::{self, Set},
+        },
     },
     step::{
         command::{Listing, Page, PeerState},
@@ -22,7 +29,7 @@ pub struct View {
     pub peer: String,
     /// Our name for the text that is open or accepted, if we have such a set.
     pub name: Option<String>,
-    /// Its time is over or the relationship is closed, so it is only kept as proof.
+    /// Whether it has expired or the relationship is closed, so that it is only kept as proof.
     pub has_ended: bool,
 }
 
@@ -35,7 +42,6 @@ fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> Result<View, StepError
 }
 
 impl Proposal {
-    /// The one agreement among these whose id begins like this.
     pub(super) fn by_agreement(mut all: Vec<Self>, beginning: &str) -> Result<Self, Refusal> {
         let long = |one: &Self| one.agreement.map(|hash| AgreementId::of(&hash).long());
         all.retain(|one| long(one).is_some_and(|id| id.starts_with(beginning)));
@@ -51,6 +57,7 @@ impl Proposal {
 #[derive(Debug)]
 pub struct Propose {
     pub peer: String,
+    /// The name of a set of clauses.
     pub terms: String,
     pub until: Option<Timestamp>,
 }
@@ -65,24 +72,25 @@ impl Task for Propose {
     }
 }
 
-/// What is answered to a text.
+/// An answer to a proposed text.
 #[derive(Clone, Debug)]
 pub enum Response {
     Accept,
     Decline,
-    /// With the name of the set to offer instead.
+    /// Offers the set with this name instead.
     Counter(String),
 }
 
 /// Answers a proposal, a counter-offer, or the terms that came with an ask.
 #[derive(Debug)]
 pub struct Reply {
+    /// A prefix of the id of a proposal or an ask.
     pub id: String,
     pub response: Response,
 }
 
 impl Reply {
-    /// The terms of an ask are not signed, so the person proposes: either that text or their own.
+    /// The terms of an ask are not signed, so the person answers by proposing either that text or their own.
     fn answer_ask(self, tx: &mut Tx<'_>) -> Result<Proposal, StepError> {
         let ask = ask::open_to_us(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
@@ -129,7 +137,7 @@ impl Task for Reply {
     }
 }
 
-/// Shows the proposal or the agreement whose id begins like this.
+/// Shows the proposal or agreement with this id prefix.
 #[derive(Debug)]
 pub struct Show(pub String);
 

@@ -1,4 +1,4 @@
-//! What commands and their answers say about asks, grants and their use.
+//! Types for asks, grants and their use in commands and answers.
 
 use crate::{
     model::{path::Selector, purpose::Purpose, time::Timestamp, words::words},
@@ -49,7 +49,7 @@ pub struct AskView {
     pub at: Timestamp,
     pub state: AskState,
     pub declined_because: Option<String>,
-    /// The terms that it brings: the code of a ready set, or `own`.
+    /// The terms that it brings: the code of a standard set, or `own`.
     pub terms: Option<String>,
     pub grant: Option<String>,
 }
@@ -90,9 +90,9 @@ words! {
     /// What is known of a copy whose holder has not signed that it dropped it.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Unconfirmed {
-        /// The end has not arrived there, so the holder can still read its copy.
+        /// The holder has not received the end of the grant, so it can still read its copy.
         Untold = "untold",
-        /// The revocation arrived there.
+        /// The holder has received the revocation.
         Heard = "heard",
         /// Since a restore the holder's node does not know the grant. Another copy of its data may.
         Lost = "lost",
@@ -143,7 +143,7 @@ pub struct RevokedView {
     pub revoked: Vec<RevokedGrant>,
     pub still_lent: Vec<(String, Selector)>,
     pub purge: Purge,
-    /// Until when an honest node that hears nothing may still read.
+    /// Until when an honest holder that is cut off may still read.
     pub lease_until: Option<Timestamp>,
 }
 
@@ -162,7 +162,7 @@ pub struct UsedView {
     pub reason: Option<String>,
     /// The holder keeps it in its own database, where reads are not counted.
     pub kept: bool,
-    /// Set if the peer used our things far more than usual in the month of this report.
+    /// Set if the peer used our data far more than usual in the month of this report.
     pub unusual: Option<Unusual>,
 }
 

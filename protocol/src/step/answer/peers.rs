@@ -1,4 +1,4 @@
-//! What commands and their answers say about pairings and peers.
+//! Types for pairings and peers in commands and answers.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,7 @@ use crate::{
 };
 
 words! {
-    /// Whether a peer has it, durably, or will be told when it is back.
+    /// Whether a peer has stored an entry durably, or gets it when it is back online.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
     pub enum Delivery {
         Delivered = "delivered",
@@ -41,7 +41,7 @@ words! {
         Unanswered = "unanswered",
         /// This home was restored, and its person has not resumed its grants.
         Suspended = "suspended",
-        /// This home is an older copy than the peer knows: it takes nothing more from here.
+        /// This home is an older copy than the peer knows, so the peer accepts nothing more from it.
         OlderCopy = "older_copy",
         /// The peer showed two histories: nothing more is lent to it.
         Forked = "forked",
@@ -52,7 +52,7 @@ words! {
     }
 }
 
-/// How far a pairing is. Later stages are greater.
+/// The progress of a pairing. Later stages are greater.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PairingStage {
     /// The invitation is open, or the other side is being dialled.
@@ -63,7 +63,7 @@ pub enum PairingStage {
     Waiting,
     /// Both confirmed.
     Paired,
-    /// It ended; the reason stands beside it.
+    /// It ended without a relationship. [`PairingView::ended`] has the reason.
     Ended,
 }
 
@@ -76,7 +76,7 @@ pub struct PairingView {
     pub emoji: Vec<EmojiView>,
     /// Why it ended.
     pub ended: Option<Refusal>,
-    /// Somebody else tried the same invitation.
+    /// How many other attempts were made with the same invitation.
     pub others_tried: u64,
     /// The account that the inviter says this pairing is for.
     pub account: Option<String>,
@@ -137,12 +137,12 @@ pub struct PeerView {
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
-    /// It is a company that has not said that it reads requests.
+    /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     pub doubts: Vec<DoubtView>,
     pub addresses: Vec<String>,
-    /// The addresses of ours that it was told last.
+    /// The addresses that we last announced to it.
     pub told_addresses: Vec<String>,
     /// Why the last dial failed, as a message id, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
@@ -150,7 +150,7 @@ pub struct PeerView {
     pub untold: Option<Untold>,
 }
 
-/// What was taken back from a peer that has not heard of it.
+/// Revocations that a peer has not received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Untold {
     pub selectors: Vec<Selector>,
@@ -158,11 +158,11 @@ pub struct Untold {
     pub ended: Timestamp,
     /// When the peer was last heard.
     pub since: Timestamp,
-    /// Until when an honest peer reads its copies, which may have passed; [`Timestamp::NEVER`] if nothing else ends that.
+    /// Until when an honest peer can read its copies. It may be in the past, or [`Timestamp::NEVER`].
     pub readable_until: Timestamp,
 }
 
-/// One thing to tell a person about a peer.
+/// A warning about a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Concern {
     ClockAhead {
@@ -176,16 +176,16 @@ pub enum Concern {
     OldKeys {
         days: u64,
     },
-    /// The disk is nearly full, and its entries wait until there is room.
+    /// The disk is nearly full, and its entries wait until there is space.
     OverQuota,
     /// It said that it cannot read an entry of ours.
     Older,
-    /// An entry of it waits for an update of this program.
+    /// One of its entries waits for an update of this program.
     Newer,
 }
 
 impl Concern {
-    /// Its id in the catalogues, and the number that its sentence names.
+    /// Its message id in the catalogues, and the message's numeric argument.
     #[must_use]
     pub const fn line(self) -> (&'static str, u64) {
         match self {
@@ -208,7 +208,7 @@ impl Concern {
     }
 }
 
-/// How far a peer's domain can be believed.
+/// The result of verifying a peer's domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DomainState {
     /// The first check has not ended.

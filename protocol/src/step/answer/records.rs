@@ -1,4 +1,4 @@
-//! What commands and their answers say about records and imports.
+//! Types for records and imports in commands and answers.
 
 use std::collections::HashSet;
 
@@ -16,12 +16,12 @@ pub struct WrittenView {
     pub version: u64,
 }
 
-/// A write that changed something.
+/// The result of writing one field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
     pub path: FieldPath,
     pub version: u64,
-    /// The same value as before: no new version, and nothing to tell anyone.
+    /// The value is the same as before, so there is no new version to deliver.
     pub unchanged: bool,
     /// This write created the record, or created it again after a removal.
     pub made_record: bool,
@@ -98,7 +98,7 @@ pub struct ImportedView {
     /// The new and the changed ones.
     pub brought: Vec<BroughtView>,
     pub held_back: Vec<HeldBackView>,
-    /// Things held back that are not listed.
+    /// How many more changes were held back than are listed.
     pub held_back_more: u64,
     /// Rows that were held back because their record is about somebody else. They count as unchanged.
     pub about_others: Vec<AboutOtherView>,
@@ -119,9 +119,9 @@ pub struct BroughtView {
 pub struct HeldBackView {
     pub path: FieldPath,
     pub peer: String,
-    /// None: it has no value.
+    /// The current value, if any.
     pub now: Option<Value>,
-    /// None: it would be gone.
+    /// The value after the change, or `None` if it would be removed.
     pub then: Option<Value>,
 }
 
@@ -133,12 +133,12 @@ pub struct AboutOtherView {
     pub about: String,
 }
 
-/// What an import brought.
+/// The summary of one import.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportView {
     pub import: ImportId,
     pub at: Timestamp,
-    /// Of which files, as a field's history names them.
+    /// Its files, as a field's history names them.
     pub sources: Vec<String>,
     /// Records that it made.
     pub new: u64,
@@ -150,7 +150,7 @@ pub struct ImportView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UndoneView {
     pub import: ImportView,
-    /// Records that it had made, and that are gone.
+    /// How many records that it had created were removed.
     pub removed: u64,
     /// Records whose values are what they were before.
     pub restored: u64,
@@ -162,7 +162,7 @@ pub struct UndoneView {
     pub next: Option<u32>,
 }
 
-/// One value with where it comes from. `record` is a record's own id, or a pseudonym where only a column is lent.
+/// One value with its origin. The id in `path` is a pseudonym where only a column is lent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldView {
     pub path: String,
@@ -172,7 +172,7 @@ pub struct FieldView {
     pub source: String,
     pub peer: Option<String>,
     pub grant: Option<String>,
-    /// Under which rule it would leave, in previews: the selector.
+    /// In a preview, the selector under which it would be lent.
     pub selector: Option<Selector>,
     /// Whom a company's record is about, if anybody: a typed name, an account, an id, or `everybody`.
     pub about: Option<String>,
@@ -201,12 +201,12 @@ pub struct ExportedRecord {
     pub about: Option<String>,
     /// Who gave some of it unasked.
     pub giver: Option<RelationshipId>,
-    /// The given fields that are not accepted.
+    /// The given fields that the person has not accepted.
     pub waiting: Vec<FieldName>,
 }
 
 impl ExportedRecord {
-    /// A record about nobody, in which nothing waits.
+    /// A record that is about nobody and has no fields awaiting acceptance.
     #[must_use]
     pub fn new(record: RecordPath, fields: Vec<(FieldName, FieldView)>) -> Self {
         Self { record, fields, about: None, giver: None, waiting: Vec::new() }

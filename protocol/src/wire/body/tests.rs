@@ -10,7 +10,7 @@ fn an_unknown_kind_is_kept_and_named() {
     assert_eq!(body.encode(), b"whatever");
 }
 
-/// Whether each of these reads, in turn.
+/// Whether each body decodes after it is encoded.
 fn reads(bodies: impl IntoIterator<Item = Body>) -> Vec<bool> {
     let read = |body: Body| match Body::decode(body.kind(), &body.encode()) {
         Ok(same) => {
@@ -33,7 +33,7 @@ fn purpose() -> Purpose {
     Purpose::parse("delivery").unwrap()
 }
 
-/// A purpose that nobody can type, as a changed node would send it.
+/// An invalid purpose, as a modified node could send it.
 fn no_purpose() -> Purpose {
     bincode::serde::decode_from_slice(&[0], bincode::config::standard()).unwrap().0
 }

@@ -1,5 +1,6 @@
-//! Several commands in one moment: programs and hasty people do not wait for answers. What came first counts first, also where one commit holds
-//! all of it.
+//! Actions that submit several commands without waiting for answers.
+//!
+//! The commands take effect in order, even if one commit holds all of them.
 
 use allod_protocol::{
     model::path::{FieldPath, Path, Selector},
@@ -22,7 +23,7 @@ impl Actors<'_> {
         }
     }
 
-    /// One field is written before all is taken back from a peer, another one after it: that one stays here.
+    /// Writes one field before revoking all grants to a peer, and another afterwards. The second must not be delivered.
     fn write_around_a_revocation(&mut self, owner: NodeId) {
         let Some((peer, petname)) = self.peer(owner) else { return };
         let fields: Vec<FieldPath> = FIELDS.iter().map(|field| field.parse().expect("a field path")).collect();
@@ -91,7 +92,7 @@ impl Actors<'_> {
         }
     }
 
-    /// A grant is taken back by two at once: one of them does it.
+    /// Revokes a grant twice at once. Only one of the commands ends it.
     fn take_back_twice(&mut self, owner: NodeId) {
         let given = self.world.stored_grants(owner, Direction::Given);
         let going: Vec<_> = given.iter().filter(|grant| grant.ended.is_none()).map(|grant| grant.id).collect();

@@ -1,4 +1,4 @@
-//! Companies give invoices, and holders accept them or give grants back.
+//! Actions in which companies give invoices, and holders accept them or give grants back.
 
 use allod_protocol::{
     model::path::RecordPath,
@@ -10,7 +10,7 @@ use super::{Actors, purpose};
 use crate::network::NodeId;
 
 impl Actors<'_> {
-    /// Does one of the two.
+    /// Gives an invoice, or gives a grant back.
     pub fn give_or_give_back(&mut self) {
         let Some(actor) = self.someone() else { return };
         if self.world.nodes[actor.0].kind == NodeKind::Vendor && self.rng.below(5) > 0 {
@@ -33,7 +33,7 @@ impl Actors<'_> {
             1 => "invoice/*/total".to_owned(),
             _ => return,
         };
-        // A person's yes changes nothing on the wire. A company refuses the gift unless it said yes before.
+        // A person's acceptance changes nothing on the wire. A company refuses the gift unless it accepted beforehand.
         if self.world.runs(peer)
             && self.rng.below(2) == 0
             && let Some(giver) = self.world.petname(peer, vendor)

@@ -1,4 +1,4 @@
-//! Somebody is handed an invitation, and says that it comes from a peer that it knows. That is mostly true.
+//! An action that looks for a known peer at an invitation's addresses, which usually are that peer's.
 
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(Ok(((_, text, _), _))) = invited.answer else { return };
     actors.say(|world| format!("{} looks for {petname} where {} is", world.name(seeker), world.name(inviter)));
     let ticket = actors.world.give(seeker, command::Moved { text, peer: petname.clone() });
-    // A dial and two hellos may each run into their limit, which takes longer than other commands wait.
+    // A dial and two hellos may each time out, which takes longer than other commands wait.
     let came = (0..2).map(|_| actors.world.awaited(ticket)).find(|came| !matches!(came, Came::Nothing));
     match came.expect("a search ends") {
         Came::Answer(Ok(_)) => {

@@ -1,4 +1,4 @@
-//! What people do now and then: commands, options and types that everyday actions leave out.
+//! Rare actions, which cover the commands, options and types that everyday actions leave out.
 
 use std::time::Duration;
 
@@ -20,7 +20,7 @@ use crate::{
 };
 
 impl Actors<'_> {
-    /// Does one of them.
+    /// Runs one rare action.
     pub fn act_rarely(&mut self) {
         let Some(actor) = self.someone() else { return };
         match self.rng.below(24) {
@@ -44,7 +44,7 @@ impl Actors<'_> {
         *self.next_text
     }
 
-    /// Fields of several types in one command: all of them are there afterwards, or none.
+    /// Writes fields of several types in one command, which must be atomic.
     fn write_several(&mut self, node: NodeId) {
         let number = self.number();
         let integer = Scalar::Integer(number.into());
@@ -95,7 +95,7 @@ impl Actors<'_> {
         self.model.wrote(self.world, node, &path, &text, done.span, wall, done.acknowledged());
     }
 
-    /// An import that is tried first says what it then does, and done again it changes nothing.
+    /// Checks that a dry run predicts an import, and that repeating the import changes nothing.
     fn import_twice(&mut self, node: NodeId) {
         let texts = [self.text(), self.text(), self.text()];
         let first = self.rng.below(30);
@@ -141,14 +141,14 @@ impl Actors<'_> {
         self.gave(owner, &done);
     }
 
-    /// All that is lent to a peer, in one command.
+    /// Revokes everything that is lent to a peer, in one command.
     fn take_all_back(&mut self, owner: NodeId) {
         let Some((peer, petname)) = self.peer(owner) else { return };
         self.say(|world| format!("{} takes back all from {}", world.name(owner), world.name(peer)));
         let done = self.command(owner, command::RevokePeer { peer: petname.clone(), selectors: Vec::new() });
         self.took_back(owner, &done);
         if matches!(done.answer, Some(Ok(_))) && !self.model.is_tampered(owner) {
-            // What ended by itself needs not be taken back.
+            // Grants that expire need not be revoked.
             let given = self.given_to(owner, &petname).into_iter();
             let mut given = given.filter(|facts| !facts.lost && facts.not_after.is_none());
             let left = given.find(|facts| facts.taken.iter().any(Option::is_none));
@@ -181,7 +181,7 @@ impl Actors<'_> {
 
     // Reading.
 
-    /// A whole record of a peer: copies and live answers in one.
+    /// Reads a whole record of a peer, which mixes copies and live reads.
     fn read_record(&mut self, reader: NodeId) {
         let Some((owner, petname)) = self.peer(reader) else { return };
         self.say(|world| format!("{} reads a record of {}", world.name(reader), world.name(owner)));
@@ -211,7 +211,7 @@ impl Actors<'_> {
         }
     }
 
-    /// Two who never met find that the words differ, and somebody else tries the same invitation: nobody is paired by it.
+    /// Two strangers find that the words differ, and a third node tries the same invitation. Nobody may end up paired.
     fn find_words_different(&mut self, one: NodeId) {
         let others = self.world.nodes.iter().filter(|node| node.id != one && node.engine.is_some());
         let others: Vec<NodeId> = others.map(|node| node.id).collect();
@@ -242,7 +242,7 @@ impl Actors<'_> {
         assert_eq!(paired, [None, None], "two are paired who found different words");
     }
 
-    /// Scans an invitation: the pairing and how far it came.
+    /// Accepts an invitation, and returns the pairing with its progress.
     fn accepted(
         &mut self,
         node: NodeId,
@@ -255,7 +255,7 @@ impl Actors<'_> {
         }
     }
 
-    /// Whatever a person can look at is shown.
+    /// Checks that the read-only commands succeed.
     fn look_around(&mut self, node: NodeId) {
         let few = || Page { limit: 3, after: None };
         let shown = [

@@ -1,4 +1,4 @@
-//! Somebody makes a rights request, or takes a step in an open one.
+//! An action that makes a rights request, or advances an open one.
 
 use allod_protocol::{
     exchanges::rights::{Explanation, New, Reply, Request, Right, Step},

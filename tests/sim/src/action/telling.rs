@@ -1,4 +1,4 @@
-//! A company reports a breach, or changes the domain that it proves.
+//! An action in which a company reports a breach, or changes its domain.
 
 use allod_protocol::{
     exchanges::breach::Tell,

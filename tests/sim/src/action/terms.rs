@@ -1,4 +1,4 @@
-//! Somebody proposes terms or answers a proposal. Later grants go under what was signed.
+//! An action that proposes terms or answers a proposal. Later grants use the signed terms.
 
 use allod_protocol::{
     peer::case::Case,

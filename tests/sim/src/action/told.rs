@@ -1,4 +1,4 @@
-//! Whom an answer says to have been told has it, durably, when the answer comes.
+//! Checks that a change reported as delivered is durable at the peer when the answer comes.
 
 use allod_protocol::{
     model::path::{FieldPath, Selector},
@@ -11,11 +11,11 @@ use super::Actors;
 use crate::{model::Span, network::NodeId};
 
 impl Actors<'_> {
-    /// Whoever follows a field and was told of a change has it: this version, or none any more.
+    /// Checks that each follower reported as reached has the new version, or has dropped a removed field.
     pub(super) fn check_copies(&self, owner: NodeId, path: &FieldPath, told: &[DeliveryStatus], text: Option<&str>) {
         for (peer, tag) in self.reached(owner, told) {
             let name = self.world.name(peer);
-            // What is lent until some time may have ended while its owner was answered.
+            // A grant with an end time may have expired while the command ran.
             let lent = self.model.grants.values().filter(|facts| {
                 (facts.owner, facts.tag, facts.mode) == (owner, tag, Mode::Follow) && facts.not_after.is_none()
             });
@@ -36,7 +36,7 @@ impl Actors<'_> {
         }
     }
 
-    /// Whoever was told that something was taken back has no copy of it, and no key.
+    /// Checks that a peer that received a revocation has no copy and no key.
     pub(super) fn check_taken_back(&self, owner: NodeId, view: &RevokedView, told: &[DeliveryStatus]) {
         for (peer, _) in self.reached(owner, told) {
             let name = self.world.name(peer);
@@ -52,8 +52,8 @@ impl Actors<'_> {
         }
     }
 
-    /// What else is said of something that was taken back: what lends it still, how much of it was handed over, and until when it may be read
-    /// where nobody hears of that.
+    /// Checks the rest of a revocation's answer: which grants still lend the field, how much was delivered, and until
+    /// when a peer that is cut off may read.
     pub(super) fn check_said_beside(&self, owner: NodeId, view: &RevokedView, span: Span) {
         let as_it_was = |one: NodeId| !self.model.is_tampered(one) && !self.model.restored_us.contains_key(&one);
         let facts_of = |grant: &str| self.model.grants.values().find(|facts| facts.id.to_string() == grant);
@@ -63,7 +63,7 @@ impl Actors<'_> {
         let (name, reader) = (self.world.name(owner), self.world.name(peer));
 
         let between = self.model.grants.values().filter(|facts| (facts.owner, facts.tag) == (owner, tag));
-        // What is lent until some time may have ended while its owner was answered.
+        // A grant with an end time may have expired while the command ran.
         for facts in between.filter(|facts| facts.not_after.is_none()) {
             for (selector, back) in facts.selectors.iter().zip(&facts.taken) {
                 let same = taken.iter().flat_map(|(one, _)| &one.selectors).any(|one| overlap(one, selector));
@@ -79,7 +79,7 @@ impl Actors<'_> {
             assert!(one.delivered_through >= held, "{name} says that {reader} has nothing of version {held}: {one:?}");
         }
 
-        // Its owner knows the last word that went out as long as it runs, and by a clock that is right.
+        // The owner knows the last head that it sent only if it never restarted and its clock is right.
         let is_known = self.world.nodes[owner.0].boot == 1 && self.model.had_the_right_time(owner) && as_it_was(peer);
         let for_good = taken.iter().any(|(_, facts)| facts.mode == Mode::Once && facts.not_after.is_none());
         for (one, facts) in taken.iter().filter(|_| is_known && !for_good) {
@@ -90,7 +90,8 @@ impl Actors<'_> {
         }
     }
 
-    /// The peers that were told, by an answer, each with its relationship: those that are honest, and take in what they hear.
+    /// The peers that an answer reports as reached, with their relationships. Only honest ones that accept entries
+    /// count.
     fn reached(&self, node: NodeId, told: &[DeliveryStatus]) -> Vec<(NodeId, Hash)> {
         let as_it_was = |one: NodeId| !self.model.is_tampered(one) && !self.model.restored_us.contains_key(&one);
         let mut reached = Vec::new();

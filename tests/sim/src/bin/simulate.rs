@@ -1,5 +1,7 @@
-//! `simulate --seeds N [--from M]`: lives the runs of many seeds and says what they came to.
-//! `simulate --seed N [--trace]`: lives one run, and explains it in words.
+//! The simulator's command line.
+//!
+//! - `simulate --seeds N [--from M]` runs many seeds and prints a summary.
+//! - `simulate --seed N [--trace]` runs one seed, and can print what happens in it.
 
 use std::{
     collections::BTreeMap,

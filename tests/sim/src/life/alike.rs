@@ -1,4 +1,4 @@
-//! What two honest sides of a relationship hold alike, once each has all that the other wrote.
+//! Checks that two honest sides of a relationship agree once they are fully synced.
 
 use std::time::Duration;
 
@@ -14,14 +14,14 @@ use allod_protocol::{
 use super::{Both, Life};
 use crate::network::NodeId;
 
-/// How long after a grant's end both sides have heard of it: each sends a word then, and takes the other's.
+/// How long after a grant's end both sides have exchanged their entries about it.
 const HEARD_AFTER: Duration = Duration::from_secs(900);
 
 impl Life {
-    /// Both sides have the log of one, and agree on each case that it began.
+    /// Checks that both sides have the first node's log, and agree on each case that it began.
     pub(super) fn check_alike(&self, ((one, other), tag): Both<'_>) {
         let [Some(here), Some(there)] = [one, other].map(|node| self.world.side_of(node, tag)) else { return };
-        // A home that was put back is told what it lost in the other's words, as far as that goes.
+        // A restored home recovers only part of what it lost from the peer's statement.
         let put_back = [one, other].iter().any(|node| self.model.restored_us.contains_key(node));
         if put_back || [&here, &there].iter().any(|side| side.state != PeerState::Paired) {
             return;
@@ -51,7 +51,7 @@ impl Life {
             let held = there.grants.iter().find(|held| held.id == given.id).expect("both sides have each case");
             let read = self.model.handed(other, given.id);
             if given.mode == Mode::Reference {
-                // Of live reads only the side that answers them counts the uses, also of answers that nobody waited for any more.
+                // Only the lender counts live reads, including answers that the reader no longer waited for.
                 assert!(
                     given.uses >= read,
                     "{peer} read {read} times under {}, and {name} knows of {}",
@@ -60,7 +60,7 @@ impl Life {
                 );
             } else {
                 assert_eq!(given.uses, held.uses, "{name} was told of other uses of {} than {peer} made", given.id);
-                // What was counted in the last moment goes with a crash, and who reads much reports some of it an hour later.
+                // A crash loses the latest counts, and a frequent reader reports some of them an hour later.
                 let ever_crashed = self.world.stops.iter().any(|(node, _)| *node == other);
                 let counted = Key::uses_of(held.relationship);
                 let waits =
@@ -76,7 +76,8 @@ impl Life {
         }
     }
 
-    /// Whatever a clock did, a grant has ended on both sides or on neither, and on both if its time is over. Then nothing is left of it at its holder, which said so.
+    /// Checks that a grant has ended on both sides or neither, whatever the clocks did, and on both if its time is
+    /// over. The holder of an ended grant must have deleted it and confirmed that.
     fn check_end(&self, (owner, given): (NodeId, &Grant), (peer, held): (NodeId, &Grant)) {
         let (name, reader) = (self.world.name(owner), self.world.name(peer));
         let ended = [given, held].map(|grant| grant.ended.is_some());

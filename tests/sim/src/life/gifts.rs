@@ -1,4 +1,4 @@
-//! What a company gives arrives, and stays whatever the company does afterwards.
+//! Checks that a company's gifts arrive, and stay whatever the company does afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +39,7 @@ impl Life {
         *before = now;
     }
 
-    /// The holder of a gift that goes on has each present value that the selector covers.
+    /// Checks that the holder of an active gift has each current value that the selector covers.
     pub(super) fn check_given(&self, facts: &GrantFacts, selector: &Selector) {
         let has: BTreeSet<String> = self.world.gifts(facts.peer).values().map(|view| text_of(&view.value)).collect();
         for (path, present) in self.model.present(facts.owner).filter(|(path, _)| selector.covers(path)) {

@@ -1,5 +1,4 @@
-//! What peers say beyond what is theirs to say: after the end of a grant, of epochs that never were, with a home of before, and at the door where
-//! strangers pair.
+//! Attacks with entries after a grant's end, invented epochs, an old home, and junk on the pairing channel.
 
 use std::time::Duration;
 
@@ -89,7 +88,7 @@ pub(super) fn false_epochs(world: &mut World, peer: &mut Evil) {
         let gone = CellRef { selector: 0, record: None, epoch: 0, version: u64::MAX, gone: true };
         peer.tells(world, &Body::Cells(Cells { grant: grant.id, cells: vec![gone] }), None);
     }
-    // Whatever its victim still has of it reads.
+    // Whatever the victim still holds of it must be readable.
     let Some(petname) = world.petname(peer.victim, peer.node) else { return };
     for lent in between(world, peer, Direction::Held).into_iter().flat_map(|grant| grant.selectors) {
         if let Selector::Field(path) = lent.selector {
@@ -101,7 +100,7 @@ pub(super) fn false_epochs(world: &mut World, peer: &mut Evil) {
 pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
     let over = over(world, peer);
     peer.forgets_ends(world);
-    // An offer is passed over while the old session lives.
+    // An offer is ignored while the old session lives.
     world.break_link(peer.link());
     let Some(mut back) = Evil::comes_back(world, peer.node, peer.victim) else { return };
     let entries = back.entries(world, 1..=back.written(world));
@@ -112,7 +111,7 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
     assert!(again.is_empty(), "I2: {} was handed {again:?} again, which was over", world.name(back.node));
 }
 
-/// Nobody is known by it, and an invitation that is open stays good for whoever was invited.
+/// Checks that junk creates no peer, and leaves an open invitation usable.
 pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
     let victim = peer.victim;
     let known = world.known_peers(victim).len();

@@ -1,4 +1,4 @@
-//! Messages under way, links that come and go, gossip, and what comes from outside.
+//! Delivery of messages, links and gossip in the simulated network, and injection of outside requests.
 
 use std::collections::BTreeSet;
 
@@ -76,7 +76,7 @@ impl World {
 
     pub(super) fn answer_arrives(&mut self, to: Process, outbound_id: OutboundId, bytes: Option<Vec<u8>>) {
         match bytes {
-            None => self.fail_errand(to, outbound_id),
+            None => self.fail_outbound(to, outbound_id),
             Some(bytes) => {
                 if let Some(waiting) = self.network.waiting.remove(&(to, outbound_id)) {
                     self.queue.remove(&waiting.given_up);
@@ -86,7 +86,7 @@ impl World {
         }
     }
 
-    pub(super) fn fail_errand(&mut self, to: Process, outbound_id: OutboundId) {
+    pub(super) fn fail_outbound(&mut self, to: Process, outbound_id: OutboundId) {
         if let Some(waiting) = self.network.waiting.remove(&(to, outbound_id)) {
             self.queue.remove(&waiting.given_up);
             if self.is_there(to) {
@@ -172,7 +172,7 @@ impl World {
         self.listens(id);
     }
 
-    /// A node's addresses come one by one, and it hears each time of all that are there.
+    /// Reports a node's addresses one by one, each time with all earlier ones.
     pub(super) fn listens(&mut self, id: NodeId) {
         let addresses = self.nodes[id.0].addresses();
         for count in 1..=addresses.len() {
@@ -217,7 +217,7 @@ impl World {
         self.receive(to, Event::LinkUp { link, outbound_id: None });
     }
 
-    /// The same over a link that is there. Returns the exchange.
+    /// Like [`Self::inject`], over an existing link. Returns the exchange.
     pub fn inject_over(&mut self, to: NodeId, link: Link, channel: Channel, bytes: Vec<u8>) -> Exchange {
         let exchange = Exchange(self.network.number());
         let asker = Process { node: to, boot: u32::MAX };

@@ -1,4 +1,6 @@
-//! One turn of a node: a batch of events, one commit, then the effects in order, and a place to crash between any two of them.
+//! One turn of a node: a batch of events, one commit, then the effects in order.
+//!
+//! The node can crash between any two of them.
 
 use std::time::Duration;
 
@@ -21,7 +23,7 @@ const BATCH_EVENTS_MAX: usize = 256;
 const BATCH_MAX_BYTES: usize = 256 * 1024;
 /// Steps of one node in one simulated second, over which its engine counts as one that never sleeps.
 const STEPS_PER_SECOND_MAX: u32 = 20_000;
-/// A wake-up may come a moment early, as its time is rounded. Not more often than this, in a row.
+/// Most idle wake-ups in a row. A few are normal, since wake-up times are rounded.
 const WOKEN_IDLY_MAX: u32 = 10;
 
 /// The node stopped in the middle of what it did.
@@ -53,7 +55,7 @@ impl Together {
 }
 
 impl World {
-    /// Something is there for a node: it runs soon.
+    /// Puts an event in a node's inbox, and schedules its turn.
     pub(super) fn receive(&mut self, id: NodeId, event: Event) {
         if !self.runs(id) {
             return;
@@ -90,7 +92,7 @@ impl World {
         }
     }
 
-    /// Whether the engine would not sleep: then it ticks.
+    /// Ticks the engine if its wake-up time has come, and returns whether it did.
     pub(super) fn tick_if_due(&mut self, id: NodeId) -> bool {
         let node = &self.nodes[id.0];
         let now = node.now(self.now_us);

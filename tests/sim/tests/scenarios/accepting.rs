@@ -1,4 +1,4 @@
-//! A gift counts as one's own only after a yes for its giver and kind, and a company takes none without one.
+//! Tests that a gift counts as one's own only once its giver and kind are accepted, and that a company refuses others.
 
 use std::time::Duration;
 
@@ -42,7 +42,7 @@ fn three(seed: u64) -> (World, [NodeId; 3]) {
     (world, [alice, shop, bank])
 }
 
-/// The values that wait for a yes.
+/// The values that wait to be accepted.
 fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
     world.settle();
     let listing = world.done(node, command::Export { kind: None, page: all() });

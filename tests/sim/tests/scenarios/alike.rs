@@ -1,4 +1,4 @@
-//! Refusals tell nothing apart: what is absent, what is another's and what was taken back are answered alike, in words of one length.
+//! Tests that refusals for absent, foreign and revoked data look the same and have the same length.
 
 use allod_protocol::{
     dispatch::kinds::Body,
@@ -66,7 +66,7 @@ impl Live {
         })
     }
 
-    /// What the shop, whose node was changed, sees when it asks for this.
+    /// What the shop sees when its modified node asks for this.
     fn asks(mut self, grant: GrantId, selector: u16, record: Option<Pseudonym>) -> Seen {
         let world = &mut self.world;
         let mut evil = Evil::takes_over(world, self.shop, self.alice);

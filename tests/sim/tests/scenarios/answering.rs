@@ -1,4 +1,4 @@
-//! A company's node carries out what a rights request asks for, and the values reach the asker and nobody else.
+//! Tests that a company's node carries out a rights request, and that the values reach only the asker.
 
 use std::{collections::BTreeSet, time::Duration};
 

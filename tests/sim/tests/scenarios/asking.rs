@@ -1,4 +1,4 @@
-//! Asks: all, some, no, and taken back.
+//! Tests of asks that are granted in full or in part, declined, or withdrawn.
 
 use std::time::Duration;
 
@@ -142,7 +142,7 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
     assert_eq!(refused.code(), Code::Conflict);
     world.settle();
     assert_eq!(world.asks(alice).len(), 32);
-    // Those of the other side are counted by themselves, and one that is over makes room.
+    // The limit counts each direction separately, and an ended ask frees a slot.
     world.ask(alice, shop, &["transaction/order-7/amount"], &[]);
     world.done(shop, command::WithdrawAsk { ask: asks[0].clone() });
     world.done(shop, command());

@@ -1,4 +1,4 @@
-//! An assistant's engine beside the person's, under a clock that the test moves.
+//! Tests of an assistant's engine beside the person's, under a clock that the test moves.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Who calls whom, and when; and which lines are left alone, or given up.
+//! Tests of who dials whom and when, and of which links are kept or closed.
 
 use std::time::Duration;
 
@@ -29,7 +29,7 @@ fn losses(world: &World, node: NodeId, since: usize) -> usize {
     world.happened[since..].iter().filter(|(who, what)| *who == node && what.event == "peer_offline").count()
 }
 
-/// A shop that was put back as it was before it met Alice. She forgets it, as the handbook says.
+/// A shop that was restored to a time before it met Alice. She forgets it, as the guide advises.
 fn lost_and_forgotten(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
@@ -218,7 +218,7 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
     world.set(bank, CITY, "Paris");
     world.grant(bank, shop, [CITY]);
     world.settle();
-    // The bank calls, and has nothing more to say after its next start. The shop never had a reason to call.
+    // The bank dials, and has nothing to send after its next start. The shop never had a reason to dial.
     for node in [shop, bank] {
         world.stop(node);
         world.start(node);
@@ -232,7 +232,7 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
     world.run_for(Duration::from_secs(8 * 86_400));
     assert_eq!(line(&world, bank, shop), None, "neither has anything to say");
     assert_eq!(world.text(shop, bank, CITY), "Lyon");
-    // Nobody is asked again and again who does not answer.
+    // A peer that does not answer is not asked repeatedly.
     world.stop(bank);
     world.run_for(Duration::from_secs(8 * 86_400));
     assert_eq!(world.refused(shop, bank, CITY), Code::LeaseOver);

@@ -1,4 +1,4 @@
-//! Whatever begins or ends a loan on one side reaches the other, whatever a clock did.
+//! Tests that the start and end of a loan reach the other side, whatever the clocks do.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! A company keeps records about many customers, and none of them ever sees another's.
+//! Tests that none of a company's customers ever sees another's records.
 
 use std::time::Duration;
 
@@ -262,7 +262,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     assert_eq!(fields[0].about.as_deref(), Some("Ana Martin"));
 }
 
-/// A company's home of before records said whom they are about is one that lends like a person's.
+/// An older company home, whose records do not say whom they are about, lends like a person's.
 #[test]
 fn what_a_company_lent_by_a_star_before_is_suspended_once_and_goes_on_with_each_ones_own_rows() {
     let mut world = World::seeded(6_090);

@@ -1,4 +1,4 @@
-//! A home that was copied and runs twice is told so on both copies.
+//! Tests that both copies of a home are warned when it runs twice.
 
 use std::time::Duration;
 

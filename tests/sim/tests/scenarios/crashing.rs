@@ -1,4 +1,4 @@
-//! Crashes between any two effects, full disks, failing syncs: what was acknowledged stays.
+//! Tests that acknowledged writes survive crashes between any two effects, full disks and failing syncs.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use allod_sim::{
     world::{Came, Stopped},
 };
 
-/// Alice lends a city to a shop that is there.
+/// Alice lends a city to a connected shop.
 fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
     let (alice, shop) = world.paired("alice", "shop");
@@ -24,7 +24,8 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     (world, alice, shop, grant)
 }
 
-/// The owner crashes at each boundary of a revocation in turn: if it was acknowledged it stands, and in the end both sides agree.
+/// The owner crashes at each boundary of a revocation in turn. An acknowledged one must hold, and both sides must agree
+/// in the end.
 #[test]
 fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
     for boundary in 0.. {

@@ -1,12 +1,11 @@
-//! Only a word that a company chose says whom a record is about, and no import hands a record to somebody else.
+//! Tests that only a label chosen by the company decides whom a record is about, and that no import reassigns one.
 
 use std::time::Duration;
 
 use allod_protocol::{
     model::{path::FieldName, refusal::Refusal, value::Value},
     peer::{
-        about,
-        about::{Origin, Unusable},
+        about::{self, Origin, Unusable},
         naming::SetAccount,
         relationship::Relationship,
     },
@@ -67,7 +66,7 @@ impl Shop {
         self.0.outcome(self.1, command::Rename { old: old.to_owned(), new: new.to_owned() }).map(drop)
     }
 
-    /// Imports with a yes.
+    /// Imports with consent.
     fn imports(&mut self, items: Vec<ImportItem>) -> ImportedView {
         let page =
             ImportPage { items, consent: Consent::Given, source: "import:a.csv".into(), ..ImportPage::default() };

@@ -1,4 +1,4 @@
-//! A company moves, and a person whom nobody can dial finds it again: by its domain's file, or by an invitation.
+//! Tests that a person who cannot be dialled finds a company that moved, by its domain's file or an invitation.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What a company gives is the person's own, touches nothing else, and goes nowhere by itself.
+//! Tests that a company's gift becomes the person's own, changes nothing else, and is not lent on by itself.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! A holder ends a grant itself.
+//! Tests of a holder that ends a grant itself.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What a home that was put back makes of each of its relationships, and what its peers make of it.
+//! Tests of how relationships continue after a restore, on both sides.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ const PHONE: &str = "contact/me/phone";
 const STREET: &str = "contact/me/street";
 const MONTH: Duration = Duration::from_secs(31 * 86_400);
 
-/// So many logs a node has with a peer, those that ended too.
+/// How many logs a node has with a peer, including ended ones.
 fn logs(world: &World, node: NodeId, peer: &str) -> usize {
     world.inspect(node, |tx| {
         let relationship = Relationship::named(tx, peer).unwrap();
@@ -111,7 +111,7 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
 #[test]
 fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     let mut world = World::seeded(4_304);
-    // Nobody can dial her: her own hello is all there is.
+    // Nobody can dial her, so only her own hello can connect them.
     let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
     world.pair(alice, shop);
     world.set(alice, CITY, "Paris");
@@ -190,7 +190,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Awaited);
     world.put_back(shop, home);
     world.settle();
-    // It states that it holds neither: that is no signed word that it dropped what was taken back.
+    // It states that it holds neither, which is no signed confirmation that it dropped the revoked data.
     assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Lost));
     world.resume(alice, shop);
     world.settle();
@@ -224,7 +224,7 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
         let (mut world, alice, shop, _) = lent(seed);
         let home = backup(&world, shop);
         world.set(alice, PHONE, "0123");
-        // Alice hears of the cut too late, once the shop is there again, as another.
+        // Alice notices the cut only after the shop is back, restored.
         world.cut(alice, shop);
         let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
         let waits = world.give(alice, command);
@@ -237,7 +237,7 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
                 other => panic!("{other:?}"),
             }
         };
-        // What stood in the log that ended reached nobody; it is lent again in the new one.
+        // The entries of the ended log reached nobody, so the field is lent again in the new one.
         assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)), "{seed}");
         world.settle();
         world.run_for(Duration::from_secs(800));

@@ -1,4 +1,4 @@
-//! Peers and disks that lie: replayed frames, forks, homes put back from yesterday.
+//! Tests with lying peers and disks: replayed frames, forks, and homes that were rolled back.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -262,7 +262,7 @@ fn two_vendors_share_no_sixteen_bytes_of_ours() {
     assert_eq!(world.grants(alice, Direction::Given).len(), 2);
 }
 
-/// The hellos that a node was sent, each under another session id: whoever saw one can say it again like that.
+/// Replays of a hello that a node received, each under a new session id, as any eavesdropper could send them.
 fn hellos_again(world: &mut World, to: NodeId, count: u16) -> Vec<Vec<u8>> {
     let frames = world.wiretap.iter().flatten().filter(|frame| frame.to == to && !frame.is_answer);
     let hello = frames.rev().find_map(|frame| match SessionRequest::decode(&frame.bytes) {
@@ -279,7 +279,7 @@ fn hellos_again(world: &mut World, to: NodeId, count: u16) -> Vec<Vec<u8>> {
     (1..=count).map(again).collect()
 }
 
-/// A world in which each said hello to the other once, and what they say was seen.
+/// A world in which each node has sent the other one hello, with the traffic recorded.
 fn seen_greeting(seed: u64) -> (World, NodeId, NodeId) {
     let (mut world, alice, shop, _) = lent(seed);
     world.wiretap = Some(Vec::new());

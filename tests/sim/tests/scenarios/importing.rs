@@ -1,4 +1,4 @@
-//! Importing: what a company was lent never becomes another value because a file was read.
+//! Tests that importing a file changes no lent value without consent.
 
 use allod_protocol::{
     model::{path::FieldName, value::Value},
@@ -6,7 +6,7 @@ use allod_protocol::{
 };
 use allod_sim::{World, network::NodeId};
 
-/// A card of an address book, its numbers named by their places as a reader names them.
+/// An address book card, with its phone fields numbered as the importer numbers them.
 fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
     let field = |name: &str, text: &str| (FieldName::parse(name).unwrap(), Value::text(text));
     let mut fields = vec![field("name", name)];

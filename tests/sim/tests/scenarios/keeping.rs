@@ -1,4 +1,4 @@
-//! Keeping: a node's own records through restarts, and logs that hold together.
+//! Tests that a node's own records survive restarts, and that its logs verify.
 
 use allod_crypto::{Domain, Padding, open, seal};
 use allod_protocol::{
@@ -8,7 +8,11 @@ use allod_protocol::{
         path::RecordPath,
         refusal::Refusal,
     },
-    peer::{incarnation, log, log::OwnLog, relationship::Relationship},
+    peer::{
+        incarnation,
+        log::{self, OwnLog},
+        relationship::Relationship,
+    },
     step::{
         command::{self, Page},
         secret::StoredKey,
@@ -87,7 +91,7 @@ struct BodyKey(StoredKey);
 
 impl Coded for BodyKey {}
 
-/// What a check finds in the logs of Alice after somebody with her disk and vault did this to her log to the shop.
+/// What `verify` finds after somebody with Alice's disk and vault did this to her log to the shop.
 fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static str> {
     let mut world = World::seeded(122);
     let (alice, shop) = world.paired("alice", "shop");
@@ -186,7 +190,7 @@ fn a_check_counts_the_records_too() {
 fn two_records_whose_names_read_alike_in_one_go_are_two() {
     let mut world = World::seeded(124);
     let alice = world.person("alice");
-    // So long that they stand apart from their records' rows.
+    // The values are long enough to get rows of their own.
     let [first, second] = ["first", "second"].map(|text| text.repeat(1_000));
     world.set(alice, "note/s1/text", &first);
     world.set(alice, "notes/1/text", &second);

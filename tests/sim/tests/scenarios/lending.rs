@@ -1,4 +1,4 @@
-//! Lending: the modes, columns, several vendors, both directions.
+//! Tests of lending in each mode, by column, to several vendors and in both directions.
 
 use std::time::Duration;
 
@@ -151,12 +151,12 @@ fn what_is_lent_once_and_cut_again_is_still_the_version_of_the_moment() {
     world.settle();
     let all = ["contact/me/city", "contact/me/street", "transaction/*/amount", "transaction/*/id"];
     world.grant_on(alice, shop, all, mode(Mode::Once));
-    // What is cut again is told from newer versions by its time.
+    // When a payload is rebuilt, the lent version is told from newer ones by its time.
     world.run_for(Duration::from_millis(10));
     for path in ["contact/me/city", "transaction/1/amount", "transaction/3/amount"] {
         world.set(alice, path, "newer");
     }
-    // Its payload is withdrawn with the street in it; what else it held is cut again when the shop is back.
+    // The payload that holds the street is withdrawn, and the rest is rebuilt when the shop is back.
     world.revoke_fields(alice, shop, &["contact/me/street"]);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
@@ -281,7 +281,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
     world.set(alice, "contact/me/city", "Paris");
     let grant = world.grant_on(alice, shop, ["contact/me/city"], mode(Mode::Reference));
     world.settle();
-    // The count starts over with the hour: begin at one.
+    // The count resets every hour, so the test starts on the hour.
     let to_the_hour = 3_600_000 - world.wall(alice).as_millis() % 3_600_000;
     world.run_for(Duration::from_millis(to_the_hour + 1_000));
     let mut reads = 0;
@@ -404,7 +404,7 @@ fn a_lease_is_neither_shorter_than_the_shortest_nor_longer_than_the_longest() {
 
 #[test]
 fn an_entry_that_is_more_than_a_messages_share_arrives_by_itself() {
-    // The first leaves room in its entry, or hardly any, and the second is of the largest size.
+    // The first value leaves some or hardly any space in its entry, and the second has the largest size.
     for first in [180 * 1024, 250 * 1024] {
         let mut world = World::seeded(97);
         let (alice, shop) = world.paired("alice", "shop");

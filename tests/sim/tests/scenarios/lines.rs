@@ -1,4 +1,4 @@
-//! Lines: cut, rough, renumbered; hints; one seed, one run.
+//! Tests of partitions, lossy links, changed addresses, hints, and exact replay from a seed.
 
 use std::time::Duration;
 

@@ -1,10 +1,10 @@
-//! Whole random lives: the runs of `simulate`, a few of them in every run of the tests.
+//! A few of the random runs of `simulate`, as ordinary tests.
 
 use allod_sim::life::Life;
 
 #[test]
 fn a_seed_lives_the_same_life_twice_to_the_last_byte() {
-    // One seed of each weather.
+    // One seed for each fault profile.
     for seed in 0..8 {
         let [one, other] = [(); 2].map(|()| Life::of(seed).live());
         assert!(one.steps > 100 && one.digest != [0; 32], "seed {seed} lives");
@@ -17,7 +17,7 @@ fn two_seeds_live_two_lives() {
     assert_ne!(Life::of(1).live().digest, Life::of(9).live().digest);
 }
 
-/// Each found a fault once: of the engine, or of what was expected of it.
+/// Each of these seeds once found a bug, in the engine or in the checks.
 #[test]
 fn lives_that_failed_once_do_not_fail_again() {
     for seed in [

@@ -1,4 +1,4 @@
-//! Peers with real keys that say what an honest node would not.
+//! Tests of peers with real keys that send what an honest node would not.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -125,7 +125,7 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
         evil = Evil::takes_over(&mut world, alice, shop);
     }
     assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
-    // One that stands counts, and no longer than the lease.
+    // A valid head counts, but no longer than the lease.
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(&world, Head { at: world.wall(alice), until: Timestamp::NEVER, ..head })];
     assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
@@ -162,7 +162,7 @@ fn two_entries_with_one_number_are_a_fork_and_both_are_kept() {
     assert_eq!(world.rows(shop, Table::ForkProofs), 1);
     assert_eq!(world.asks(shop).len(), 1, "the second history is not acted on");
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
-    // Nothing more is taken in, and the two do not talk each other to death.
+    // Nothing more is accepted, and the two do not exchange messages endlessly.
     let steps = world.steps;
     world.start(alice);
     world.run_for(Duration::from_secs(3_600));
@@ -239,7 +239,7 @@ fn entries_of_another_log_and_entries_without_those_before_are_not_taken() {
     world.settle();
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = rows(&world, shop);
-    // Its own words come back to it, and what was said to another.
+    // The victim gets its own entries back, and entries that were meant for another peer.
     let reflected = evil.received(&world);
     let elsewhere = Evil::takes_over(&mut world, alice, bank).entries(&world, 1..=1);
     for entries in [reflected, elsewhere] {
@@ -283,7 +283,8 @@ fn a_grant_is_given_once_whatever_comes_later_under_its_id() {
     assert_eq!(held[0].lease_ms, Some(600_000));
 }
 
-/// A person's node that compares words with a vendor that confirmed and then turns evil, and the id of the pairing there.
+/// A person's node that compares words with a vendor that confirmed and then turns evil, and the id of the pairing
+/// there.
 fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));

@@ -1,4 +1,4 @@
-//! What was lent once and has to be cut again is the version that was lent, also if its owner's clock was set back in between.
+//! Tests that a value lent once is resent at the version that was lent, even after its owner's clock was set back.
 
 use std::time::Duration;
 
@@ -51,7 +51,7 @@ fn a_column_brings_the_values_and_records_that_it_had() {
     }
     world.stop(shop);
     lends_once(&mut world, alice, shop, &["transaction/*/amount", "transaction/*/id"]);
-    // Its payload is withdrawn, and the others are cut again.
+    // Its payload is withdrawn, and the other values are packed again.
     world.remove(alice, "transaction/3");
     writes_in_the_past(&mut world, alice, &[("transaction/1/amount", "newer"), ("transaction/4/amount", "newer")]);
     world.start(shop);
@@ -81,7 +81,7 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
     }
 }
 
-/// As a home that lent before this was noted.
+/// Makes the home look like one from before these rows existed.
 fn forgets_where_it_lent(world: &mut World, owner: NodeId) {
     let disk = &mut world.nodes[owner.0].disk;
     let mut batch = Batch::new();

@@ -1,4 +1,6 @@
-//! Peers with real keys that say what is not theirs to say: from the wrong side, twice, too late, about what never was, over another line.
+//! Tests of peers with real keys that send entries which are not allowed.
+//!
+//! The entries come from the wrong side, twice, too late or over another link, or name things that never existed.
 
 use std::time::Duration;
 
@@ -101,7 +103,7 @@ fn rows(world: &World, node: NodeId, table: Table) -> Vec<(Vec<u8>, Vec<u8>)> {
     rows.map(|(key, value)| (key.clone(), value.clone())).collect()
 }
 
-/// What a peer says is dropped without a word, and the peer with it. Its own home is put back, as if it had said nothing.
+/// Checks that the message gets no answer and its link is closed. The sender's home is then rolled back.
 fn is_silenced(world: &mut World, evil: &mut Evil, said: impl FnOnce(&mut World, &mut Evil) -> Met) {
     let home = world.nodes[evil.node.0].disk.clone();
     let link = evil.link();
@@ -144,7 +146,7 @@ fn a_borrower_does_not_speak_as_the_lender_nor_a_lender_as_the_borrower() {
         assert!(answer.entries.is_empty(), "{body:?} was answered with an entry");
         assert!(all(&world) == before, "{body:?} changed something");
     }
-    // A time that has not come yet is no time of use.
+    // A future time is not accepted as a time of use.
     let line = UseLine { to: Timestamp::NEVER, ..line(given, 0) };
     evil.tells(&mut world, &Body::Used(Used { lines: vec![line] }), None);
     let used = world.stored_grants(alice, Direction::Given).remove(0);
@@ -205,7 +207,7 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     world.settle();
     let follows = world.stored_grants(alice, Direction::Given).into_iter().find(|row| row.id != grant).unwrap().id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    // Cut at once, and on its way when the relationship freezes.
+    // The payload is built at once, and is in flight when the relationship freezes.
     world.grant_on(alice, shop, [STREET], mode(Mode::Once));
     let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
@@ -270,7 +272,7 @@ fn what_speaks_of_selectors_that_never_were_or_brings_another_number_of_keys_is_
         assert!(world.runs(shop) && rows(&world, shop, Table::FieldKeys) == before, "{body:?}");
     }
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    // With one that there is, the others do not matter.
+    // If one selector exists, the others do not matter.
     assert!(is_taken(&evil.tells(&mut world, &Body::Revoked(Revoked { grant, selectors: vec![9, 0] }), None)));
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(world.text(shop, alice, STREET), "Paris");
@@ -377,7 +379,7 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
     // A new epoch's cell leaves no key of an older one.
     let epoch = |place, epoch| Body::Keys(KeysChanged { grant, keys: vec![(place, epoch)] });
     assert!(is_taken(&evil.tells(&mut world, &epoch(0, 1), Some(&keys(1)))));
-    // The city is of version 3: versions are a record's.
+    // The city is at version 3, since versions count per record.
     assert!(is_taken(&tells_city(&mut world, &mut evil, grant, 1, 4, "Nice")));
     assert_eq!(city(&world).as_deref(), Some("Nice"));
     let scoped = world.scoped(shop, grant).unwrap();

@@ -1,4 +1,4 @@
-//! Pairing: used, expired, broken off, and more people than one.
+//! Tests of pairing with used and expired invitations, interruptions, and competing scanners.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -47,7 +47,7 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
     world.settle();
     assert_eq!(world.pairing(alice, id, PairingStage::Open).ended, Some(Refusal::BrokenOff {}));
     assert_eq!([alice, shop].map(|node| world.known_peers(node).len()), [1, 1]);
-    // Whoever gives it a name says that it is another one behind the same address.
+    // Giving a petname says that this is another node at the same address.
     let (_, text) = world.invitation(alice);
     let named = world.outcome(shop, command::Accept { text, petname: Some("her sister".to_owned()) });
     assert!(matches!(named, Ok(view) if view.stage == PairingStage::Comparing));
@@ -311,7 +311,7 @@ fn an_invitation_that_was_taken_back_is_good_for_nobody() {
 
 #[test]
 fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
-    // The no meets the other side's words at each moment of their way: from their departure until both nodes are at rest again.
+    // The decline crosses the other side's messages at every moment, from their sending until both nodes are idle.
     for seed in 0..120 {
         let mut world = World::seeded(7_900 + seed);
         let (alice, shop) = (world.person("alice"), world.vendor("shop"));
@@ -325,7 +325,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         world.settle();
         let ended = world.pairing(yes.0, yes.1, PairingStage::Waiting);
         assert_eq!(ended.stage, PairingStage::Ended, "seed {seed}");
-        // By the other's word, and not by ten minutes that went by.
+        // The pairing ends by the decline, and not by its ten-minute timeout.
         assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined), "seed {seed}");
         for node in [alice, shop] {
             assert!(world.runs(node), "seed {seed}: a node stopped");
@@ -337,7 +337,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
 
 #[test]
 fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_alone() {
-    // The no meets the other side's yes at each moment of its way. What is said over one connection comes in order.
+    // The decline crosses the other side's confirmation at every moment. One connection delivers in order.
     for seed in 0..80 {
         let mut world = World::seeded(8_100 + seed);
         world.network.lines = Lines { least_us: 20_000, most_us: 20_000, ..Lines::CALM };

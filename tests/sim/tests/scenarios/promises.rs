@@ -1,6 +1,6 @@
-//! The engine's own watch: a step that would break a promise ends the process before anything of it is written or sent.
+//! Tests that a step which would break an invariant panics before anything is written or sent.
 //!
-//! The engine has no such step, so each test makes one by hand, as a fault of a module would.
+//! The engine has no such step, so each test builds one by hand, as a bug would.
 
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},
@@ -13,8 +13,7 @@ use allod_protocol::{
     model::{id::LogId, purpose::Purpose},
     peer::{
         case::Case,
-        log,
-        log::{OwnLog, TheirLog},
+        log::{self, OwnLog, TheirLog},
         relationship::Relationship,
     },
     sharing::{flight, grant::Grant},
@@ -30,8 +29,8 @@ use allod_sim::{World, network::NodeId, story::Terms};
 const CITY: &str = "contact/me/city";
 const STREET: &str = "contact/me/street";
 
-/// Alice lends two fields to a shop, and one of them to a bank; she took the street back from the shop, and everything from the bank. A gym
-/// lends her something, and has something of hers for an hour.
+/// Alice lends two fields to a shop, and one of them to a bank; she took the street back from the shop, and everything
+/// from the bank. A gym lends her something, and has something of hers for an hour.
 fn life() -> (World, NodeId) {
     let mut world = World::seeded(9_100);
     let (alice, shop) = world.paired("alice", "shop");
@@ -54,7 +53,7 @@ fn life() -> (World, NodeId) {
     (world, alice)
 }
 
-/// What the watch says of a step that `change` makes.
+/// The panic message of the invariant check for the step that `change` makes.
 fn said(change: impl FnOnce(&mut Tx<'_>)) -> Option<String> {
     let (mut world, alice) = life();
     let now_us = world.now_us;

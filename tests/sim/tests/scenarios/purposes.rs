@@ -1,4 +1,4 @@
-//! The reader chooses the purpose that it signs as used. The lender has no say in it.
+//! Tests that the reader alone chooses the purpose that it signs as used.
 
 use allod_protocol::{
     model::{

@@ -1,16 +1,20 @@
-//! What must not come of a restore: keys, codes, logs and heads of before are good for nothing after it, whoever shows them.
+//! Tests that keys, invitations, logs and heads from before a restore are useless after it.
 
 use std::time::Duration;
 
 use allod_protocol::{
-    dispatch::{kinds, kinds::Body},
+    dispatch::kinds::{self, Body},
     model::{
         codec::Coded,
         id::{GrantId, LogId},
         limits::{EPOCH_MAX, RESTORES_AHEAD_MAX, STATED_MAX},
         refusal::Code,
     },
-    peer::{incarnation, incarnation::Incarnation, log, relationship::Relationship},
+    peer::{
+        incarnation::{self, Incarnation},
+        log,
+        relationship::Relationship,
+    },
     step::command::{self, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed},
     wire::{
         body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
@@ -40,13 +44,13 @@ fn logs(world: &World, node: NodeId, peer: &str) -> Vec<LogId> {
     })
 }
 
-/// What one that was put back says first.
+/// The first message of a restored node.
 fn first_words(world: &World, evil: &Evil) -> Sync {
     let through = evil.written(world);
     Sync { have: Vec::new(), ..evil.message(world, evil.entries(world, 1..=through)) }
 }
 
-/// One that was put back, whose new log begins with this, under this id.
+/// A restored node whose new log has this id and first entry.
 fn begins_with(
     world: &mut World,
     node: NodeId,
@@ -65,7 +69,7 @@ fn statement(given: Vec<Stated>, held: Vec<Stated>) -> Body {
     Body::Resumed(Resumed::of_grants(given, held))
 }
 
-/// It says this, and nothing of it is kept.
+/// Sends this message, and checks that nothing of it is stored.
 fn is_dropped(world: &mut World, victim: NodeId, evil: &mut Evil, said: &Sync, what: &str) {
     let before = world.inspect(victim, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
@@ -102,7 +106,7 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
     world.pair(alice, gym);
     world.grant(alice, gym, [CITY]);
     world.settle();
-    // The shop was put back once, so that two logs ended.
+    // The shop was restored once, so that two logs ended.
     let early = backup(&world, shop);
     world.put_back(shop, early);
     world.run_for(Duration::from_secs(800));
@@ -209,7 +213,7 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     world.put_back(alice, home);
     world.settle();
     world.set(alice, CITY, "Nice");
-    // Whoever comes again is handed all that is due to it.
+    // A peer that reconnects is sent all that is due to it.
     world.stop(shop);
     world.start(shop);
     world.run_for(Duration::from_secs(800));
@@ -316,7 +320,7 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
         world.put_back(alice, first);
         assert_eq!(stands(&world, alice, "shop"), (true, false), "it waits");
         if both {
-            // They call each other at once, and each takes the other's word in the other's session.
+            // They dial each other at once, and each accepts the other's offer in the other's session.
             world.restore(shop, second);
         }
         world.start(shop);
@@ -340,7 +344,7 @@ fn keys_of_before_a_restore_open_no_session_after_it() {
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
     world.stop(alice);
-    // A thief has what the machine that was lost held, and calls under the newest keys in it.
+    // A thief has the lost machine's data, and connects with its newest keys.
     world.nodes[alice.0].disk = lost;
     let mut thief = Evil::takes_over(&mut world, alice, shop);
     let said = thief.message(&world, Vec::new());
@@ -365,7 +369,7 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
     world.set(alice, PHONE, "1");
     world.stop(shop);
     let unheard = world.grant(alice, shop, [PHONE]);
-    // Alice takes the log that the shop begins anew. The shop never gets her answer, and her next backup has its log.
+    // Alice accepts the shop's new log. The shop never gets her answer, and her next backup has its log.
     let mut evil = Evil::comes_back(&mut world, shop, alice).expect("the first keys are known");
     let said = Sync { have: Vec::new(), ..evil.message(&world, evil.entries(&world, 1..=evil.written(&world))) };
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
@@ -418,7 +422,7 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).unwrap();
         is_dropped(&mut world, alice, &mut evil, &said, &body.name());
     }
-    // Left alone it is taken.
+    // Unmodified, it is accepted.
     world.stop(shop);
     world.nodes[shop.0].disk = home;
     let mut evil = Evil::comes_back(&mut world, shop, alice).unwrap();
@@ -525,7 +529,7 @@ fn a_log_begins_once_in_a_session() {
     assert!(matches!(again.says(&mut world, &said), Met::Answer(_)), "in another it may");
 }
 
-/// The epochs that follow the last one would stand in a statement that nobody reads.
+/// An epoch after the last one would make our statement unreadable.
 #[test]
 fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
     let (mut world, alice, shop, _) = lent(4_028);
@@ -568,7 +572,7 @@ fn who_states_the_grants_of_others_moves_nothing() {
     let home = backup(&world, shop);
     let id = world.stored_grants(alice, Direction::Given)[0].id;
     let of_ours = |live: Vec<(u16, u32)>| Stated { grant: id, live };
-    // What we lend, as if it were lent to us; a selector that there is not; one stated twice.
+    // These state our grant as lent to us, a selector that does not exist, and one selector twice.
     for body in [
         statement(vec![of_ours(vec![(0, 0)])], vec![of_ours(vec![(0, 0)])]),
         statement(Vec::new(), vec![of_ours(vec![(0, 0), (9, 5), (u16::MAX, EPOCH_MAX)])]),
@@ -605,7 +609,7 @@ fn nobody_begins_anew_without_end() {
         world.run_for(Duration::from_secs(400));
     }
     assert!(!begins(&mut world));
-    // In time one more is.
+    // After a month, one more restore is allowed.
     world.run_for(Duration::from_secs(31 * 86_400));
     assert!(begins(&mut world));
     world.verify(alice);

@@ -1,4 +1,4 @@
-//! Reading: leases, reports of use, what each refusal says.
+//! Tests of reading lent values: leases, use reports and refusals.
 
 use std::time::Duration;
 
@@ -213,7 +213,7 @@ fn keys_that_are_kept_for_the_next_read_go_in_the_step_that_takes_back() {
     let in_column = format!("{}/city", record.0);
     let read_all = |world: &mut World, paths: &[&str], text: &str| {
         for path in paths {
-            // Twice: the second read is by what the first one kept.
+            // The second read uses the key that the first one cached.
             assert_eq!(
                 (world.text(shop, alice, path), world.text(shop, alice, path)),
                 (text.to_owned(), text.to_owned())

@@ -1,4 +1,4 @@
-//! Removing: tombstones at those who hold a copy, and old bytes that nothing opens.
+//! Tests that a removal reaches the holders of copies, and leaves the old bytes unreadable.
 
 use std::time::Duration;
 
@@ -83,7 +83,7 @@ const LENT: [&str; 3] = ["contact/me/city", "contact/me/street", "transaction/*/
 fn what_was_removed_before_it_arrived_never_leaves() {
     for mode in [Mode::Follow, Mode::Once] {
         let (mut world, alice, shop) = with_four_values(86);
-        // The line is dead and nobody noticed: what is cut now is under way for good.
+        // The link is dead and nobody has noticed, so what is sent now stays in flight.
         world.cut(alice, shop);
         world.grant_on(alice, shop, LENT, Terms { mode, ..Terms::default() });
         assert!(world.rows(alice, Table::Flights) > 1);

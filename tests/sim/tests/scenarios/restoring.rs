@@ -1,5 +1,7 @@
-//! A home is put back from a backup: relationships go on in new logs, what is lent is suspended until its person says that it goes on, and
-//! nothing that was taken back comes alive again.
+//! Tests of restoring a home from a backup.
+//!
+//! Relationships continue in new logs, grants are suspended until the person resumes them, and nothing that was revoked
+//! comes back.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Revoking: whole grants, single fields, while the other side is away, and what the other side then still has.
+//! Tests of revoking grants and single fields, also while the holder is offline, and of what the holder keeps.
 
 use std::time::Duration;
 
@@ -183,7 +183,8 @@ fn revoking_one_vendor_changes_no_row_of_the_others() {
     let after = world.nodes[alice.0].disk.rows().clone();
     let changed = after.iter().filter(|(key, value)| before.get(*key) != Some(value)).count()
         + before.keys().filter(|key| !after.contains_key(*key)).count();
-    // The grant, its key, its follower, our log to this one peer and one entry of three rows, and the job that drops what was due.
+    // The grant, its key, its follower, our log to this one peer and one entry of three rows, and the job that drops
+    // what was due.
     assert!(changed <= 9, "{changed} rows changed");
     let bank_before = world.nodes[bank.0].disk.rows().clone();
     world.run_for(Duration::from_secs(60));
@@ -504,7 +505,7 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
             _ => command::Forget { peer: "bank".to_owned() }.erase(),
         };
         world.give_any(shop, command);
-        // Durable, and nobody found yet that the line is dead.
+        // The entry is durable, and nobody has noticed yet that the link is dead.
         world.run_for(Duration::from_millis(200));
         assert!(world.known_peers(shop)[0].queued > 0, "{way}");
         world.crash(shop);
@@ -834,7 +835,7 @@ fn a_purge_gives_a_new_key_also_to_what_is_kept_of_the_owners_log() {
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     let with = world.relationship_with(shop, alice).expect("they are paired");
-    // Old values of its chain are in old bytes, and open what was sent under them.
+    // Old bytes hold earlier chain values, which open what was sent under them.
     let generation = |world: &World| world.nodes[shop.0].vault().bucket(with.as_bytes()[0]).generation();
     let before = generation(&world);
     world.revoke(alice, &grant);

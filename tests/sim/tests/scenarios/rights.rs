@@ -1,4 +1,4 @@
-//! A rights request gets its answer or becomes overdue, whatever happens to the two nodes and their relationship.
+//! Tests that a rights request is answered or becomes overdue, whatever happens to the nodes and their relationship.
 
 use std::time::Duration;
 

@@ -1,12 +1,13 @@
-//! Rules answer while the person sleeps, and lend no more than the person did. Domains and breaches decide whether they may.
+//! Tests that standing rules answer asks unattended, and never lend more than the person did.
+//!
+//! Domain proofs and breaches decide whether a rule may answer.
 
 use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::{
-        breach,
-        breach::{KEPT_MAX, Tell},
+        breach::{self, KEPT_MAX, Tell},
         rights::{New, Right},
         rules::{Add, FlagsOf, List, Rule},
     },

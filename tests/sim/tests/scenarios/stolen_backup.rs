@@ -1,4 +1,4 @@
-//! A thief restores somebody's backup on a node of his own.
+//! Tests in which a thief restores somebody's backup on another node.
 
 use std::time::Duration;
 
@@ -142,7 +142,7 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     assert!(matches!(world.read(shop, alice, CITY), Err(Refusal::Contested { .. })));
     assert!(world.outcome(shop, command::Resume { peer: "alice".to_owned() }).is_err());
 
-    // However often she restores now, nothing is counted or taken without a yes.
+    // However often she restores now, nothing is counted or accepted without approval.
     for _ in 0..=RESTORES_AHEAD_MAX {
         world.put_back(alice, backup(&world, alice));
         world.settle();
@@ -223,7 +223,7 @@ fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
     assert_eq!(waits.id, "doubt-backup-waits");
     assert!(waits.at.is_some_and(|at| at <= made && made.since(at) < A_WHILE));
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-need-a-yes"]);
-    // The yes is for the offer that came first, and for no other.
+    // The approval covers only the offer that came first.
     let thief = thief_with(&mut world, old);
     world.stop(shop);
     accept_backup(&mut world, alice, "shop");

@@ -1,4 +1,4 @@
-//! Terms bind only when both sides signed the same text, and what was signed survives restores and the end of the relationship.
+//! Tests that terms bind only when both sides signed the same text, and survive restores and the relationship's end.
 
 use std::time::Duration;
 

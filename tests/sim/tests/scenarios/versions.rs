@@ -1,4 +1,4 @@
-//! The version and the time of a lent value tell nothing of what was not lent.
+//! Tests that the version and time of a lent value reveal nothing about what was not lent.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The honest pair at work while a node is attacked, the times that it takes, and the memory of the node.
+//! Measures an honest pair's latency, and the node's memory, during an attack.
 
 use std::{
     sync::{
@@ -21,7 +21,7 @@ use super::{
     PATH, RECOVERED_WITHIN, SLOWER_MAX,
 };
 
-/// A slow machine is no finding; one that answers nobody is.
+/// Generous, since only a node that never answers is a finding.
 const HONEST_DEADLINE: Duration = Duration::from_secs(20);
 /// How often an honest caller calls for one answer.
 const TRIES_MAX: u32 = 3;
@@ -54,8 +54,8 @@ impl Times {
         self.deliveries.is_empty()
     }
 
-    /// Whether these are the times of calm again: the median within half as much more, the slowest hundredth within twice as much, and a
-    /// little that any machine takes now and then. In the short form, beside builds, three times and half a second.
+    /// Whether latency is back to normal: the median within 1.5 times and the 99th percentile within twice, plus 5 ms.
+    /// The short form runs beside builds, and allows three times plus half a second.
     fn is_near(&self, calm: &Self, form: Form) -> bool {
         let near = |now: &[Duration], calm: &[Duration]| {
             let (half, most, little) = if form == Form::Soak { (1.5, SLOWER_MAX, 5.0) } else { (3.0, 3.0, 500.0) };
@@ -91,8 +91,8 @@ impl Honest {
                 let mut findings = Findings::new();
                 while !stop.load(Relaxed) {
                     let began = Instant::now();
-                    // Where thousands wait, the node gives the place of whoever waits longest to the next: a caller whose connection
-                    // is closed before it was answered tries again, and the time of all tries is its time.
+                    // With thousands of waiting connections, the node closes the oldest. A caller whose connection is
+                    // closed retries, and all its tries count towards its time.
                     let mut tries = 1;
                     while let Err(fault) = shop.get("/v1/status", &[]) {
                         if tries == TRIES_MAX || !matches!(fault, Fault::Gone(_)) {
@@ -120,12 +120,12 @@ impl Honest {
         std::mem::take(&mut *self.seen.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Waits until what was seen since is as quick as in calm, by its median and by its slowest hundredth, within the room of `form`.
+    /// Waits until the median and the 99th percentile are back to normal, within the tolerance of `form`.
     pub(super) fn recovers(&self, calm: &Times, form: Form) -> Result<(), Times> {
         let until = Instant::now() + RECOVERED_WITHIN;
         loop {
             self.take();
-            // A hundredth of fewer would be nothing; deliveries are the slower ones.
+            // A percentile needs enough samples, and deliveries are the slower ones.
             thread::sleep(if form == Form::Soak { Duration::from_millis(2_500) } else { Duration::from_secs(1) });
             let now = self.take();
             if now.is_near(calm, form) {

@@ -1,8 +1,8 @@
-//! What becomes of a frame in bad hands.
+//! Random mutations of a frame.
 
 use super::super::rng::TestRng;
 
-/// A frame with bits turned, a part of it gone, something more, a number in it that is another, or the end of another frame.
+/// A frame with flipped bits, a part removed or added, a changed number, or the end of another frame.
 #[must_use]
 pub fn changed(rng: &mut TestRng, mut bytes: Vec<u8>, other: &[u8]) -> Vec<u8> {
     if bytes.is_empty() {
@@ -13,7 +13,7 @@ pub fn changed(rng: &mut TestRng, mut bytes: Vec<u8>, other: &[u8]) -> Vec<u8> {
         0..=2 => bytes[at] ^= 1 << rng.below(8),
         3 => bytes.push(low(rng)),
         4 => bytes.truncate(at),
-        // The counter, the session and the kind stand in front.
+        // The counter, the session and the kind are at the front.
         5 => {
             let near = rng.index(bytes.len().min(40));
             bytes[near] = low(rng);

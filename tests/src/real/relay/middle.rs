@@ -1,9 +1,8 @@
-//! Somebody in the middle who speaks libp2p with both sides.
+//! A man in the middle that terminates libp2p on both sides.
 //!
-//! libp2p's keys are drawn at each start and prove nothing, so whoever sits on the path can be the other end of both connections; only the
-//! session inside is between the two. [`Middle`] is that: it listens where a node is thought to be, dials the node itself for each that
-//! comes, and passes on what they say, or changes, doubles, swaps and repeats it. All frames are noted in [`Seen`]. [`replay`] says them
-//! again, from connections of its own.
+//! libp2p's keys are drawn at each start and prove nothing, so only the session inside is end to end. [`Middle`]
+//! listens at a node's announced address, dials the node for each incoming connection, and forwards, alters,
+//! duplicates, swaps or repeats frames. [`Seen`] records them, and [`replay`] resends them over new connections.
 
 use std::{
     collections::HashMap,
@@ -33,7 +32,7 @@ use super::{
     change::changed,
 };
 
-/// Frames kept to be said again: the first ones.
+/// How many of the first frames are kept for replay.
 const KEPT_MAX: usize = 20_000;
 /// Bytes of them.
 const KEPT_MAX_BYTES: usize = 64 << 20;
@@ -51,12 +50,12 @@ pub struct Seen {
     pub passed: AtomicU64,
     pub changed: AtomicU64,
     pub links: AtomicU64,
-    /// Frames said again from connections of our own.
+    /// Frames replayed over our own connections.
     pub replayed: AtomicU64,
     pub answered: AtomicU64,
     pub welcomed: AtomicU64,
     pub refused: AtomicU64,
-    /// What was taken in that nobody honest said.
+    /// Forged frames that a node accepted.
     accepted: Mutex<Findings>,
 }
 
@@ -76,7 +75,7 @@ impl Seen {
         }
     }
 
-    /// How many frames can be said again.
+    /// How many frames can be replayed.
     #[must_use]
     pub fn kept(&self) -> usize {
         self.frames.lock().unwrap_or_else(PoisonError::into_inner).all.len()
@@ -99,7 +98,7 @@ impl Seen {
         None
     }
 
-    /// Judges the answer to a frame that nobody honest said, or said once already.
+    /// Checks the answer to a forged or replayed frame.
     fn judge(&self, what: &str, channel: Channel, answer: &[u8]) {
         if answer.is_empty() {
             return;
@@ -111,7 +110,7 @@ impl Seen {
                 other => Some(format!("{other:?}")),
             },
             Channel::Session => match SessionAnswer::decode(answer) {
-                // A hello is answered whoever repeats it: without the keys nothing follows.
+                // A replayed hello is answered, but leads nowhere without the keys.
                 Ok(SessionAnswer::Welcome { .. }) => {
                     self.welcomed.fetch_add(1, Relaxed);
                     None
@@ -134,7 +133,7 @@ impl Seen {
     }
 }
 
-/// One who sits in front of a node.
+/// The relay in front of one node.
 #[derive(Debug)]
 pub struct Middle {
     task: JoinHandle<()>,
@@ -184,7 +183,7 @@ struct Asked {
     exchange: Option<Exchange>,
     channel: Channel,
     what: What,
-    /// What the honest said, to be said again once it has arrived: what never arrived would be no repetition.
+    /// The honest frame, kept for replay once it has arrived. Resending one that never arrived would be no replay.
     said: Vec<u8>,
 }
 
@@ -326,7 +325,7 @@ impl Between {
             What::Made => self.seen.judge("a frame that was changed or repeated", channel, &bytes),
             What::Twin(_) => {
                 self.seen.keep(channel, said);
-                // The first answer is the honest one's; whatever comes for the other may be none.
+                // The first answer counts as the honest one, so the duplicate must not get a valid answer.
                 if let Some(twin) = self.asked.values_mut().find(|asked| asked.what == what) {
                     twin.what = What::Made;
                 }
@@ -344,8 +343,7 @@ impl Between {
     }
 }
 
-/// Says that many frames again to the nodes, each to any of them, some changed, from new connections under a key of its own, while what
-/// the honest have goes on.
+/// Replays that many frames, some altered, to random nodes over new connections, while the honest sessions continue.
 pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count: u64) {
     let (told, mut events) = mpsc::channel(512);
     let network = allod_network::start(NetworkConfig::default(), told).expect("a network that only dials starts");
@@ -379,7 +377,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
             let Some((channel, bytes, other)) = seen.two(&mut rng, None) else { break };
             let bytes = match rng.below(4) {
                 0 => bytes,
-                // The session's id is the one part of a hello that no key stands behind.
+                // The session's id is the only part of a hello that is not authenticated.
                 1 => with_another_session(&mut rng, channel, bytes),
                 _ => changed(&mut rng, bytes, &other),
             };

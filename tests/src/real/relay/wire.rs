@@ -1,7 +1,7 @@
-//! Somebody in the middle who has nothing but the bytes: a forwarder of TCP connections.
+//! A man in the middle that only forwards the bytes of TCP connections.
 //!
-//! It passes pieces on as they come, or turns bits in them, cuts connections in the middle of one, says one twice, holds one back behind the
-//! next, or puts an old one in. What the diallers said is kept, and [`play`] says it again on new connections of its own.
+//! It passes pieces on, flips bits, cuts connections, duplicates or reorders pieces, or inserts old ones. It records
+//! what the diallers send, and [`play`] replays that over new connections.
 
 use std::{
     io,
@@ -34,7 +34,7 @@ const KEPT_MAX: usize = 400;
 const PIECES_MAX: usize = 200;
 /// How long a piece is held back behind the next.
 const HELD_AT_MOST: Duration = Duration::from_millis(300);
-/// How many pieces of one recording are said on one connection.
+/// How many pieces of one recording are replayed on one connection.
 const SAID_MAX: usize = 40;
 
 /// What was seen and done on the wire.
@@ -107,11 +107,11 @@ impl Tapped {
 pub struct Wire(Vec<JoinHandle<()>>);
 
 impl Wire {
-    /// Passes on what comes to the first address of each pair to the second. The first may be one on which a node listens as on all others:
-    /// whoever asks for exactly this one gets us.
+    /// Forwards from the first address of each pair to the second. Binding the exact address takes precedence over a
+    /// node's wildcard listener.
     ///
     /// # Errors
-    /// What the operating system says.
+    /// If an address cannot be bound.
     pub fn begin(pairs: &[(SocketAddr, SocketAddr)], tapped: &Arc<Tapped>) -> io::Result<Self> {
         let mut tasks = Vec::new();
         for (listen, node) in pairs {
@@ -160,7 +160,7 @@ async fn one_way(
     let mut buffer = vec![0; 64 * 1024];
     let mut held: Option<Vec<u8>> = None;
     loop {
-        // A piece that is held back waits for the next one, but not for ever: nobody may be about to say one.
+        // A held-back piece waits for the next one only for a time, since none may come.
         let wait = if held.is_some() { HELD_AT_MOST } else { Duration::MAX };
         let count = match timeout(wait, from.read(&mut buffer)).await {
             Ok(Ok(count)) if count > 0 => count,
@@ -212,7 +212,7 @@ async fn one_way(
     }
 }
 
-/// Says that many pieces again on new connections, each recording from its beginning, most of them changed somewhere.
+/// Replays that many pieces over new connections, each recording from its beginning, most of them altered.
 pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count: u64) {
     let (mut said, mut failures) = (0, 0);
     while said < count && failures < 1_000 {
@@ -221,7 +221,7 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
             continue;
         };
         let node = nodes[rng.index(nodes.len())];
-        // From addresses without end, each of which a node lets in.
+        // The source address varies, since a node limits connections per address.
         let from = own_address(rng.index(1 << 16));
         let Ok(Ok(mut stream)) = timeout(Duration::from_secs(5), connect_from(from, node)).await else {
             failures += 1;
@@ -248,11 +248,11 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
             if said >= count || stream.write_all(piece).await.is_err() {
                 break;
             }
-            // The first pieces are a conversation: the other side says something to them, or it does not.
+            // The first pieces are a handshake, which the other side may or may not answer.
             let heard = timeout(Duration::from_millis(3), stream.read(&mut answer)).await;
             let is_cut = matches!(heard, Ok(Ok(0) | Err(_)));
             if is_cut && number == 0 {
-                // It was not listened to: a node lets in so many a second.
+                // The connection was refused, since a node limits connections per second.
                 failures += 1;
                 tokio::time::sleep(Duration::from_millis(25)).await;
                 break;

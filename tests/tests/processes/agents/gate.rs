@@ -1,4 +1,4 @@
-//! What a program of the same user gets without the passphrase while an assistant is connected.
+//! Tests of what the same user's programs get without the passphrase while an assistant is connected.
 
 use std::{
     fs,

@@ -1,4 +1,4 @@
-//! The screens of rights requests and gifts, on both sides.
+//! Browser tests of rights requests and gifts, on both sides.
 
 use allod_tests::process::{
     Engine, Node, World,

@@ -1,4 +1,4 @@
-//! The screens of an assistant, from connecting it to ending it.
+//! Browser tests of an assistant, from connecting it to removing it.
 
 use allod_tests::process::{
     Engine, World,

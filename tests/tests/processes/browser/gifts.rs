@@ -1,4 +1,4 @@
-//! The question about a gift, from Today to the figures that its yes changes.
+//! Browser tests of accepting a gift, from Today to the figures that it changes.
 
 use allod_tests::process::{
     Engine, World,

@@ -1,4 +1,4 @@
-//! The screens of a request by letter, and of moving house.
+//! Browser tests of a request by letter, and of moving house.
 
 use allod_tests::process::{
     Engine, World,

@@ -1,4 +1,4 @@
-//! The screens beside the main job: empty, full, late and failing.
+//! Browser tests of the screens outside the main job, in their empty, full, late and failing states.
 
 use std::fs;
 

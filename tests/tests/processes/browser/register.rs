@@ -1,4 +1,4 @@
-//! The screens of the register and of the collected folders.
+//! Browser tests of the register and of the collected folders.
 
 use allod_tests::process::{
     Engine, World,

@@ -1,4 +1,4 @@
-//! The screens of rules, flags and breaches.
+//! Browser tests of rules, flags and breaches.
 
 use allod_tests::process::{
     Engine, World,

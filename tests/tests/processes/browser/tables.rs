@@ -1,4 +1,4 @@
-//! The questions about a table that Allod is not sure of.
+//! Browser tests of the questions about an ambiguous table.
 
 use allod_tests::process::{
     Engine, World,

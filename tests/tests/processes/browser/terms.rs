@@ -1,4 +1,4 @@
-//! The screens of terms, from choosing them to the receipt.
+//! Browser tests of terms, from choosing them to the receipt.
 
 use allod_tests::process::{
     Engine, World,

@@ -1,4 +1,4 @@
-//! A name that a stranger chose is never an identity: neither a peer's, nor the one under a mail.
+//! Tests that a name chosen by a stranger, for a peer or in a mail's signature, never counts as an identity.
 
 use std::fs;
 

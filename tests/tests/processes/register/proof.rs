@@ -1,4 +1,4 @@
-//! A guess is never shown as a fact: what a payment proves, which address a company has, and where it is asked.
+//! Tests that a guess about a company's data, address or contact is never shown as a fact.
 
 use allod_tests::process::{Engine, World, http::Http, pair};
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! A backup between two steps: rows, vault and counts of one moment.
+//! Makes a backup between two steps, so that its rows, vault and counts are from the same moment.
 
 use std::fs::File;
 

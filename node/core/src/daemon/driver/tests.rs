@@ -28,7 +28,7 @@ use crate::daemon::{
     fixtures::{LATEST, Script, opener, row_key},
 };
 
-/// Far beyond what anything here takes: longer means that it never comes.
+/// A timeout far beyond what any of these tests needs.
 const HUNG: Duration = Duration::from_secs(60);
 
 /// A store that counts its commits, and fails when it is told to.
@@ -38,16 +38,16 @@ struct Watched {
     commits: Arc<AtomicUsize>,
     sizes: Arc<Mutex<Vec<usize>>>,
     fault: Arc<Mutex<Option<StoreFault>>>,
-    /// What the pieces of its count find; all is counted after them.
+    /// The results of the next verification steps. After them, the store counts as verified.
     pieces: Arc<Mutex<VecDeque<Result<Counted, StoreFault>>>>,
-    /// Where its last check left something on the stack of its thread.
+    /// The stack address at which the last check left a pattern.
     left_at: Arc<AtomicUsize>,
 }
 
 const LEFT: u8 = 0xa7;
 const LEFT_BYTES: usize = 128 * 1024;
 
-/// Leaves something on this thread's stack, deeper than what a driver does between two steps; returns where.
+/// Writes a pattern on this thread's stack, deeper than the driver reaches between two steps, and returns its address.
 #[inline(never)]
 fn leave_on_stack() -> usize {
     let mut deep = [LEFT; LEFT_BYTES];
@@ -102,7 +102,7 @@ struct Rig {
     commands: mpsc::Receiver<NetworkCommand>,
     event_buffer: Arc<EventBuffer>,
     vault_file: Arc<VaultFile>,
-    /// Free on a disk of a terabyte.
+    /// The free space on a simulated disk of one terabyte.
     free_bytes: Arc<AtomicU64>,
     _outside: tempfile::TempDir,
 }
@@ -112,7 +112,7 @@ impl Rig {
         Self::counting([])
     }
 
-    /// Locked, over a store that finds this when it counts.
+    /// Starts a locked node over a store whose verification steps give these results.
     fn counting(pieces: impl IntoIterator<Item = Result<Counted, StoreFault>>) -> Self {
         let outside = tempfile::tempdir().unwrap();
         let store = Watched { pieces: Arc::new(Mutex::new(pieces.into_iter().collect())), ..Watched::default() };
@@ -193,7 +193,7 @@ fn request(link: u64, exchange: u64, bytes: &[u8]) -> NetworkEvent {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn many_commands_that_wait_share_one_commit() {
     let rig = Rig::open().await;
-    // The thread is held by a lock that the first command needs, so that the others gather behind it.
+    // Hold a lock that the first command needs, so that the others queue up behind it.
     let held = rig.script.write_bytes.lock().unwrap();
     let mut asked: VecDeque<_> = (0..100)
         .map(|_| {
@@ -206,7 +206,7 @@ async fn many_commands_that_wait_share_one_commit() {
     while let Some(answer) = asked.pop_front() {
         assert!(answer.await.unwrap().is_ok());
     }
-    // The first may have been taken alone, before the second was there.
+    // The first command may have been committed alone, before the second arrived.
     assert!(rig.store.commits.load(Ordering::SeqCst) <= 2);
     assert!(rig.store.get(&row_key(100)).unwrap().is_some());
 }
@@ -226,7 +226,7 @@ async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     let rig = Rig::open().await;
-    // The thread is held by a lock that the first step needs, so that both sides gather behind it.
+    // Hold a lock that the first step needs, so that both queues fill up.
     let held = rig.script.events.lock().unwrap();
     for link in 0..20 {
         let (told, _) = oneshot::channel();
@@ -315,7 +315,7 @@ async fn each_of_several_orders_is_carried_out() {
 async fn work_that_is_due_goes_on_however_much_comes_in() {
     const MANY: usize = 1_000;
     let rig = Rig::open().await;
-    // The thread is held by a lock that the first step needs, so that all of it gathers behind it.
+    // Hold a lock that the first step needs, so that all events queue up behind it.
     let held = rig.script.events.lock().unwrap();
     for link in 0..MANY as u64 {
         rig.events.try_send(NetworkEvent::LinkDown { link: Link(link) }).unwrap();
@@ -340,7 +340,7 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         Effect::Protect { link: Link(1) },
         Effect::Close { link: Link(2) },
         Effect::Refuse { exchange: Exchange(3) },
-        // There is nothing to say to this one any more.
+        // This message's row does not exist, so there is nothing to send.
         Effect::Answer { exchange: Exchange(4), message: Message::Bytes(row_key(9)) },
         Effect::Publish { topic: 5, bytes: vec![0; 8] },
         Effect::Subscribe { topics: vec![6] },
@@ -510,7 +510,7 @@ async fn locking_tells_those_who_wait() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_an_errand_of_a_former_engine_brings_is_dropped() {
+async fn what_an_outbound_call_of_a_former_engine_brings_is_dropped() {
     let mut rig = Rig::open().await;
     rig.engine.run(command::Sync { peer: None }).await.unwrap();
     let NetworkCommand::Dial { outbound_id: former, .. } = rig.commands.recv().await.unwrap() else { panic!("a dial") };
@@ -537,7 +537,7 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     rig.free_bytes.store(1 << 24, Ordering::SeqCst);
     rig.events.send(request(1, 4, b"hello")).await.unwrap();
     rig.engine.run(command::Status {}).await.unwrap();
-    // The two come over channels of their own, in any order.
+    // The two arrive over separate channels, in any order.
     assert_eq!(rig.script.seen()[0], "Room { is_short: true }");
 
     rig.engine.lock().await.unwrap();
@@ -545,7 +545,7 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     rig.engine.run(command::Status {}).await.unwrap();
     assert!(rig.script.seen().contains(&"Room { is_short: true }".to_owned()), "the next engine was not told");
 
-    // Nothing comes in any more.
+    // No more input arrives.
     rig.free_bytes.store(1 << 39, Ordering::SeqCst);
     let deadline = tokio::time::Instant::now() + HUNG;
     while rig.script.events.lock().unwrap().is_empty() {
@@ -560,7 +560,7 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
     let rig = Rig::open().await;
     let soon = Clock::start().now().wall.after(Duration::from_millis(30));
     *rig.script.wake_at.lock().unwrap() = Some(soon);
-    // The thread looks at the time again when something happens.
+    // Any input makes the thread read the clock again.
     rig.engine.run(command::Status {}).await.unwrap();
     let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
     while !rig.script.events.lock().unwrap().iter().any(|seen| seen == "Tick") {
@@ -575,7 +575,7 @@ async fn a_rotation_reaches_the_vault_file_before_the_engine_is_told() {
     let rig = Rig::open().await;
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
     rig.engine.run(command::Remove { path }).await.unwrap();
-    // The reply goes out before the vault is replaced: the next answer comes after it.
+    // The reply goes out before the vault is replaced, so wait for the next answer.
     rig.engine.run(command::Status {}).await.unwrap();
     assert!(rig.script.seen().contains(&"VaultReplaced".to_owned()));
     let vault = rig.vault_file.open(&crate::daemon::vault_file::Key::None).unwrap();
@@ -585,7 +585,7 @@ async fn a_rotation_reaches_the_vault_file_before_the_engine_is_told() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
     let rig = Rig::open().await;
-    // Nothing is put in the place of a directory.
+    // A file can't replace a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
     assert_eq!(rig.engine.run(command::Remove { path }).await.unwrap_err().id, "node-outcome-unknown");
@@ -677,7 +677,7 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn whoever_changes_a_passphrase_is_told_why_its_vault_was_not_written() {
     let rig = Rig::open().await;
-    // Nothing is put in the place of a directory.
+    // A file can't replace a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
     let failure = rig.engine.protect(None).await.unwrap_err();
     assert_eq!(failure.id, "node-home-io");

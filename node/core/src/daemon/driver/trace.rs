@@ -4,7 +4,7 @@ use std::fmt;
 
 use allod_protocol::step::{command::AnyCommand, effect, event};
 
-/// An event, as a line of the log shows it.
+/// Formats an event for the log.
 pub struct Event<'a>(pub &'a event::Event);
 
 impl fmt::Display for Event<'_> {
@@ -17,14 +17,14 @@ impl fmt::Display for Event<'_> {
             Event::NetworkChanged => f.write_str("network changed"),
             Event::LinkUp { link, outbound_id } => write!(f, "link {link} up {outbound_id:?}"),
             Event::LinkDown { link } => write!(f, "link {link} down"),
-            Event::DialFailed { outbound_id } => write!(f, "errand {outbound_id}: dial failed"),
+            Event::DialFailed { outbound_id } => write!(f, "outbound {outbound_id}: dial failed"),
             Event::Request { link, exchange, channel, bytes } => {
                 write!(f, "link {link} exchange {exchange}: {channel:?} request of {} bytes", bytes.len())
             }
             Event::Answered { outbound_id, bytes } => {
-                write!(f, "errand {outbound_id}: answer of {} bytes", bytes.len())
+                write!(f, "outbound {outbound_id}: answer of {} bytes", bytes.len())
             }
-            Event::Failed { outbound_id } => write!(f, "errand {outbound_id}: failed"),
+            Event::Failed { outbound_id } => write!(f, "outbound {outbound_id}: failed"),
             Event::Hint { topic, .. } => write!(f, "hint in topic {topic}"),
             Event::Room { is_short } => write!(f, "room: short {is_short}"),
             Event::Full { is_full } => write!(f, "room: full {is_full}"),
@@ -34,7 +34,7 @@ impl fmt::Display for Event<'_> {
     }
 }
 
-/// An effect, as a line of the log shows it.
+/// Formats an effect for the log.
 pub struct Effect<'a>(pub &'a effect::Effect);
 
 impl fmt::Display for Effect<'_> {
@@ -45,12 +45,12 @@ impl fmt::Display for Effect<'_> {
             Effect::Reply { ticket, outcome: Err(refusal) } => write!(f, "reply {}: {}", ticket.0, refusal.id()),
             Effect::Happened(happening) => write!(f, "happened {}", happening.event),
             Effect::Dial { outbound_id, addresses } => {
-                write!(f, "errand {outbound_id}: dial {} addresses", addresses.len())
+                write!(f, "outbound {outbound_id}: dial {} addresses", addresses.len())
             }
             Effect::Close { link } => write!(f, "link {link}: close"),
             Effect::Protect { link } => write!(f, "link {link}: protect"),
             Effect::Send { outbound_id, link, channel, .. } => {
-                write!(f, "errand {outbound_id} link {link}: {channel:?} request")
+                write!(f, "outbound {outbound_id} link {link}: {channel:?} request")
             }
             Effect::Answer { exchange, .. } => write!(f, "exchange {exchange}: answer"),
             Effect::Refuse { exchange } => write!(f, "exchange {exchange}: refuse"),

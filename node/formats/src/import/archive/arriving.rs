@@ -1,6 +1,6 @@
-//! A ZIP file that is read from front to back by its local headers (APPNOTE 4.3.7), as it arrives.
+//! Reads a ZIP file as a stream, by its local headers (APPNOTE 4.3.7).
 //!
-//! Takeout writes each size after its data, where only the end of the deflate stream says where an entry ends.
+//! Google Takeout writes each size after its data, so only the end of the deflate stream shows where an entry ends.
 
 use std::io::{self, BufRead, BufReader, Read};
 
@@ -9,12 +9,12 @@ use flate2::{CrcReader, bufread::DeflateDecoder};
 use super::{Member, UnpackBudget, ZIP_ENTRY};
 use crate::import::limits::SNIFF_MAX_BYTES;
 
-/// Whether a file that begins like this is an archive, and no office document.
+/// Whether a file that begins like this is an archive and not an office document.
 pub fn recognises(beginning: &[u8]) -> bool {
     beginning.starts_with(ZIP_ENTRY) && memchr::memmem::find(beginning, b"[Content_Types].xml").is_none()
 }
 
-/// Hands over each member. It fails where the archive is damaged or unpacks to too much.
+/// Passes each member to `found`. Fails if the archive is damaged or unpacks to too much.
 pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) -> io::Result<()> {
     const SIZES_FOLLOW: u64 = 1 << 3;
     const DEFLATE: u64 = 8;
@@ -63,7 +63,7 @@ fn number(little_endian: &[u8]) -> u64 {
     little_endian.iter().rev().fold(0, |number, byte| number << 8 | u64::from(*byte))
 }
 
-/// A deflate stream that fails once it has unpacked to far more than an export does.
+/// A deflate stream that fails once its compression ratio far exceeds that of real exports.
 struct Inflating<R>(DeflateDecoder<R>);
 
 impl<R: BufRead> Read for Inflating<R> {

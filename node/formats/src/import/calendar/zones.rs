@@ -26,7 +26,7 @@ struct Observance {
 }
 
 impl Zones {
-    /// A zone may stand behind the events that use it, so this reads the whole file first.
+    /// Reads all zones of the file first, since a zone may come after the events that use it.
     pub(super) fn of(lines: &[(u64, String)]) -> Self {
         let (mut zones, mut open) = (HashMap::new(), None::<(String, Vec<Observance>)>);
         for property in lines.iter().filter_map(|(_, text)| Property::parse(text)) {
@@ -73,7 +73,7 @@ impl Observance {
         }
     }
 
-    /// Its changes, of which the last one before any time of this year is one.
+    /// Returns enough of its transitions to include the last one before any time in this year.
     fn changes(&self, year: i16) -> Option<Vec<DateTime>> {
         let start = self.start?;
         let mut changes = [&[start][..], &self.dates].concat();

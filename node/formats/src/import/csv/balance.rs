@@ -1,4 +1,4 @@
-//! Checks an import against the running balance: each line's balance must follow from the previous one.
+//! Checks that each line's running balance follows from the previous one.
 
 use std::collections::HashMap;
 
@@ -12,7 +12,6 @@ pub(super) struct Line<'t> {
     pub(super) balance: Option<Decimal>,
 }
 
-/// The result of the check.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
     /// All balances are consistent, or there are none.
@@ -23,7 +22,8 @@ pub(super) enum Verdict {
     Unrelated,
 }
 
-/// Two consecutive balances and the sum paid between them: `downwards` if the file is oldest first, `upwards` if it is newest first.
+/// Two consecutive balances and the sum paid between them: `downwards` if the file is oldest first, `upwards` if it is
+/// newest first.
 struct Link {
     line: u64,
     first: Decimal,

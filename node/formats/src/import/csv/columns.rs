@@ -1,7 +1,8 @@
-//! The columns of a table: what their cells look like, and which field each becomes.
+//! Classifies the columns of a table, and assigns a field to each.
 //!
-//! A title counts only if the cells match its type: `Valuta` is a date in one country and a currency in another. If several columns match a
-//! field, the order of the schema's aliases decides. Their position never does, since the next export may change it.
+//! A title counts only if the cells match its type, since `Valuta` is a date in one country and a currency in another.
+//! If several columns match a field, the order of the schema's aliases decides. Their position never does, since the
+//! next export may change it.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -26,21 +27,19 @@ use super::{
         words::{WORDS, Way, is_currency, measure, measured, titled_measure},
     },
     header::is_money,
-    map,
-    map::{DayOrder, Point, TableMap, Topic, plain_title},
+    map::{self, DayOrder, Point, TableMap, Topic, plain_title},
 };
 
-/// The field name for a column without a title.
 const UNNAMED: &str = "unnamed";
 
-/// The most values that a column of directions has, and the longest. Count and bytes.
+/// The most distinct values in a direction column, and the longest of them.
 const VALUES_MAX: usize = 24;
 const VALUE_MAX_BYTES: usize = 60;
 
 /// The fields that can date a record, best first.
 pub(super) const DAYS: [&str; 4] = ["date", "from", "at", "value_date"];
 
-/// A column: where its cells go, and how they are written.
+/// A column with its field and the format of its cells.
 #[derive(Default)]
 pub(super) struct Column {
     pub(super) title: String,
@@ -60,13 +59,12 @@ pub(super) struct Column {
     pub(super) seen: Seen,
 }
 
-/// Statistics about a column's cells.
 #[derive(Default)]
 pub(super) struct Seen {
     pub(super) filled: usize,
     pub(super) blank: usize,
     days: usize,
-    /// Numbers such as `260314`, which are days if the title or a person says so.
+    /// Numbers such as `260314`, which are dates only if the title or the user says so.
     compact_days: usize,
     numbers: usize,
     /// Numbers with a fraction, a sign or a currency, as money has them.
@@ -111,7 +109,6 @@ impl Seen {
         self.are_all(self.numbers)
     }
 
-    /// Whether these are numbers, and no days.
     pub(super) const fn are_figures(&self) -> bool {
         self.fit(Type::Decimal) && !self.are_days()
     }
@@ -132,7 +129,7 @@ impl Seen {
         self.filled > 0 && !self.are_days() && !self.are_numbers() && !self.are_currencies()
     }
 
-    /// The different values, if they are few and short. There are none otherwise.
+    /// The distinct values if they are few and short, or else an empty list.
     pub(super) fn values(&self) -> &[String] {
         if self.values.len() > VALUES_MAX || self.has_long_value { &[] } else { &self.values }
     }
@@ -215,17 +212,16 @@ impl Column {
         self.century = field.century;
     }
 
-    /// Whether its title has one of these words.
     pub(super) fn has_word(&self, words: &HashSet<String>) -> bool {
         self.plain.split('_').any(|word| words.contains(word))
     }
 
-    /// Whether its title says that fees are taken off already.
+    /// Whether its title says that fees are already deducted.
     pub(super) fn is_net(&self) -> bool {
         self.has_word(&WORDS.columns.net)
     }
 
-    /// Whether its title names both ways, as `Af Bij` does.
+    /// Whether its title marks a direction column, for example by naming both directions as `Af Bij` does.
     pub(super) fn is_direction(&self) -> bool {
         let has = |way| self.plain.split('_').any(|word| Way::of_column(word) == Some(way));
         has(Way::Out) && has(Way::In) || self.has_word(&WORDS.columns.direction)
@@ -249,7 +245,6 @@ fn line<'s>(schema: &'s Schema, field: &str) -> Option<&'s Field> {
     schema.fields.iter().find(|line| line.name.as_str() == field)
 }
 
-/// The columns of one table.
 pub(super) struct Columns(pub(super) Vec<Column>);
 
 impl Columns {
@@ -271,7 +266,7 @@ impl Columns {
         self.0.iter().any(|column| !column.plain.is_empty())
     }
 
-    /// The digest of what each column holds and how it is written. It stands for the titles of a table without any.
+    /// A digest of each column's type and format. It identifies a table that has no titles.
     pub(super) fn layout(&self, separator: char, sample: &[StringRecord]) -> String {
         let form = |(index, column): (usize, &Column)| match &column.seen {
             seen if seen.filled == 0 => String::new(),
@@ -301,18 +296,15 @@ impl Columns {
         days.any(|(day, _)| others().any(|(index, column)| index != day && column.seen.are_figures()))
     }
 
-    /// The column of that field.
     pub(super) fn of(&self, field: &str) -> Option<usize> {
         self.0.iter().position(|column| column.name.as_ref().is_some_and(|name| name.as_str() == field))
     }
 
-    /// The column with that title.
     pub(super) fn titled(&self, title: &str) -> Option<usize> {
         let plain = plain_title(title);
         self.0.iter().position(|column| column.plain == plain)
     }
 
-    /// Finds the column that a map names.
     pub(super) fn mapped(&self, column: &map::Column) -> Result<usize, ImportError> {
         let (found, told) = match column {
             map::Column::Title(title) => (self.titled(title), title.clone()),
@@ -354,7 +346,7 @@ impl Columns {
                     continue;
                 }
                 let fits = |column: &Column| match holds_something {
-                    // Some banks have the account of the other side under this title, and its name under another.
+                    // Some banks put the counterparty's account under this title, and its name under another.
                     true if field.name.as_str() == "counterparty" && column.seen.are_accounts() => false,
                     true => column.seen.fit(field.value_type),
                     false => column.seen.filled == 0,
@@ -443,7 +435,7 @@ impl Columns {
                 {
                     let reads =
                         |day_first| unclear().all(|cell| Days::in_order(day_first).date(cell, Some(20)).is_some());
-                    // The days of a statement lie close together.
+                    // The dates of a statement lie close together, so prefer the order that gives fewer months.
                     let months = |day_first| {
                         let days = unclear().filter_map(|cell| Days::in_order(day_first).date(cell, Some(20)));
                         days.map(|day| day.to_string()[..7].to_owned()).collect::<HashSet<_>>().len()
@@ -455,7 +447,7 @@ impl Columns {
             }
             let unclear = column.seen.unclear_number.as_ref().filter(|cell| column.numbers.is_unclear(cell));
             if let Some(cell) = unclear.filter(|_| column.is_amount && map.decimal.is_none()) {
-                // Few currencies have three decimals, so the mark is likelier to stand between thousands.
+                // Few currencies have three decimals, so the mark more likely separates thousands.
                 map.decimal = Some(if cell.contains('.') { Point::Comma } else { Point::Dot });
                 unsure.insert(Topic::Decimal);
             }
@@ -478,7 +470,6 @@ impl Columns {
         WORDS.columns.identifier.iter().find_map(is_one)
     }
 
-    /// The text column with the most content.
     pub(super) fn longest_text(&self) -> Option<usize> {
         let texts =
             self.0.iter().enumerate().filter(|(_, column)| !column.seen.are_days() && !column.seen.are_numbers());

@@ -1,4 +1,4 @@
-//! Rows of self-describing formats.
+//! Collects the rows of self-describing formats, such as OFX and camt, and turns them into records.
 //!
 //! They get ids and identities by the same rules as table rows, so overlapping exports create no duplicates.
 
@@ -83,7 +83,6 @@ impl Entry {
     }
 }
 
-/// The rows of one file.
 pub(in crate::import) struct Entries {
     kind: Kind,
     told_by: &'static [&'static str],
@@ -92,7 +91,7 @@ pub(in crate::import) struct Entries {
 }
 
 impl Entries {
-    /// Rows of a kind, which are told apart by their day and these fields.
+    /// Starts collecting rows of a kind. They are identified by their day and the fields in `told_by`.
     pub(in crate::import) fn of(file: &[u8], kind: &str, told_by: &'static [&'static str]) -> Self {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
         Self { kind, told_by, drafts: Vec::new(), collected: Collected::of(file) }

@@ -66,7 +66,7 @@ impl Known {
         Self(known)
     }
 
-    /// Whether these name a day and an amount, and how many of them are known at all.
+    /// Whether these titles include a date and an amount, and how many of them are known.
     fn score(&self, plain: &[String]) -> (bool, usize) {
         let found = |name: &String| self.0.get(name.as_str()).or_else(|| self.0.get(measured(name).0)).copied();
         let found: Vec<_> = plain.iter().filter_map(found).collect();
@@ -85,12 +85,12 @@ fn bare_titles(cells: &StringRecord) -> Vec<String> {
     cells.iter().map(|title| titled_measure(title, &plain_title(title)).0).collect()
 }
 
-/// Whether the records of this kind are movements of money.
 pub(super) fn is_money(schema: &Schema) -> bool {
     schema.kind.as_str() == "transaction"
 }
 
-/// Infers the kind from the column titles. Payments and readings have a date and an amount, and contacts have a name and an address.
+/// Infers the kind from the column titles. Payments and readings have a date and an amount, and contacts have a name
+/// and an address.
 pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
     let candidates: Vec<_> = separators.iter().flat_map(|separator| candidates(text, *separator)).collect();
     let score = |word: &str| {
@@ -119,7 +119,6 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
         .map(|(_, kind)| kind)
 }
 
-/// Finds separator and header.
 pub(super) fn find(
     text: &str,
     first_line: u64,
@@ -189,8 +188,8 @@ fn candidates(text: &str, separator: char) -> impl Iterator<Item = Candidate> {
         })
 }
 
-/// How many of the first rows have a day and a number, if any do, and the row that stands above them as a header does.
-/// Its titles need not be known: it has no values, and about as many cells as those rows.
+/// Counts the leading rows that have a date and a number, and finds the header above them. The header's titles need not
+/// be known, but it has no values and about as many cells as those rows.
 fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)> {
     let rows: Vec<_> = Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| row.cells).collect();
     let is_payment = |cells: &StringRecord| {
@@ -213,7 +212,8 @@ fn by_names<'c>(candidates: &'c [Candidate], known: &Known) -> Option<&'c Candid
     scored.max_by_key(|(score, _)| *score).filter(|((_, names), _)| *names > 1).map(|(_, found)| found)
 }
 
-/// A cell that a header never has: a day, a number with a fraction, or a long one. Short whole numbers may be years or hours.
+/// Whether a cell can't be a title because it is a date, a fraction or a long number. Short integers may be years or
+/// hours.
 pub(super) fn is_value(cell: &str) -> bool {
     let mut numbers = Numbers::default();
     if cell.len() > 4 && cell.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -223,7 +223,7 @@ pub(super) fn is_value(cell: &str) -> bool {
     numbers != Numbers::default() || (cell.len() > 7 && Days::in_order(true).date(cell, Some(20)).is_some())
 }
 
-/// The widths of the first rows; a remark has none.
+/// The widths of the first rows. A comment line has width 0.
 fn widths(text: &str, separator: char) -> Vec<usize> {
     let width = |cells: &StringRecord| if is_remark(cells) { 0 } else { cells.len() };
     Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| width(&row.cells)).collect()
@@ -234,7 +234,7 @@ pub(super) fn is_remark(cells: &StringRecord) -> bool {
     filled(cells) == 1 && cells[0].trim_start().starts_with('#')
 }
 
-/// The separator that cuts the first lines into equally many cells; with several, the one that makes more cells.
+/// The separator that gives the most lines the same number of cells. A tie goes to the one that gives more cells.
 pub(super) fn separator(text: &str, separators: &[char]) -> char {
     let score = |separator: char| {
         let widths = widths(text, separator);

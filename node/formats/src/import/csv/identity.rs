@@ -21,7 +21,7 @@ use crate::import::{
 /// The fields that distinguish people with the same name.
 const TELLING: [&str; 2] = ["email", "phone"];
 
-/// The letters and digits of a text, without accents: another encoding, more blanks or capitals change nothing.
+/// Reduces a text to lowercase letters and digits without accents, so that encoding, spacing and case don't matter.
 pub(super) fn letters(text: &str) -> String {
     if text.is_ascii() {
         return text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect();
@@ -48,7 +48,7 @@ pub(super) fn settle(schema: Option<&Schema>, drafts: &[RowDraft]) -> (Vec<Optio
         same = if last == Some((key, content)) { same + 1 } else { 1 };
         last = Some((key, content));
         let given = draft.given.as_ref().map(|(title, value)| {
-            // The two sides of a transfer between one's own accounts may share it.
+            // The two sides of a transfer between one's own accounts may share an identifier.
             let is_out = draft.paid.map(|paid| paid.is_marked_out).or(draft.amount.map(Decimal::is_negative));
             let way = is_out.map_or("", |is_out| if is_out { "-" } else { "+" });
             format!("{title}:{}:{way}:{value}", draft.account)
@@ -65,7 +65,7 @@ pub(super) fn settle(schema: Option<&Schema>, drafts: &[RowDraft]) -> (Vec<Optio
         }
         let by_content = format!("content:{}:{same}", content.short());
         match draft.paid {
-            // The content has no signs, so it would take the other side of a transfer for the same payment.
+            // The content digest ignores signs, so it alone would confuse the two sides of a transfer.
             Some(Paid { form, .. }) => likely.extend([
                 format!("{}{}:{}:{form}:{same}", Identity::EXACT, content.short(), draft.account),
                 format!("{}{by_content}", Identity::FORMER),

@@ -1,4 +1,4 @@
-//! Column maps: what a person says about a table, in a file or by answering questions.
+//! Column maps, in which a person describes a table by writing a file or by answering questions.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use super::super::{
     words::{is_currency, measure},
 };
 
-/// The content of a map file. What it leaves out is found in the table, or asked.
+/// The content of a map file. Anything that it leaves out is detected or asked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TableMap {
@@ -20,7 +20,7 @@ pub struct TableMap {
     pub kind: Option<Kind>,
     /// The ASCII character between two cells.
     pub separator: Option<char>,
-    /// The line that names the columns, counted from 1. It is 0 if there is none.
+    /// The header line, counted from 1, or 0 if there is none.
     pub header: Option<u64>,
     /// The order of day, month and year, where the cells do not prove it.
     pub days: Option<DayOrder>,
@@ -28,21 +28,22 @@ pub struct TableMap {
     pub date_format: Option<String>,
     /// The decimal separator.
     pub decimal: Option<Point>,
-    /// What amounts without a fraction count.
+    /// Whether amounts without a fraction are whole units or cents.
     pub unit: Option<Unit>,
-    /// What the sign says, in a single column of amounts.
+    /// The meaning of the sign in a single column of amounts.
     pub signs: Option<Sign>,
-    /// What a minus says in the column of money in.
+    /// The meaning of a minus in the column of money in.
     pub credits: Option<Credits>,
     /// The values of the column `direction` that mean money out.
     pub out: Option<Vec<String>>,
-    /// Those that mean money in. Without this list, all others do. With it, a value in neither list is asked about.
+    /// The values that mean money in. Without this list, all that are not in `out` do. With it, a value in neither list
+    /// is asked about.
     pub r#in: Option<Vec<String>>,
     /// How the column `fee` relates to the amount.
     pub fee: Option<Fee>,
     /// The currency of rows that name none, or only a sign that several currencies share.
     pub currency: Option<String>,
-    /// The columns of fields. `debit` and `credit` are money out and in, `direction` says which of the two a row is,
+    /// The column of each field. `debit` and `credit` are money out and in, `direction` says which of the two a row is,
     /// and `id` identifies a row.
     #[serde(default)]
     pub columns: BTreeMap<FieldName, Column>,
@@ -92,7 +93,7 @@ pub enum Credits {
     Reversed,
 }
 
-/// Whether the fee is part of the amount, or was taken besides.
+/// Whether the fee is included in the amount, or was charged on top.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fee {
@@ -112,7 +113,7 @@ impl Column {
     pub const NONE: Self = Self::Position(0);
 }
 
-/// People write a text or a number. A binary format cannot tell the two apart without a tag, which `Result` has.
+/// Text formats get a plain string or number. Binary formats need a tag, so they get a `Result`.
 impl Serialize for Column {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match (self, to.is_human_readable()) {
@@ -164,7 +165,7 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// All of them.
+    /// All topics, in the order in which they are asked.
     pub const ALL: [Self; 14] = [
         Self::Kind,
         Self::Date,
@@ -188,7 +189,7 @@ impl Topic {
         format!("{self:?}").to_lowercase()
     }
 
-    /// The words of which one answers it. There are none if the answer is a column, or values of one.
+    /// The possible answers. The list is empty if the answer is a column or a column's values.
     #[must_use]
     pub const fn words(self) -> &'static [&'static str] {
         match self {
@@ -236,13 +237,13 @@ impl TableMap {
         toml::to_string(self).unwrap_or_default().lines().map(marked).collect()
     }
 
-    /// The word that it has for a topic.
+    /// The map's answer to a topic, if that is one of [`Topic::words`].
     #[must_use]
     pub fn word(&self, topic: Topic) -> Option<String> {
         Some(toml::Table::try_from(self).ok()?.get(&topic.key())?.as_str()?.to_owned())
     }
 
-    /// Sets the word for a topic. One that is no answer to it changes nothing.
+    /// Sets the answer to a topic. An invalid word changes nothing.
     pub fn set_word(&mut self, topic: Topic, word: &str) {
         let mut keys = toml::Table::try_from(&*self).unwrap_or_default();
         keys.insert(topic.key(), word.into());
@@ -251,7 +252,7 @@ impl TableMap {
         }
     }
 
-    /// What it says about the column of a field.
+    /// The column that the map gives for a field, which may be [`Column::NONE`].
     #[must_use]
     pub fn column(&self, field: &str) -> Option<&Column> {
         self.columns.iter().find(|(name, _)| name.as_str() == field).map(|(_, column)| column)
@@ -263,13 +264,12 @@ impl TableMap {
         self.column(field).is_some_and(|column| *column != Column::NONE)
     }
 
-    /// Names the column of a field, or leaves it open again.
+    /// Sets the column of a field, or clears it with `None`.
     pub fn set_column(&mut self, field: &str, column: Option<Column>) {
         self.columns.retain(|name, _| name.as_str() != field);
         self.columns.extend(FieldName::parse(field).ok().zip(column));
     }
 
-    /// Whether it says where the amounts are.
     pub(super) fn has_amounts(&self) -> bool {
         ["amount", "debit", "credit"].iter().any(|field| self.has_column(field))
     }
@@ -285,7 +285,6 @@ impl TableMap {
         self.decimal.map(|point| Numbers::with_point(if point == Point::Dot { '.' } else { ',' }))
     }
 
-    /// The titles that a table must have for it.
     pub(super) fn titles(&self) -> impl Iterator<Item = &str> {
         self.columns.values().filter_map(|column| match column {
             Column::Title(title) => Some(title.as_str()),

@@ -1,7 +1,7 @@
-//! The maps that a home remembers, by the shape of their tables.
+//! Stores column maps in the home, by the shape of their tables.
 //!
-//! Two banks may use the same titles with opposite signs. So an answer about signs is kept apart, and serves only
-//! files in which the same sign prevails. The shape of an import is therefore `LAYOUT/plus` or `LAYOUT/minus`.
+//! Two banks may use the same titles with opposite signs. So an answer about signs is stored separately, and applies
+//! only to files in which the same sign prevails. The shape of an import is therefore `LAYOUT/plus` or `LAYOUT/minus`.
 
 use std::{
     collections::BTreeMap,
@@ -18,11 +18,10 @@ use super::{
     map::{Sign, TableMap},
 };
 
-/// The file in which a home remembers its maps.
 const FILE: &str = "tables.toml";
-/// The key in that file under which the imports stand. No shape is spelled like it.
+/// The key of the imports in that file. No shape can equal it.
 const IMPORTS: &str = "imports";
-/// The latest imports of a shape whose undoing forgets its map. Count.
+/// How many recent imports are remembered for each layout. Undoing one of them forgets its map.
 const IMPORTS_MAX: usize = 50;
 
 /// The digest of a table's titles, regardless of their order.
@@ -37,7 +36,7 @@ fn layout(shape: &str) -> &str {
     shape.split_once('/').map_or(shape, |(layout, _)| layout)
 }
 
-/// The maps that a home was given. They hold titles and the words of a direction column, and no other cell.
+/// A home's stored maps. They contain titles and the values of a direction column, but no other cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TableMaps {
     maps: BTreeMap<String, TableMap>,
@@ -55,7 +54,7 @@ impl TableMaps {
         Self { maps: keys.try_into().unwrap_or_default(), imports }
     }
 
-    /// Whether there is none.
+    /// Whether no map is stored.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.maps.is_empty()
@@ -66,13 +65,13 @@ impl TableMaps {
         self.maps.get(shape)
     }
 
-    /// Whether some table of this layout had its signs turned.
+    /// Whether any table of this layout used a plus for money out.
     pub(super) fn turns(&self, wanted: &str) -> bool {
         self.maps.iter().any(|(shape, map)| layout(shape) == wanted && map.signs == Some(Sign::PlusIsOut))
     }
 
-    /// Keeps a map for the next table of this shape, until `import` is undone. Without a map, it notes that this
-    /// import used the one that is kept.
+    /// Stores a map for the next table of this shape, until `import` is undone. Without a map, it records that this
+    /// import used the stored one.
     pub fn remember(home: &Path, shape: &str, map: Option<TableMap>, import: Option<&str>) -> io::Result<()> {
         Self::change(home, |all| {
             if let Some(map) = map {

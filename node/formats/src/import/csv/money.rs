@@ -1,4 +1,4 @@
-//! Where a table has its amounts, and what one row says about its own. Their signs are settled in `signs`.
+//! Reads the amount of each row of a table. The module `signs` decides its sign.
 
 use allod_protocol::model::value::{Decimal, Type};
 use csv::StringRecord;
@@ -24,20 +24,20 @@ pub(super) enum Amounts {
 pub(super) struct Money {
     pub(super) amounts: Amounts,
     pub(super) fee: Option<usize>,
-    /// The values of the direction column, each with its way.
+    /// The values of the direction column, each with its direction.
     pub(super) ways: Vec<(String, Way)>,
 }
 
-/// The amount of one row as it is written. Its `way` is that of its column, or of a word in the row.
+/// The amount of one row as it is written. Its direction comes from its column, or from a word in the row.
 #[derive(Clone, Copy)]
 pub(super) struct Paid {
     pub(super) amount: Amount,
     pub(super) fee: Option<Decimal>,
-    /// Whether the way comes from a word that is no marker such as `DR`.
+    /// Whether the direction comes from a payment type, rather than from a marker such as `DR`.
     pub(super) is_by_type: bool,
-    /// The direction that counts for the row's identity. No answer changes it, so a correction makes no second record.
+    /// The direction that is used for the row's identity. No answer changes it, so a correction creates no duplicate.
     pub(super) is_marked_out: bool,
-    /// What the digest of the row's letters lacks. No answer changes this either.
+    /// The signs and untitled columns, which the digest of the row's letters omits. No answer changes this either.
     pub(super) form: u64,
 }
 
@@ -72,7 +72,6 @@ impl Money {
         }
     }
 
-    /// The columns of the amount.
     pub(super) fn columns<'c>(&self, columns: &'c Columns) -> impl Iterator<Item = &'c Column> + use<'c> {
         let both = match self.amounts {
             Amounts::Together { amount, .. } => [Some(amount), None],
@@ -81,7 +80,6 @@ impl Money {
         both.into_iter().flatten().map(|index| &columns.0[index])
     }
 
-    /// The currency that the title of its column names.
     pub(super) fn titled_currency(&self, columns: &Columns) -> Option<&'static str> {
         self.columns(columns).find_map(|column| column.measure).filter(|measure| is_currency(measure))
     }
@@ -96,7 +94,6 @@ impl Money {
         both.into_iter().flatten().filter(|cell| !WORDS.cells.is_nothing(cell))
     }
 
-    /// The amount of a row.
     pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
         let read = |column: usize| columns[column].numbers.amount(cells.get(column)?);
         let form = form(columns, cells);
@@ -112,7 +109,7 @@ impl Money {
             }
             Amounts::Apart { debit, credit } => {
                 let (out, into) = (debit.and_then(read), credit.and_then(read));
-                // A zero beside a cell that cannot be read must not pass for the amount.
+                // A zero next to an unreadable cell must not be taken for the amount.
                 if out.iter().chain(&into).count() < self.cells(cells).count() {
                     return None;
                 }

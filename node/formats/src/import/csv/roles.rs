@@ -1,7 +1,7 @@
-//! Finds the columns of a payment that no map and no title names: its day, amount, direction, payee and currency.
+//! Finds the date, amount, direction, payee and currency columns that no map or title names.
 //!
 //! A column counts as found if the cells leave no choice, or if the running balance proves it. Otherwise the likeliest
-//! one is taken, so that the person can be shown something, and its topic is noted as unsure.
+//! one is taken for the preview, and its topic is marked as unsure.
 
 use allod_protocol::model::{
     schema::Schema,
@@ -22,11 +22,11 @@ use crate::import::{
     words::{WORDS, Way},
 };
 
-/// The columns of numbers and the rows in which a running balance is sought. The work grows with the cube of the first.
+/// The most numeric columns and rows that are searched for a running balance. The work is cubic in the columns.
 const PROOF_COLUMNS_MAX: usize = 10;
 const PROOF_ROWS_MAX: usize = 40;
 
-/// The number in a cell, before the table's decimal separator is agreed on.
+/// Parses a cell's number before the table's decimal separator is decided.
 fn number(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
     Some(columns.0[index].numbers.or(Numbers::with_point('.')).amount(row.get(index)?)?.signed())
 }
@@ -36,7 +36,7 @@ fn size(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> 
     Some(if number.is_negative() { number.negated() } else { number })
 }
 
-/// The columns of the amounts and that of the balance, if the one follows from the others in most rows.
+/// Finds the amount columns and the balance column, if the balance follows from the amounts in most rows.
 pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amounts, usize)> {
     let rows = &sample[..sample.len().min(PROOF_ROWS_MAX)];
     let all = (0..columns.0.len()).filter(|index| columns.0[*index].seen.are_figures()).take(PROOF_COLUMNS_MAX);
@@ -62,7 +62,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
                 Some(balance::Line { line: 0, account: "", amount: (*amount)?, balance: *balance })
             };
             let (holding, links) = balance::holding(&numbers.iter().zip(balances).filter_map(line).collect::<Vec<_>>());
-            // No balance vouches for the first row, so of two readings that hold, the one with more amounts wins.
+            // No balance confirms the first row, so between two consistent readings the one with more amounts wins.
             let score = (holding, numbers.iter().flatten().filter(|number| !is_zero(**number)).count());
             if holding > 0 && score > best.0 && holding * 4 >= links * 3 {
                 best = (score, Some((*amounts, *at)));
@@ -80,7 +80,6 @@ fn take_turns(columns: &Columns, rows: &[StringRecord], one: usize, other: usize
 }
 
 impl Table<'_> {
-    /// Assigns the columns of a table of payments.
     pub(super) fn find_roles(&mut self, schema: &Schema) -> Result<(), ImportError> {
         self.find_date(schema);
         let Some(mut amounts) = self.find_amounts(schema)? else {
@@ -99,7 +98,7 @@ impl Table<'_> {
         Ok(())
     }
 
-    /// Notes these topics as unsure, where the map leaves them open and some column could be the answer.
+    /// Marks these topics as unsure if the map does not answer them and some column could be the answer.
     pub(super) fn ask_columns(&mut self, topics: &[Topic]) {
         for topic in topics {
             let may_be = |(index, column): (usize, &Column)| match topic {
@@ -135,7 +134,7 @@ impl Table<'_> {
             .transpose()
     }
 
-    /// Statements without titles have the booking day before the value day.
+    /// Finds the date column. Statements without titles have the booking date before the value date.
     fn find_date(&mut self, schema: &Schema) {
         if self.columns.have_days() {
             return;
@@ -194,7 +193,8 @@ impl Table<'_> {
         Ok(amounts)
     }
 
-    /// The amounts that the titles name, unless another column competes with them or holds the rest of them.
+    /// Checks the amount columns that the titles name. They are unsure if another column competes or holds the other
+    /// amounts.
     fn checked(&mut self, amounts: Amounts) -> Amounts {
         let (columns, rows) = (&self.columns, &self.sample[..]);
         let mut others = self.free(|column| column.seen.are_figures());
@@ -224,7 +224,7 @@ impl Table<'_> {
             return Amounts::Apart { debit: Some(debit), credit: Some(credit) };
         }
         let Amounts::Together { amount, .. } = amounts else { return amounts };
-        // A foreign and a billed amount may stand side by side. A gross amount differs from the net one by the fee.
+        // A foreign and a billed amount may both be present. A gross amount differs from the net one by the fee.
         let competes = |other: &usize| {
             let differs = |row: &StringRecord| {
                 size(columns, row, *other).is_some_and(|other| Some(other) != size(columns, row, amount))
@@ -243,7 +243,7 @@ impl Table<'_> {
         if let Some((amounts, balance)) = proven(&self.columns, &self.sample) {
             self.columns.assign(balance, schema, "balance");
             if matches!(amounts, Amounts::Apart { .. }) {
-                // The balance of a card would prove the two columns the other way round.
+                // A card's balance would prove the two columns in the opposite roles.
                 self.unsure.extend([Topic::Amount, Topic::Credit]);
             }
             return Some(amounts);
@@ -273,7 +273,7 @@ impl Table<'_> {
         Some(Amounts::Together { amount, way: None })
     }
 
-    /// A column says which way each amount goes if its values do, whatever its title.
+    /// Finds the direction column by its values, whatever its title.
     fn find_direction(&mut self) -> Result<Option<usize>, ImportError> {
         if self.map.column("direction").is_some() || self.map.signs.is_some() {
             return self.mapped("direction");
@@ -298,7 +298,7 @@ impl Table<'_> {
             let is_sure = out + into == values.len() && (is_titled || out > 0 || column.seen.blank > 0 && are_markers);
             let is_text =
                 column.name.as_ref().is_some_and(|name| matches!(name.as_str(), "description" | "counterparty"));
-            // Signs are believed, unless the column clearly tells the two ways apart.
+            // Signs take precedence, unless the column clearly distinguishes the two directions.
             let is_clear = is_sure && (is_titled || out.min(into) > 0 || column.seen.blank > 0 && are_markers);
             if out + into > 0 && is_telling && !is_text && (!is_signed || is_clear) {
                 found.push(((is_sure, out.min(into) > 0, are_markers), index));
@@ -311,7 +311,7 @@ impl Table<'_> {
         Ok(best.map(|(_, index)| index))
     }
 
-    /// The way of each value of the direction column. The map's lists are completed with them.
+    /// Returns the direction of each value of the direction column, and adds the values to the map's lists.
     fn ways_of(&mut self, index: usize) -> Vec<(String, Way)> {
         let values = self.columns.0[index].seen.values();
         let lists = |list: &Option<Vec<String>>, value: &str| {
@@ -356,7 +356,7 @@ impl Table<'_> {
         let is_filled = |field: &str| columns.of(field).is_some_and(|index| columns.0[index].seen.filled > 0);
         let titled = texts.iter().copied().find(|index| {
             let column = &columns.0[*index];
-            // A name that stands in every row, or beside a column for payees, is that of the account's holder.
+            // A name that is the same in every row, or comes next to a payee column, is the account holder's.
             let has_own_title = columns.of("counterparty").is_some_and(|own| columns.0[own].plain != "counterparty");
             let is_holder = has_own_title || column.seen.is_constant() && is_filled("description");
             let is_payee = column.has_word(&WORDS.columns.payee) && !column.has_word(&WORDS.columns.not_a_name);
@@ -394,7 +394,8 @@ impl Table<'_> {
         }
     }
 
-    /// Of two columns of currencies, the one beside the amount is likely its own, or else the one that never changes.
+    /// Finds the currency column. Of several, it prefers the one right after the amount, and then one that never
+    /// changes.
     fn find_currency(&mut self, schema: &Schema) {
         if self.map.column("currency").is_some() {
             return;

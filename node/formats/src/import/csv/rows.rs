@@ -6,10 +6,10 @@ use csv::{ReaderBuilder, StringRecord};
 
 use super::super::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
 
-/// The most reliable come first: a comma may also be a decimal separator.
+/// The cell separators, most reliable first. A comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
 
-/// The text with `\n` at the end of each line, so that a file has the same lines and values whatever wrote it.
+/// Normalises line ends to `\n`, so that a file has the same lines and values on every system.
 pub(super) fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
     if !text.contains('\r') {
         return Cow::Borrowed(text);
@@ -48,8 +48,9 @@ impl Row {
 
 /// The rows of a table.
 ///
-/// An unclosed quotation mark would swallow the following rows into one cell. Its line is returned with [`Row::open_quote`] set, and
-/// reading restarts on the next line. After too many restarts, the swallowed lines are returned as one row.
+/// An unclosed quotation mark would swallow the following rows into one cell. Its line is returned with
+/// [`Row::open_quote`] set, and reading restarts on the next line. After too many restarts, the swallowed lines are
+/// returned as one row.
 pub(super) struct Rows<'t> {
     reader: csv::Reader<&'t [u8]>,
     text: &'t str,
@@ -81,14 +82,14 @@ impl Iterator for Rows<'_> {
 
     fn next(&mut self) -> Option<Row> {
         let mut cells = StringRecord::new();
-        // The text is UTF-8 and read from memory, and rows may differ in width: nothing is left that could fail.
+        // This can't fail, since the text is UTF-8 in memory and rows may differ in width.
         if !self.reader.read_record(&mut cells).unwrap_or(false) {
             return None;
         }
         let (at, line) = cells.position().map_or((0, 1), |position| (position.byte(), position.line()));
         let within = |byte: u64| self.start + usize::try_from(byte).expect("within the text");
         let (start, end) = (within(at), within(self.reader.position().byte()));
-        // The reader counts the blank lines before a row to the row.
+        // The reader includes the preceding blank lines in a row.
         let row = self.text[start..end].trim_start_matches('\n');
         let blank = &self.text[start..end - row.len()];
         let line = self.start_line + line - 1 + blank.matches('\n').count() as u64;

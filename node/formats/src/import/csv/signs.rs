@@ -1,6 +1,6 @@
-//! Settles the amounts of a table once all its rows are read: their signs, their unit and their fees.
+//! Decides the signs, unit and fees of a table's amounts, once all its rows are read.
 //!
-//! Money out is negative, however the table marks it. What the rows do not prove is guessed and noted as unsure.
+//! Money out is negative, however the table marks it. What the rows do not prove is guessed and marked as unsure.
 
 use allod_protocol::model::value::{Decimal, Scalar, Value};
 
@@ -41,14 +41,14 @@ impl Count {
     }
 }
 
-/// How a table writes which way its amounts go.
+/// A table's sign convention.
 ///
 /// Money out has a usual sign, and so has money in. An amount with the other sign is a reversal.
 #[derive(Clone, Copy, Default)]
 struct Signs {
     out_has_minus: bool,
     in_has_minus: bool,
-    /// Whether an amount that has no word goes out if it has no minus.
+    /// Whether an amount with neither a direction nor a minus is money out.
     is_turned: bool,
 }
 
@@ -115,12 +115,12 @@ impl Table<'_> {
         } else if has_words {
             signs.out_has_minus = out.minus > 0 && out.minus >= out.plus;
             signs.in_has_minus = !signs.out_has_minus && into.minus > into.plus;
-            // Some cards mark only what came in.
+            // Some card statements mark only money in.
             signs.is_turned = out.all() == 0 && bare.minus <= bare.plus;
         } else if bare.all() > 0 {
             self.map.signs = self.map.signs.or_else(|| earlier?.signs);
             let was_turned = self.hints.maps.is_some_and(|maps| maps.turns(layout));
-            // A company's table about its customers is its own, and has the signs that it wants.
+            // A company's table about its customers keeps its signs as they are.
             if (leans_out && !was_turned) || self.hints.about.is_some() {
                 self.map.signs.get_or_insert(Sign::MinusIsOut);
             }
@@ -138,7 +138,7 @@ impl Table<'_> {
             if has_words && !paid.is_by_type {
                 paid.is_marked_out = amount.is_negative();
             }
-            // Where words only repeat the signs, a reversal stands there as it is meant.
+            // If the direction words only repeat the signs, a reversal already has the right sign and is not reported.
             if signs.is_reversal(paid.amount) && (is_apart || !signs.out_has_minus) {
                 collected.skip(Position::Line(draft.line), Reason::Reversal {});
             }
@@ -154,7 +154,7 @@ impl Table<'_> {
         shape
     }
 
-    /// Where payer and payee have a column each, the other side of money in is the payer.
+    /// Makes the payer the counterparty of money in, if payer and payee have a column each.
     fn settle_payers(&self, drafts: &mut [RowDraft]) {
         let column = self.columns.0.iter().find(|column| WORDS.columns.payer.contains(&column.plain));
         let Some(payer) = column.and_then(|column| column.name.as_ref()) else { return };
@@ -168,7 +168,7 @@ impl Table<'_> {
         }
     }
 
-    /// A fee that the bank took besides the amount is part of what went out. The balance or the title may prove it.
+    /// Adds fees that were charged on top to the amounts. The balance or the title may prove whether they were.
     fn settle_fees(&mut self, drafts: &mut [RowDraft]) {
         let fees: Vec<Decimal> = drafts.iter().filter_map(|draft| draft.paid?.fee).collect();
         if fees.is_empty() {
@@ -191,7 +191,8 @@ impl Table<'_> {
         }
     }
 
-    /// Large whole numbers that are not round may be cents, unless the currency has none.
+    /// Decides whether the amounts are cents. Large integers that are not round may be, unless the currency has no
+    /// cents.
     fn settle_unit(&mut self, drafts: &mut [RowDraft]) {
         let own = || self.money.iter().flat_map(|money| money.columns(&self.columns));
         if own().any(|column| column.seen.fractions > 0) {
@@ -233,7 +234,7 @@ fn lines(drafts: &[RowDraft], amount: impl Fn(&RowDraft) -> Option<Decimal>) -> 
     lines.collect()
 }
 
-/// The balance of a card may be what is owed, which grows with each purchase.
+/// Reports balances that don't follow from the amounts. A card's balance may be a debt, which grows with each purchase.
 fn check_balances(drafts: &[RowDraft], may_be_owed: bool, collected: &mut Collected) {
     let mut held = lines(drafts, |draft| draft.amount);
     if may_be_owed {

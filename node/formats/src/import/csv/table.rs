@@ -1,4 +1,4 @@
-//! One table under its header: from rows to records.
+//! Converts the rows of a table to records, once its header is known.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +40,6 @@ pub(super) struct Above {
     currency: Option<String>,
 }
 
-/// A table whose columns are known.
 pub(super) struct Table<'k> {
     pub(super) kind: &'k Kind,
     pub(super) hints: Hints<'k>,
@@ -48,11 +47,11 @@ pub(super) struct Table<'k> {
     pub(super) columns: Columns,
     /// The first rows below the header.
     pub(super) sample: Vec<StringRecord>,
-    /// What the person said. What is found out or guessed is added to it.
+    /// The user's map. Detected and guessed answers are added to it.
     pub(super) map: TableMap,
-    /// Whether the person said it about an earlier table.
+    /// Whether the map comes from an earlier table.
     pub(super) is_remembered: bool,
-    /// What is only guessed.
+    /// The topics that are only guessed.
     pub(super) unsure: BTreeSet<Topic>,
     pub(super) money: Option<Money>,
     /// The column that dates each row.
@@ -61,13 +60,13 @@ pub(super) struct Table<'k> {
     pub(super) states: Vec<usize>,
     pub(super) identifier: Option<usize>,
     about: Option<usize>,
-    /// The columns by which rows are told apart.
+    /// The columns that identify a row.
     pub(super) told_by: Vec<usize>,
     above: Above,
 }
 
 impl Above {
-    /// Takes in a line such as `Konto;DE12…` or `Devise : EUR`.
+    /// Reads a line such as `Konto;DE12…` or `Devise : EUR`.
     pub(super) fn read(&mut self, cells: &StringRecord) {
         let parts: Vec<&str> =
             cells.iter().flat_map(|cell| cell.split(':')).map(str::trim).filter(|part| !part.is_empty()).collect();
@@ -164,12 +163,11 @@ impl<'k> Table<'k> {
         Ok(())
     }
 
-    /// Whether its rows are payments.
     pub(super) fn is_money(&self) -> bool {
         self.schema.is_some_and(is_money)
     }
 
-    /// What the map says about a topic. If it says nothing, it gets the guess, and the topic is unsure.
+    /// Returns the map's answer to a topic. If it has none, the guess is stored and the topic is marked as unsure.
     pub(super) fn answer<T: Copy>(&mut self, topic: Topic, key: fn(&mut TableMap) -> &mut Option<T>, guess: T) -> T {
         let said = key(&mut self.map);
         self.unsure.extend(said.is_none().then_some(topic));
@@ -185,19 +183,17 @@ impl<'k> Table<'k> {
         self.columns.0.iter().enumerate().map(name).collect()
     }
 
-    /// Whether a column's cells go into the amount.
     pub(super) fn takes(&self, column: usize) -> bool {
         self.money.as_ref().is_some_and(|money| money.amounts.takes(column))
     }
 
-    /// The day of a row, if that column tells one.
+    /// A row's date in this column, if it can be parsed.
     pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
         let (cell, column) = (cells.get(column)?, &self.columns.0[column]);
         let day = column.date(cell, column.century.or(Some(20))).map(|day| day.to_string());
         day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
     }
 
-    /// Reads one row.
     pub(super) fn draft(&self, row: &Row, collected: &mut Collected) -> Option<RowDraft> {
         let (place, columns) = (row.place(), &self.columns.0);
         let lacking = columns.get(row.cells.len()..).unwrap_or_default();
@@ -239,7 +235,8 @@ impl<'k> Table<'k> {
             }
         }
         self.complete(&mut fields, paid.as_ref(), &row.cells);
-        // The amount is added later. Unused room in 100,000 rows is tens of megabytes.
+        // Leave capacity only for the amount, which is added later. Spare capacity in 100,000 rows takes tens of
+        // megabytes.
         fields.shrink_to(fields.len() + usize::from(paid.is_some()));
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // The row is skipped here, before it uses up an id.
@@ -299,8 +296,8 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// What stands in the amount's own cell or title wins over a column of currencies, which may name the foreign one.
-    /// A sign that several currencies share stays a sign, unless something else in the file or the map names the code.
+    /// Decides a row's currency. The amount's own cell or title wins over a currency column, which may name the foreign
+    /// one. A sign that several currencies share is kept, unless the file or the map names the code elsewhere.
     fn settle_currency(&self, money: &Money, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>) {
         let own =
             fields.iter().position(|(name, _)| name.as_str() == "currency").map(|at| fields.remove(at).1.to_string());

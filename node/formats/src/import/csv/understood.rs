@@ -1,4 +1,4 @@
-//! How a table was understood, for a person to check: its first rows as they stand and as they would come in.
+//! A preview of how a table was interpreted, with its first rows as written and as they would be imported.
 
 use allod_protocol::model::value::{Decimal, Type};
 use serde::{Deserialize, Serialize};
@@ -13,11 +13,9 @@ use super::{
 };
 use crate::import::{ImportError, text_of};
 
-/// Rows that are shown. Count.
 const ROWS_SHOWN: usize = 5;
-/// Columns that are shown. The widest exports of banks have about 50. Count.
+/// The most columns in a preview. The widest bank exports have about 50.
 const COLUMNS_SHOWN: usize = 100;
-/// What is shown of a cell or a title. Characters.
 const CELL_SHOWN: usize = 60;
 
 /// How a table was understood, or would be.
@@ -72,7 +70,7 @@ pub struct Payment {
 }
 
 impl Understood {
-    /// The error of a file that is no table, and has a date or a number that can be read in two ways.
+    /// The error for an ambiguous date or number in a file that is not a table.
     pub(in crate::import) fn ambiguous(topic: Topic, cell: &str, said: Option<&TableMap>) -> ImportError {
         let mut map = TableMap { kind: None, ..said.cloned().unwrap_or_default() };
         map.set_word(topic, topic.words().first().unwrap_or(&""));
@@ -110,7 +108,6 @@ fn cut(cell: &str) -> String {
 }
 
 impl Table<'_> {
-    /// Describes the table, whose drafts have their amounts.
     pub(super) fn understood(&self, drafts: &[RowDraft]) -> Understood {
         let is_out = |draft: &&RowDraft| draft.amount.is_some_and(Decimal::is_negative);
         let drafts = if self.money.is_some() { drafts } else { &[] };
@@ -151,7 +148,7 @@ impl Table<'_> {
         }
     }
 
-    /// What was said, together with what was found out or guessed. Titles replace positions, which may change.
+    /// The user's map together with the detected and guessed answers. Titles replace positions, which may change.
     fn whole_map(&self, shown: &Understood) -> TableMap {
         let mut map = TableMap { kind: Some(self.kind.clone()), ..self.map.clone() };
         for column in map.columns.values_mut() {

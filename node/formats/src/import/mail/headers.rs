@@ -1,4 +1,6 @@
-//! What the headers of one mail say about its author. The author chose all of them but the topmost `Authentication-Results`.
+//! Identifies a mail's author from its headers.
+//!
+//! The author controls all of them except the topmost `Authentication-Results`.
 
 use std::{collections::HashSet, sync::LazyLock};
 
@@ -47,7 +49,7 @@ static PURCHASES: Words = LazyLock::new(|| {
     )
 });
 
-/// The longest name of a company, and the longest address. Characters.
+/// The most characters in a company's name, and the most bytes in an address.
 const NAME_MAX: usize = 60;
 const ADDRESS_MAX: usize = 120;
 
@@ -68,7 +70,7 @@ pub fn key(name: &str) -> String {
     name.nfd().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// `shop` of `shop.co.uk`. An address at a mail provider stays whole.
+/// The first label of a domain, such as `shop` of `shop.co.uk`. An address at a mail provider stays whole.
 #[must_use]
 pub fn label(sender: &str) -> &str {
     sender.split_once('.').filter(|_| !sender.contains('@')).map_or(sender, |(label, _)| label)
@@ -123,7 +125,7 @@ impl<'m> Head<'m> {
     }
 
     fn time(&self) -> Option<String> {
-        // 1980 to 2100: the parser answers 0 to a text without a date.
+        // Accept only 1980 to 2100, since the parser returns 0 for a text without a date.
         let read = |text: &str| mailparse::dateparse(text).ok().filter(|at| (315_532_800..4_102_444_800).contains(at));
         let written = self.get("date").and_then(|date| read(&date.get_value()));
         let at = written.or_else(|| read(self.get("received")?.get_value().rsplit_once(';')?.1))?;
@@ -194,9 +196,9 @@ fn judge(head: &Head<'_>) -> Option<Author> {
     }))
 }
 
-/// Whether DMARC or an aligned DKIM signature passed (RFC 8601); nothing if the checks failed.
+/// Whether DMARC or an aligned DKIM signature passed (RFC 8601). Returns `None` if none passed and a check failed.
 fn is_proven(results: &str, domain: &str) -> Option<bool> {
-    // Comments and quoted strings repeat what the sender said.
+    // Comments and quoted strings are ignored, since they repeat the sender's own text.
     let (mut depth, mut is_quoted, mut is_escaped) = (0_u32, false, false);
     let mut bare = results.to_owned();
     bare.retain(|letter| {
@@ -236,14 +238,14 @@ fn name_within(shown: &str, domain: &str) -> Option<String> {
     let starts = (0..keys.len()).filter(|start| !keys[*start].is_empty() && wanted.starts_with(&keys[*start]));
     let mut runs = starts.flat_map(|start| (start + 1..=keys.len()).map(move |end| start..end));
     let run = runs.find(|run| keys[run.clone()].concat() == wanted)?;
-    // One more word belongs to the name, as in "Assurances Belvoir". Several are a person or a slogan.
+    // One extra word is part of the name, as in "Assurances Belvoir". Several are a person's name or a slogan.
     let is_whole = words.len() == run.len() + 1
         && !shown.contains('.')
         && !keys.iter().any(|word| word.is_empty() || FILLERS.contains(word.as_str()));
     Some(if is_whole { words.join(" ") } else { words[run].join(" ") })
 }
 
-/// `Colis Hermine` of `colis-hermine.fr`.
+/// Makes a name from a domain, such as `Colis Hermine` from `colis-hermine.fr`.
 pub(super) fn name_of_domain(domain: &str) -> String {
     let capital = |word: &str| word.chars().take(1).flat_map(char::to_uppercase).chain(word.chars().skip(1)).collect();
     label(domain).split('-').map(capital).collect::<Vec<String>>().join(" ")

@@ -1,4 +1,6 @@
-//! The `:86:` of a payment. SWIFT leaves it free, and the banks of several countries have given it a structure.
+//! Parses the `:86:` field of an MT940 payment.
+//!
+//! SWIFT defines it as free text, but the banks of several countries have given it a structure.
 
 use crate::import::csv::entries::Entry;
 
@@ -21,7 +23,6 @@ const LABELS: [(&str, &str); 7] = [
 const SEPA_WORDS: [&str; 12] =
     ["EREF+", "KREF+", "MREF+", "CRED+", "DEBT+", "COAM+", "OAMT+", "SVWZ+", "ABWA+", "ABWE+", "IBAN+", "BIC+"];
 
-/// Adds what the lines say to a payment.
 pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
     let whole = lines.concat();
     let whole = whole.trim();
@@ -30,7 +31,7 @@ pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
     if let Some(parts) = whole.get(3..).and_then(|rest| rest.strip_prefix('?')) {
         return numbered(parts, '?', entry);
     }
-    // Stored payments are known by this whole text, so it identifies them however well it is understood.
+    // The whole text identifies the payment, so that it matches stored ones however well it is parsed.
     entry.told_by = Some(whole.to_owned()).filter(|text| text.contains(char::is_alphanumeric));
     let words = lines.iter().flat_map(|line| line.split_whitespace()).collect::<Vec<_>>().join(" ");
     match rest.as_bytes() {
@@ -54,7 +55,7 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
         let parts = parts.split(mark).filter(|part| numbers.iter().any(|number| part.starts_with(number)));
         parts.filter_map(|part| part.get(2..)).collect::<Vec<_>>().join(between)
     };
-    // A part ends after 27 letters, wherever that is.
+    // A part ends after 27 letters, even in the middle of a word.
     let purpose = joined(&["2", "6"], "");
     let behind = |word: &str| {
         let (_, rest) = purpose.split_once(word)?;
@@ -78,7 +79,7 @@ fn word_at(text: &str) -> Option<&'static str> {
     WORDS.into_iter().find(|word| text.strip_prefix(word).is_some_and(|rest| rest.starts_with('/')))
 }
 
-/// Each known word with its value, after whatever stands before the first. A value may hold slashes.
+/// Splits a text into each known word and its value, which may contain slashes. Any leading text comes first.
 fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
     let (mut parts, mut word, mut start) = (Vec::new(), "", 0);
     for (at, _) in text.match_indices('/') {

@@ -1,12 +1,11 @@
-//! A vCard file cut into cards, and cards into properties with their lines.
+//! Splits a vCard file into cards, and cards into properties with their line numbers.
 //!
-//! A property continues over indented lines, soft breaks of quoted-printable, and bare lines of Base64. A card without its END is reported
-//! and skipped, since importing half a card would lose the missing fields.
+//! A property continues over indented lines, soft breaks of quoted-printable, and bare lines of Base64. A card without
+//! its END is reported and skipped, since importing half a card would lose the missing fields.
 
 use super::property::Carrier;
 use crate::import::{Reason, limits::PROPERTIES_PER_CARD_MAX};
 
-/// A card: its properties, between BEGIN and END.
 pub(super) struct Card<'b> {
     /// The line of BEGIN.
     pub(super) line: u64,
@@ -25,7 +24,6 @@ pub(super) enum Piece<'b> {
     Broken { line: u64, why: Reason },
 }
 
-/// Whether this line begins a card.
 pub(super) fn begins_card(line: &str) -> bool {
     is_mark(line.as_bytes(), b"BEGIN")
 }
@@ -40,16 +38,15 @@ fn is_mark(line: &[u8], word: &[u8]) -> bool {
     left.eq_ignore_ascii_case(word) && right.eq_ignore_ascii_case(b"VCARD")
 }
 
-/// Goes through a file, one card in memory at a time.
+/// An iterator over a file's cards, which holds one at a time.
 pub(super) struct Cards<'b> {
     body: &'b [u8],
     at: usize,
     number: u64,
-    /// A BEGIN that was met inside a card: the next card begins there.
+    /// The line of a BEGIN that has already been read, where the next card begins.
     begun_at: Option<u64>,
 }
 
-/// The property that is being read.
 struct Open {
     number: u64,
     start: usize,
@@ -64,7 +61,7 @@ impl<'b> Cards<'b> {
         Self { body, at: 0, number: 0, begun_at: None }
     }
 
-    /// The next line: its number, where it begins and ends.
+    /// Returns the next line's number, start and end.
     fn line(&mut self) -> Option<(u64, usize, usize)> {
         if self.at >= self.body.len() {
             return None;
@@ -150,7 +147,6 @@ impl<'b> Iterator for Cards<'b> {
 }
 
 impl Open {
-    /// Whether `line` belongs to this property.
     fn continues(&self, body: &[u8], line: &[u8]) -> bool {
         if self.in_agent || line.starts_with(b" ") || line.starts_with(b"\t") {
             return true;

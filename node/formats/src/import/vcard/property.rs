@@ -1,7 +1,7 @@
-//! One property: its name and parameters as written, and its value.
+//! Parses one vCard property into its name, parameters and value.
 //!
-//! Lines are unfolded as bytes, since a fold may split a character. Quoted-printable and Base64 are decoded here. calcard parses plain
-//! values, with their escapes, structure and `data:` URLs.
+//! Lines are unfolded as bytes, since a fold may split a character. Quoted-printable and Base64 are decoded here.
+//! calcard parses plain values, with their escapes, structure and `data:` URLs.
 
 use std::panic::catch_unwind;
 
@@ -9,7 +9,7 @@ use calcard::{Entry, Parser, vcard::VCardValue};
 use data_encoding::{BASE64, BASE64_NOPAD, HEXUPPER_PERMISSIVE};
 use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
 
-/// A property, its value not yet read.
+/// A property whose value is not decoded yet.
 pub(super) struct Property {
     /// In capitals, without its group.
     pub(super) name: String,
@@ -22,7 +22,7 @@ pub(super) struct Property {
     carrier: Carrier,
 }
 
-/// `TYPE=WORK`; a word that stands alone, as in version 2.1, is a type.
+/// A parameter such as `TYPE=WORK`. A bare word, as in version 2.1, is a type.
 struct Parameter {
     /// In capitals.
     name: String,
@@ -71,7 +71,8 @@ struct Charset {
 }
 
 impl Charset {
-    /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly valid UTF-8 is read as that.
+    /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly valid UTF-8 is read
+    /// as that.
     fn decode(self, bytes: &[u8]) -> String {
         if let Some(wide) = self.wide() {
             return wide.decode_without_bom_handling(bytes).0.into_owned();
@@ -95,7 +96,7 @@ impl Charset {
 /// A property's decoded value.
 pub(super) enum Content {
     Text(String),
-    /// The parts of N, ADR, ORG; the members of CATEGORIES, NICKNAME.
+    /// The parts of N, ADR or ORG, or the members of CATEGORIES or NICKNAME.
     Parts(Vec<String>),
     Bytes {
         bytes: Vec<u8>,
@@ -104,8 +105,8 @@ pub(super) enum Content {
 }
 
 impl Property {
-    /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding. `indents` says that a space follows each
-    /// soft break.
+    /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding. `indents` says that a
+    /// space follows each soft break.
     pub(super) fn read(raw: &[u8], of_file: &'static Encoding, indents: bool) -> Option<Self> {
         let carrier = Carrier::of(&raw[..colon(raw)?]);
         let unfolded = unfold(raw, carrier == Carrier::QuotedPrintable, indents);
@@ -113,7 +114,7 @@ impl Property {
         let (mut group, mut name, mut parameters) = head(&unfolded[..colon], Charset { named: None, of_file });
         let ends_in_label = parameters.last().is_some_and(|last| last.name == "LABEL");
         if name == "ADR" && ends_in_label && !unfolded[..colon].ends_with(b"\"") {
-            // The address as one text, with a colon in it that should have stood in quotation marks.
+            // The address label contains a colon that should have been quoted.
             let first_part = unfolded[colon + 1..].split(|byte| *byte == b';').next().unwrap_or_default();
             colon += first_part.iter().rposition(|byte| *byte == b':').map_or(0, |at| at + 1);
             (group, name, parameters) = head(&unfolded[..colon], Charset { named: None, of_file });
@@ -145,7 +146,6 @@ impl Property {
         types
     }
 
-    /// A parameter's value.
     pub(super) fn parameter(&self, wanted: &str) -> Option<&str> {
         self.parameters.iter().find(|parameter| parameter.name == wanted).map(|parameter| &*parameter.value)
     }
@@ -168,7 +168,7 @@ impl Property {
         self.charset.decode(&self.value).trim().to_owned()
     }
 
-    /// The value; nothing if it cannot be read.
+    /// Decodes the value, or returns `None` if it is invalid.
     pub(super) fn content(&self, version: Option<&str>) -> Option<Content> {
         if self.name == "AGENT" {
             return Some(Content::Text(self.text().replace("\r\n", "\n")));
@@ -197,12 +197,12 @@ impl Property {
             (Some(VCardValue::Binary(data)), None) => {
                 Some(Content::Bytes { bytes: data.data, media_type: data.content_type })
             }
-            // A number, a date, a list: as it was written.
+            // Numbers, dates and lists are kept as they were written.
             _ => Some(Content::Text(self.text())),
         }
     }
 
-    /// The Base64 of old cards. A picture may happen to be text.
+    /// Decodes the Base64 of old cards. A picture stays binary even if it happens to be valid UTF-8.
     fn base64(&self) -> Option<Content> {
         let digits: Vec<u8> = self.value.iter().copied().filter(|byte| !byte.is_ascii_whitespace()).collect();
         let bytes = BASE64.decode(&digits).or_else(|_| BASE64_NOPAD.decode(&digits)).ok()?;
@@ -214,7 +214,7 @@ impl Property {
         }
     }
 
-    /// A separator or an escape that is itself encoded is text.
+    /// Decodes quoted-printable. A separator or an escape that is itself encoded is literal text.
     fn quoted_printable(&self) -> Content {
         let separator = self.separator();
         let has_escapes = self.charset.wide().is_none();
@@ -248,7 +248,6 @@ impl Property {
         }
     }
 
-    /// The separator of a structured value.
     fn separator(&self) -> Option<u8> {
         match &*self.name {
             "N" | "ADR" | "ORG" => Some(b';'),

@@ -1,4 +1,4 @@
-//! Where the person decides what Allod must not guess: which company a name means, and where its letters go.
+//! Forms for what Allod must not guess: which company a name means, and where its letters go.
 
 use maud::{Markup, html};
 use serde_json::json;
@@ -13,7 +13,7 @@ use crate::{
     page::{Choice, Field, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, go},
 };
 
-/// All that tells a company from another of its name: its evidence, its domains, and what its peers call themselves.
+/// Renders what distinguishes a company from a namesake: its evidence, its domains, and what its peers call themselves.
 pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     let (locale, mut peers) = (&context.locale, Vec::new());
     for peer in &one.peers {
@@ -37,7 +37,7 @@ pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup
     })
 }
 
-/// Asks which company is meant, if that is what `error` says. `path` gives the screen for an id.
+/// Asks which company is meant, if `error` says that several fit. `path` returns the screen for an id.
 pub async fn which(context: &PageContext, error: &ClientError, path: impl Fn(&str) -> String) -> Shown {
     let several = match error {
         ClientError::Answered(error) if error.id == "node-several-companies" => error,
@@ -59,7 +59,7 @@ pub async fn which(context: &PageContext, error: &ClientError, path: impl Fn(&st
     Ok(context.question(Tab::Companies, &title, &content))
 }
 
-/// Allod's guesses as choices, none of them ticked. Each value is an email address, a space and a postal address.
+/// Renders Allod's guesses as unticked choices. Each value is an email address, a space and a postal address.
 pub fn guesses(locale: &Locale, who: &Who) -> Markup {
     let mut all = Vec::new();
     if who.guessed && (who.email.is_some() || who.address.is_some()) {
@@ -88,14 +88,14 @@ pub fn guesses(locale: &Locale, who: &Who) -> Markup {
     }
 }
 
-/// Makes the guess that the person chose the recipient of the company with this id. Returns whether one was chosen.
+/// Stores the chosen guess as the recipient for the company with this id. Returns whether one was chosen.
 pub async fn confirm(context: &PageContext, id: &str, sent: &Sent) -> Result<bool, ClientError> {
     let Some((email, address)) = sent.exact("guess").split_once(' ') else { return Ok(false) };
     let chosen = json!({ "name": id, "email": email, "address": address.replace('\r', "") });
     context.try_post(&Url::new("/v1/companies"), chosen).await.map(|()| true)
 }
 
-/// Where a company's letters go, and the ways to say so.
+/// Renders where a company's letters go, and the forms that change this.
 pub fn recipient(context: &PageContext, who: &Who) -> Markup {
     let (locale, here) = (&context.locale, company_path(&who.id));
     let guesses = guesses(locale, who);

@@ -1,4 +1,4 @@
-//! What a company has of the person's details: which value, and how Allod knows.
+//! Shows which of the person's details a company holds, with each value and the evidence for it.
 
 use allod_formats::time_text::parse_rfc3339;
 use maud::{Markup, Render, html};
@@ -23,7 +23,7 @@ pub struct Holders {
     pub earlier: usize,
 }
 
-/// What these companies have of one of the person's fields.
+/// Counts the companies in `list` that hold one of the person's fields.
 pub fn holders(list: &[CompanyJson], field: &FieldJson) -> Holders {
     let (mut count, changed) = (Holders::default(), time(&field.at).filter(|_| field.version > 1));
     for one in list {
@@ -73,7 +73,7 @@ async fn value_then(
     Ok((thing.map(|thing| thing.value).unwrap_or_default(), is_former))
 }
 
-/// Each thing with the person's value for it, how Allod knows, and a way to say yes or no.
+/// Renders each held thing with its value, the evidence, and buttons to confirm or deny it.
 pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     // Without own details there are no values to show.
     let mine = in_order(&context.items_if_any(&Url::new("/v1/fields").with("path", ME)).await?);

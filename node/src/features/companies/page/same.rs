@@ -1,4 +1,4 @@
-//! "Same as…": the person says that two entries are one company, sees what follows, and can part them again.
+//! The "Same as…" screens, which preview, make and undo a merge of two register entries.
 
 use allod_formats::import::mail::key;
 use maud::{Markup, html};
@@ -22,7 +22,7 @@ fn with(id: &str, into: &str) -> String {
     Url::new("/companies").part(id).word("same").with("into", into).as_str().to_owned()
 }
 
-/// For the top of a company's page: another entry has its name.
+/// Renders a note for the top of a company's page if another entry has the same name.
 pub fn namesakes(context: &PageContext, one: &CompanyJson) -> Markup {
     let (locale, name) = (&context.locale, &one.who.company);
     html! {
@@ -36,7 +36,7 @@ pub fn namesakes(context: &PageContext, one: &CompanyJson) -> Markup {
     }
 }
 
-/// For a company's page: what was merged into it, and the way to merge more.
+/// Renders what was merged into a company, with a link to merge more.
 pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     let (locale, parts) = (&context.locale, one.merged.iter().map(|part| bdi(part)).collect::<Vec<_>>());
     html! {
@@ -51,7 +51,7 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     }
 }
 
-/// Without `into` it lists the others, those with a similar name first.
+/// Previews a merge with `into`. Without `into`, lists the other companies, those with a similar name first.
 pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
     let one = read(&context, &who).await?;
     if let Some(into) = wanted.some("into") {
@@ -60,7 +60,7 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
     let (locale, id, words) = (&context.locale, &one.who.id, wanted.one("q"));
     let mut others: Vec<CompanyJson> = context.items(&Url::new("/v1/companies")).await?;
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
-    // Whoever was only paid by transfer is not listed, and is found by its whole name.
+    // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
         let named = context.get_if_any(&Url::new("/v1/companies").part(words)).await?;
         let is_new = |named: &CompanyJson| others.iter().chain([&one]).all(|other| other.who.id != named.who.id);

@@ -23,7 +23,7 @@ use crate::{
     },
 };
 
-/// The start of the id of a company that is more than a peer. A petname has no `/`.
+/// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
 pub const ID_PREFIX: &str = "company/";
 
 /// One company.
@@ -34,7 +34,7 @@ pub struct Entry {
     pub keys: Vec<String>,
     /// Several only after a merge. Those that are connected come first.
     pub peers: Vec<PeerView>,
-    /// Several only after a merge. Where they differ, the first counts.
+    /// The records that the person typed. There are several only after a merge, and the first wins where they differ.
     pub typed: Vec<Stored>,
     /// The best evidence comes first.
     pub senders: Vec<Sender>,
@@ -52,7 +52,7 @@ pub struct Entry {
     pub(super) records: Vec<RecordPath>,
 }
 
-/// What the person said is one company. In each list, the company that was merged into comes first.
+/// Entries that the person declared to be one company. In each list, the target of the merge comes first.
 #[derive(Clone, Default)]
 pub struct Merge {
     /// Empty if only peers were merged.
@@ -73,7 +73,7 @@ impl Merge {
         (!parts.is_empty()).then_some(Self { name, keys, peers, parts, record })
     }
 
-    /// The company is called as `into` is, unless that is only a peer's word for itself.
+    /// The merged company takes the name of `into`, unless that is only the name that a peer gave itself.
     pub fn new(who: &Entry, into: &Entry) -> Self {
         let both = [into, who];
         let named = both.iter().find(|entry| !entry.keys.is_empty());
@@ -86,7 +86,7 @@ impl Merge {
         }
     }
 
-    /// Stores it, and then removes the merges that it takes in.
+    /// Stores the merge, and then removes the earlier merges that it replaces.
     pub async fn write(self, api: &Api, former: Vec<RecordPath>) -> Result<(), Failure> {
         let record = record(self.keys.first().or(self.peers.first()).unwrap_or(&self.name), "_merged")?;
         let lists = [(merged::FIELD, self.keys), ("relationships", self.peers), ("parts", self.parts)];
@@ -135,18 +135,18 @@ impl Entry {
 
     /// Its name, unless that could be taken for another company.
     pub fn handle(&self) -> String {
-        // A mail can be signed with any text, also with another company's id.
+        // A sender's name can be any text, even another company's id.
         let is_like_an_id = self.name.starts_with("c-") || self.name.starts_with(ID_PREFIX);
         if self.is_name_shared || is_like_an_id { self.id() } else { self.name.clone() }
     }
 
-    /// The names of what the person merged; its own name if nothing.
+    /// Returns the names of the merged entries, or its own name if nothing was merged.
     pub fn parts(&self) -> Vec<String> {
         let longest = self.merges.iter().max_by_key(|merge| merge.parts.len());
         longest.map_or_else(|| vec![self.name.clone()], |merge| merge.parts.clone())
     }
 
-    /// The peer that gets its requests. One that was forgotten gives way to an address that the person confirmed.
+    /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed an address.
     pub fn peer(&self) -> Option<&PeerView> {
         let gives_way = |peer: &PeerView| peer.state == PeerState::Closed && self.addressed().is_some();
         self.chosen().or_else(|| self.peers.first().filter(|peer| !gives_way(peer)))
@@ -172,7 +172,7 @@ impl Entry {
         self.typed.iter().find(|typed| ["email", "address", "web"].iter().any(|way| typed.text(way).is_some()))
     }
 
-    /// The record that takes the person's notes. A peer's own one serves only where there is nothing but peers.
+    /// Returns the record for the person's notes. A peer's record is used only if the entry consists of peers alone.
     pub fn noted(&self) -> Option<&Stored> {
         self.typed.first().filter(|typed| self.keys.is_empty() || typed.text("relationship").is_none())
     }
@@ -182,8 +182,7 @@ impl Entry {
         self.typed.iter().rev().flat_map(Stored::notes).collect()
     }
 
-    /// Writes what the person typed, to `typed` or else to a new record. A company that was taken off the list is on
-    /// it again.
+    /// Writes what the person typed to `typed`, or else to a new record. This lists a removed company again.
     pub async fn write(
         &self,
         api: &Api,

@@ -1,4 +1,4 @@
-//! Which card of a file is our person's own, where they said that one is.
+//! Finds the person's own card in a file that they imported with `--me`.
 
 use std::collections::BTreeSet;
 
@@ -9,13 +9,13 @@ use allod_protocol::{
     step::command::{FieldView, ImportItem},
 };
 
-/// What says most about who somebody is, best first: a card that has the best in common with `contact/me` is meant.
+/// Groups of identifying fields, strongest first. The card that matches `contact/me` in the strongest group is chosen.
 const TELLING: [&[&str]; 3] = [&["uid"], &["email", "phone", "birthday"], &["name"]];
-/// Names in a refusal. Count.
+/// The most names that a refusal lists.
 const NAMED_MAX: usize = 5;
 
-/// The place of the person's card: the only one, their own in an export of theirs, or the one that has something in common with what is
-/// known of them.
+/// Returns the index of the person's card: `contact/me` in an Allod export, the only card, or the one that matches
+/// their known details.
 ///
 /// # Errors
 /// [`NodeRefusal::NoOwnCard`] or [`NodeRefusal::SeveralOwnCards`].

@@ -1,11 +1,11 @@
-//! Keeps a person's answer about a table for the next one of its shape, until an import that used it is undone.
+//! Remembers a person's map of a table for the next table of that shape, until an import that used it is undone.
 
 use allod_core::{daemon::node::blocking, failure::Failure};
 use allod_formats::import::{TableMap, TableMaps, Understood};
 
 use crate::api::Api;
 
-/// Notes an import that was read by a map. `is_answer` says that the map came with it, and was not remembered.
+/// Records that an import used a map. `is_answer` means that the map came with the request instead of from memory.
 pub(super) async fn remember(
     api: &Api,
     shape: String,
@@ -23,7 +23,7 @@ pub(super) async fn remember(
     .await
 }
 
-/// Forgets the answers by which this import was read.
+/// Forgets the maps that this import used.
 pub(super) async fn forget(api: &Api, import: String) -> Result<(), Failure> {
     let home = api.node().home().to_owned();
     blocking(move || TableMaps::forget(&home, &import).map_err(|error| Failure::io(&home, &error))).await

@@ -1,5 +1,7 @@
-//! Rows about somebody whom this company's node does not know: they are left out and named, and all others come in. Once that customer is
-//! paired, the same file again brings what was left out.
+//! Skips imported rows about somebody whom this company's node does not know.
+//!
+//! They are reported, and all other rows are imported. Once that customer is paired, importing the file again adds
+//! them.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +11,10 @@ use allod_protocol::{model::refusal::Refusal, peer::about::Unusable, step::comma
 
 use crate::api::Api;
 
-/// Words that the engine resolves in one step, which must stay short. Count.
+/// How many names the engine resolves in one step, which must stay short.
 const WORDS_PER_STEP: usize = 1_000;
 
-/// Leaves them out of `records`. Returns one reason for each unknown name.
+/// Removes the rows about unknown people from `records`. Returns one reason for each unknown name.
 ///
 /// # Errors
 /// On a person's node, if the file says of any record whom it is about.

@@ -2,7 +2,12 @@
 //!
 //! The command line and the page both do this through the control API.
 
-use std::{collections::BTreeMap, io, io::Cursor, path::Path, sync::LazyLock};
+use std::{
+    collections::BTreeMap,
+    io::{self, Cursor},
+    path::Path,
+    sync::LazyLock,
+};
 
 use allod_formats::import::{
     Member,
@@ -26,23 +31,22 @@ use crate::{
         json::{FieldJson, Text},
         reply::Items,
     },
-    client,
-    client::{Body, Client, ClientError, IMPORT_DEADLINE, Url},
+    client::{self, Body, Client, ClientError, IMPORT_DEADLINE, Url},
     features::{imports::routes::ImportedJson, records::routes::RecordJson},
     messages::Lang,
 };
 
 /// The kind of the records that hold the files.
 pub const KEPT: &str = "answer_file";
-/// Enough for a scanned letter. A larger file is imported, but not kept. Bytes.
+/// Enough for a scanned letter. A larger file is imported, but not kept.
 const KEPT_MAX_BYTES: usize = 8 * 1024 * 1024;
-/// One field of a kept file, well below what one step may write. Bytes.
+/// The size of one field of a kept file, well below what one step may write.
 const PART_BYTES: usize = 192 * 1024;
-/// How much of a file is searched for answers to the questions. Bytes.
+/// How much of a file is searched for answers to the questions.
 const SEARCHED_BYTES: usize = 1024 * 1024;
-/// Names of fields that are noted of one answer. Count.
+/// The most field names that are noted for one answer.
 const THINGS_MAX: usize = 100;
-/// The child that finds the text of a file. A byte that is no letter becomes three.
+/// Limits of the child process that extracts a file's text. An invalid byte grows to three bytes of output.
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance::fixed(30),
@@ -114,9 +118,9 @@ struct Filing<'f> {
     /// The files of one answer are one import, and are undone together.
     import: Option<String>,
     found: Found,
-    /// Whether a loan kept records of the present file out.
+    /// Whether records of the current file were left out because a grant would have disclosed them.
     would_leave: bool,
-    /// Why the present file, or one inside it, was given up.
+    /// Why the current file, or one inside it, was given up.
     stopped: Option<Stopped>,
 }
 
@@ -138,7 +142,7 @@ impl Filing<'_> {
         Ok(())
     }
 
-    /// Waits for a child's work, and notes it if that is given up.
+    /// Waits for work in a child process, and records why if it is stopped.
     async fn wait<T: Send + 'static>(
         &mut self,
         work: impl FnOnce() -> Result<T, Stopped> + Send + 'static,
@@ -156,7 +160,7 @@ impl Filing<'_> {
         let url =
             Url::new("/v1/import").with("name", name).with("from", who).with_some("import", self.import.as_deref());
         let mut imported = self.send(&url, bytes.clone()).await;
-        // A table that could be payments only by a guess is kept as the company's own rows, which enter no sum.
+        // A table that only might be payments is kept as the company's own rows, which count in no sum.
         let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
         if matches!(&imported, Err(ClientError::Answered(error)) if is_open(&error.id)) {
             imported = self.send(&url.with("kind", &kind(who, name)), bytes).await;

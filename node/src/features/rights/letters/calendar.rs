@@ -1,4 +1,4 @@
-//! Days, holidays, and the day on which a legal period ends.
+//! Date arithmetic for legal deadlines, including weekends and public holidays.
 
 use allod_protocol::model::time::Timestamp;
 use jiff::{
@@ -18,7 +18,7 @@ use crate::{letter::long_date, messages::Lang};
 pub struct Day(Date);
 
 impl Day {
-    /// Years far from ours are typing mistakes, and counting from them could run off the calendar.
+    /// Parses a day in the years 2000 to 2999. Other years are typing mistakes, and counting from them could overflow.
     pub fn parse(text: &str) -> Option<Self> {
         text.parse().ok().filter(|date: &Date| (2000..3000).contains(&date.year())).map(Self)
     }
@@ -80,7 +80,7 @@ pub enum Period {
 }
 
 impl Period {
-    /// Its last day, if it begins after `start` and stands still for `paused_days`.
+    /// Returns the period's last day, if it begins after `start` and is paused for `paused_days`.
     pub fn end(self, holidays: &Holidays, start: Day, paused_days: i64) -> Day {
         let end = match self {
             Self::Months(months) => Day(start.0.saturating_add(months.months())),

@@ -1,4 +1,4 @@
-//! What the verb `rights` does with letters.
+//! The parts of the `rights` command that handle letters.
 
 use std::path::{Path, PathBuf};
 
@@ -6,8 +6,8 @@ use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
 use super::{
-    LetterRefusal, answer,
-    answer::steps_url,
+    LetterRefusal,
+    answer::{self, steps_url},
     deadlines::question,
     law::Law,
     proceeding::{LetterJson, LetterStepRequest, Medium, What},
@@ -95,7 +95,7 @@ pub async fn run(session: &Session, action: Action) -> Done {
     note(session, &request, json!({ "what": what, "on": on, "received": received, "by": by, "lang": lang })).await
 }
 
-/// Adds a step, and says where the request stands now.
+/// Adds a step, and prints the request's new state.
 pub async fn note(session: &Session, request: &str, step: Value) -> Done {
     tell(&session.screen, &session.post(&steps_url(request), step).await?)
 }
@@ -116,14 +116,14 @@ async fn follow_up(session: &Session, what: What, args: FollowUp, named: bool) -
     write(session, &steps_url(&args.request), body, args.to.as_deref(), args.yes).await
 }
 
-/// Shows a letter and its recipient. After a yes it is stored, and written to files.
+/// Shows a letter and its recipient. After confirmation, stores it and writes it to files.
 async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>, yes: bool) -> Done {
     let (screen, lang, consent) = (&session.screen, session.screen.lang(), asking::consent(yes));
     (body["lang"], body["dry_run"]) = (lang.as_str().into(), true.into());
     let draft = letter_of(&session.post(url, body.clone()).await?)?;
     let place = draft.proceeding.newest();
     let step = &draft.proceeding.steps[place];
-    // A place that takes no file is found before anything is stored.
+    // Check that the files can be created before anything is stored.
     for (_, path) in places(to, &draft.proceeding.stem(place)) {
         NewFile::begin(&path, Former::Kept)?;
     }
@@ -175,7 +175,7 @@ fn over_allod(id: &str) -> CliError {
     CliError::failed(refusal.code(), refusal.id(), refusal.facts().into())
 }
 
-/// `rights show R --to FILE`: the newest letter again, or the deadline for a calendar.
+/// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an `.ics` file.
 pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
     let (screen, view) = (&session.screen, by_letter(session, id).await?.ok_or_else(|| over_allod(id))?);
     let files = if to.extension().is_some_and(|ending| ending == "ics") {
@@ -225,7 +225,7 @@ fn tell(screen: &Screen, answer: &Value) -> Done {
     if screen.is_json() { screen.json(answer) } else { show(screen, &letter_of(answer)?) }
 }
 
-/// The state of a request, what happened so far, and what to do next.
+/// Prints the state of a request, what happened so far, and what to do next.
 pub fn show(screen: &Screen, view: &LetterJson) -> Done {
     let (LetterJson { proceeding, standing, .. }, lang) = (view, screen.lang());
     let mut lines = vec![format!("{}  {}", proceeding.reference(), screen.word(&proceeding.right.message("right")))];

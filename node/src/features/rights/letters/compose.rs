@@ -1,4 +1,4 @@
-//! Puts a request, a reminder or a complaint together from the texts of its law.
+//! Composes a request, a reminder or a complaint from the texts of its law.
 
 use std::collections::BTreeMap;
 
@@ -53,13 +53,13 @@ impl<'c> Composer<'c> {
         new
     }
 
-    /// The name of whoever hears a complaint.
+    /// Returns the name of the authority that hears a complaint.
     pub fn authority(&self) -> String {
         let name = &self.proceeding.law.authority(self.proceeding.right, &self.sender.country).name;
         if name.is_empty() { self.text("authority") } else { name.clone() }
     }
 
-    /// The first letter. `has_address` says that the company is known to have the person's postal address.
+    /// Composes the first letter. `has_address` means that the company is known to have the person's postal address.
     pub fn request(mut self, corrections: &[Correction], has_address: bool) -> Step {
         let Proceeding { paths, text, .. } = self.proceeding;
         self.facts.insert("scope", self.text(if paths.is_empty() { "everything" } else { "listed" }));
@@ -89,7 +89,7 @@ impl<'c> Composer<'c> {
         self.for_company(What::Request, has_address)
     }
 
-    /// A reminder or a complaint. The person's `text` takes the place of Allod's list of what is missing.
+    /// Composes a reminder or a complaint. The person's `text` replaces Allod's list of what is missing.
     pub fn follow_up(mut self, what: What, text: &str, is_named: bool, has_address: bool) -> Step {
         let (proceeding, lang) = (self.proceeding, self.lang);
         let (standing, is_complaint) = (proceeding.standing(self.today), what == What::Complaint);
@@ -150,8 +150,9 @@ impl<'c> Composer<'c> {
         self.finish(step, vec![proceeding.authority.clone()], String::new(), (true, true))
     }
 
-    /// The company gets the person's name and one way to answer. It gets the postal address too only if it has that already or
-    /// must answer by post, and never at an address that the person has not confirmed, which may be a stranger's.
+    /// Addresses the letter to the company, with the person's name and one way to answer. It includes the postal
+    /// address only if the company already has it or must answer by post. It never does so for an unconfirmed
+    /// recipient, who may be a stranger.
     fn for_company(self, what: What, has_address: bool) -> Step {
         let Who { email, address, web, guessed, .. } = self.company.clone();
         let is_confirmed = self.company.is_confirmed();
@@ -198,7 +199,8 @@ impl<'c> Composer<'c> {
         }
     }
 
-    /// A text with its facts; empty if this letter has no such part. Braces inside a fact stay as they are.
+    /// Fills a template with its facts. The result is empty if this letter has no such part. Braces inside a fact are
+    /// kept.
     fn text(&self, key: &str) -> String {
         let template = self.proceeding.law.text(self.lang, &self.tables, key).unwrap_or_default();
         let filled = template.split('{').map(|piece| match piece.split_once('}') {

@@ -1,4 +1,4 @@
-//! Tells the person where a request stands: in sentences, on Today, by a notification and in their calendar.
+//! Reports a request's state and deadlines as sentences, news items, notifications and calendar events.
 
 use std::time::Duration;
 
@@ -77,7 +77,7 @@ impl LetterJson {
         notes.filter_map(|(id, day)| Some(self.say(lang, id, day?))).collect()
     }
 
-    /// What happened so far, in the order in which it was noted: the day, a sentence, and the place of the step.
+    /// Returns the steps in the order in which they were noted, each as a day, a sentence and the step's index.
     pub fn history(&self, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
         let (mut lines, posted) = (Vec::new(), self.proceeding.posted());
         for (place, step) in self.proceeding.steps.iter().enumerate() {
@@ -154,7 +154,7 @@ pub fn question(lang: Lang, asked: &str) -> String {
     if messages.has(&id) { messages.word(&id) } else { label(asked, lang) }
 }
 
-/// For Today: the answers that companies owe and the letters that wait, the nearest first.
+/// Returns news items for the answers that companies owe and the letters that wait, the nearest first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut requests: Vec<RequestJson> = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
@@ -165,7 +165,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let is_late = letter.map_or(on < now, LetterJson::is_time);
         let rank = match next.what.as_str() {
             "send" | "resume" => Rank::Waits,
-            // An authority reports to the person, who has nothing to note here. It is news for a month.
+            // An authority reports directly to the person, who has nothing to note here. Once late, it is shown for a
+            // month.
             "inquire" if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now => return None,
             _ if is_late => Rank::Overdue,
             _ => Rank::Due,
@@ -174,7 +175,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let line = letter.filter(|_| is_late || next.what != "remind").and_then(|letter| letter.advice(locale.lang()));
         let line = line.unwrap_or_else(|| locale.text("page-notice-no-answer", []));
         let item = Item::new(rank, maud::html! { (title) }, path(&request.request), maud::html! { (line) });
-        // Each title is notified once, so the steps after a reminder have their own.
+        // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
             Rank::Overdue if next.what != "remind" => item.notice(line, title),
             Rank::Overdue if letter.is_some() => item.notice(title, line),

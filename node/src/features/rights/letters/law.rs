@@ -58,7 +58,7 @@ pub struct Clock {
     pub courtesy: bool,
 }
 
-/// Who hears a complaint. Without a name, the letter describes it, and `web` helps to find it.
+/// The authority that hears a complaint. If it has no name, the letter describes it, and `web` helps to find it.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Authority {
@@ -76,7 +76,7 @@ struct Countries {
 struct Country {
     law: Law,
     names: Vec<String>,
-    /// The first and the last, if the law applies in a part of the country only.
+    /// The first and last postcode, if the law applies in only a part of the country.
     postcodes: Option<[String; 2]>,
     authority: Option<Authority>,
 }
@@ -146,7 +146,7 @@ impl Law {
         self.rules().needs_text.contains(&right)
     }
 
-    /// What an answer is checked for. The first is the copy of the data.
+    /// Returns the questions that an answer is checked against. The first is the copy of the data.
     pub fn questions(self, right: RightWord) -> &'static [String] {
         match right {
             RightWord::Access => &self.rules().questions,

@@ -1,4 +1,4 @@
-//! A request by letter on the page: how far it has come, and filing its answer.
+//! Screen that shows the progress of a request by letter, and files its answer.
 
 pub mod choosing;
 pub mod moving;
@@ -15,8 +15,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::{
-    answer,
-    answer::steps_url,
+    answer::{self, steps_url},
     deadlines::question,
     proceeding::{Found, LetterJson, LetterStepRequest, Step, What},
 };
@@ -29,7 +28,7 @@ use crate::{
     },
 };
 
-/// All files of one answer. Bytes.
+/// The limit for all files of one answer together.
 const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 
 pub fn routes() -> Router<Page> {
@@ -86,7 +85,7 @@ async fn calendar(context: PageContext, id: String) -> Shown {
     Ok(attachment(&format!("{}.ics", view.proceeding.reference()), "text/calendar; charset=utf-8", event))
 }
 
-/// A company wrote the file, so the browser must never show it as one of our screens.
+/// Sends a kept file as a download. A company wrote it, so the browser must never show it as one of our screens.
 async fn kept_file(context: PageContext, id: String) -> Shown {
     let kept = answer::kept(context.page.client(), &format!("{}/{id}", answer::KEPT)).await;
     let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
@@ -280,7 +279,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
     }
 }
 
-/// A rare step, with what it means.
+/// Renders a collapsed form for a rare step, with an explanation.
 fn drawer(context: &PageContext, view: &LetterJson, what: What) -> Markup {
     let (word, today) = (what.word(), view.standing.today);
     let say = |id: &str| view.say(context.locale.lang(), id, today);

@@ -150,7 +150,7 @@ pub struct AnswerFile {
 }
 
 impl AnswerFile {
-    /// For the sentence that says what became of it.
+    /// Returns the facts for the sentence about what happened to the file.
     pub fn facts(&self) -> Facts {
         Facts::none().text("name", &self.name).text("kept", &self.kept).number("count", self.records)
     }
@@ -183,7 +183,7 @@ pub struct Standing {
 /// A letter that went out.
 #[derive(Clone, Copy)]
 pub struct Posted<'p> {
-    /// The place of `written` among the steps.
+    /// The index of `written` among the steps.
     pub place: usize,
     pub written: &'p Step,
     pub sent: &'p Step,
@@ -210,8 +210,8 @@ impl Proceeding {
         addressee(&self.company, &self.who)
     }
 
-    /// Whether a letter to the company says more of the person than a name and an email address. Later letters quote
-    /// and enclose the earlier ones, and the company's answers.
+    /// Whether a letter to the company reveals more than the person's name and email address. Later letters quote and
+    /// enclose the earlier ones, and the company's answers.
     pub fn has_values(&self) -> bool {
         let is_told = |step: &Step| {
             let has_address = step.what != What::Complaint && step.letter.iter().any(|letter| letter.from.len() > 2);
@@ -234,18 +234,18 @@ impl Proceeding {
         self.posted().into_iter().rfind(|posted| posted.written.what == what)
     }
 
-    /// The copies that go with the letter at this place.
+    /// The copies that are enclosed with the letter at this index.
     pub fn enclosed(&self, place: usize) -> Vec<Letter> {
         let earlier = self.posted().into_iter().filter(|one| one.place < place && one.written.what != What::Complaint);
         earlier.filter_map(|one| one.written.letter.clone()).collect()
     }
 
-    /// The place of the newest letter.
+    /// The index of the newest letter.
     pub fn newest(&self) -> usize {
         self.steps.iter().rposition(|step| step.what.is_letter()).unwrap_or_default()
     }
 
-    /// The name of a letter's files, without their ending.
+    /// The name of a letter's files, without the extension.
     pub fn stem(&self, place: usize) -> String {
         let number = self.steps[..=place].iter().filter(|step| step.what.is_letter()).count();
         format!("{}-{number}", self.reference())
@@ -270,7 +270,7 @@ impl Proceeding {
         self.law.clock(self.right).escalation.is_some() && self.last_posted(What::Escalation).is_none()
     }
 
-    /// The days for which the clock stood still, and since when it does now.
+    /// Returns for how many days the clock was paused, and the start of the current pause, if any.
     fn pauses(&self, today: Day) -> (i64, Option<Day>) {
         let (mut days, mut since) = (0, None);
         for step in &self.steps {

@@ -1,12 +1,11 @@
-//! `/v1/letters`: writes a request as a letter and notes what becomes of it. `/v1/rights` lists and shows these requests too.
+//! Routes under `/v1/letters`, which write a request as a letter and record its steps.
+//!
+//! `/v1/rights` lists and shows these requests too.
 
 use allod_core::failure::Failure;
 use allod_formats::time_text::parse_rfc3339;
 use allod_protocol::{
-    exchanges::{
-        rights,
-        rights::{RequestId, Right},
-    },
+    exchanges::rights::{self, RequestId, Right},
     model::refusal::Refusal,
     step::command::{self, Page},
 };
@@ -25,11 +24,8 @@ use super::{
 use crate::{
     api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, internal, known_time, routes},
     features::{
-        companies::{who, who::Who},
-        records::{
-            sender,
-            sender::{ADDRESS, Sender},
-        },
+        companies::who::{self, Who},
+        records::sender::{self, ADDRESS, Sender},
         rights::{
             json::{ExplanationJson, NextStepJson, RequestJson, RightOutcomeJson, SentRequestJson},
             right::RightWord,
@@ -39,7 +35,7 @@ use crate::{
     typed,
 };
 
-/// The person's own words in one step: about two pages. Characters.
+/// The limit for the person's own text in one step, in characters. This is about two pages.
 const TEXT_MAX: usize = 8_000;
 
 pub fn routes() -> Routes {
@@ -52,7 +48,8 @@ pub fn routes() -> Routes {
 pub struct NewLetterRequest {
     who: String,
     right: RightWord,
-    /// Paths or plain words. For `rectify`, the letter gives the present value of each path, and `address` tells of a move.
+    /// Paths or plain words. For `rectify`, the letter gives the present value of each path, and `address` tells of a
+    /// move.
     #[serde(default)]
     paths: Vec<String>,
     #[serde(default)]
@@ -69,7 +66,7 @@ pub struct NewLetterRequest {
     request: Option<String>,
 }
 
-/// Held from reading a request to storing its next step, so that two steps can't take the same place.
+/// Lock held from reading a request to storing its next step, so that two steps can't get the same index.
 #[derive(Default)]
 struct Writing(tokio::sync::Mutex<()>);
 
@@ -110,7 +107,7 @@ fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> Reques
     }
 }
 
-/// An older Allod addressed letters with values to its guesses. One that has not gone out yet loses that recipient.
+/// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote such letters.
 fn unaddress_draft(proceeding: &mut Proceeding) {
     let has_values = proceeding.has_values();
     if let Some(step) = proceeding.steps.last_mut().filter(|step| step.guessed && has_values) {
@@ -160,7 +157,7 @@ fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), Lett
     if length > TEXT_MAX { Err(LetterRefusal::TooLong { most: TEXT_MAX as u64 }) } else { Ok(()) }
 }
 
-/// Who writes, to whom, and whether that company is known to have the present postal address.
+/// Returns the sender, the recipient, and whether that company is known to have the current postal address.
 async fn parties(api: &Api, name: &str, right: RightWord) -> Result<(Sender, Who, bool), Failure> {
     let (company, sender) = (who::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
@@ -172,7 +169,8 @@ async fn parties(api: &Api, name: &str, right: RightWord) -> Result<(Sender, Who
     Ok((sender, if family(right) == "contract" { company.who.for_a_contract() } else { company.who }, has_address))
 }
 
-/// A letter with values goes only where the person said. A yes to the letter confirms no guess.
+/// Checks that the person confirmed the recipient, as a letter with values requires. Approving the letter does not
+/// confirm a guess.
 fn confirmed(company: &Who) -> Result<(), LetterRefusal> {
     let (sort, found) = match company.email.as_ref().or(company.address.as_ref()).or(company.web.as_ref()) {
         Some(_) if !company.guessed => return Ok(()),
@@ -269,7 +267,7 @@ async fn add_letter_step(
         request if request.direction == "out" && what.is_letter() => (adopted(&api, request, lang).await?, true),
         _ => return Err(LetterRefusal::OverAllod { id }.into()),
     };
-    // A proof of delivery comes days later, and is added to what was said before.
+    // A proof of delivery arrives days later, and is merged with the details noted before.
     if let Some(Step { on: sent_on, received: came, by: way, .. }) =
         proceeding.steps[proceeding.newest()..].iter().rfind(|step| what == What::Sent && step.what == What::Sent)
     {
@@ -313,7 +311,7 @@ fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
     }
 }
 
-/// A request that went over Allod, told as steps so that a reminder or a complaint can be written about it.
+/// Converts a request that went over Allod into steps, so that a reminder or a complaint can be written about it.
 async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceeding, Failure> {
     let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
     let (peer, _) = api.run(command::Peer { name: who.clone() }).await?;

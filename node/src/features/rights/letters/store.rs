@@ -1,6 +1,7 @@
 //! Keeps each request by letter as one of the person's own records, `request/ID`.
 //!
-//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show readable values.
+//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show
+//! readable values.
 
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
 use allod_formats::json;
@@ -43,7 +44,7 @@ pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
     Ok(Some(format!("{}, {} {}", parts[0], parts[1], parts[2])))
 }
 
-/// The requests whose ids begin like this. A record that was edited into something else is passed over.
+/// Returns the requests whose ids start with `beginning`. A record that was edited and does not parse is skipped.
 pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure> {
     let (mut found, mut after) = (Vec::new(), None);
     loop {
@@ -73,7 +74,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Fai
     Ok(found.pop())
 }
 
-/// Stores the newest step durably, and with the first step what was asked.
+/// Stores the newest step durably. The first step is stored together with the request itself.
 pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
     let (record, mut leaves) = (format!("request/{}", proceeding.request), Vec::new());
     match proceeding.steps.len() - 1 {

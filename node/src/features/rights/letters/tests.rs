@@ -18,10 +18,7 @@ use crate::{
     features::{
         companies::who::Who,
         records::sender::Sender,
-        rights::right::{
-            RightWord,
-            RightWord::{Access, Cancel, Object, Restrict, Undo},
-        },
+        rights::right::RightWord::{self, Access, Cancel, Object, Restrict, Undo},
     },
     messages::Lang,
 };

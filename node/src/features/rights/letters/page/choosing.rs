@@ -1,4 +1,6 @@
-//! A new request: which company, and what the person wants from it. It goes over Allod where it can, and else becomes a letter.
+//! Screens on which the person chooses the company and the right for a new request.
+//!
+//! The request goes over Allod if possible, and otherwise becomes a letter.
 
 use allod_protocol::exchanges::rights::Right;
 use clap::ValueEnum;
@@ -12,7 +14,7 @@ use crate::{
     features::{
         companies::{
             page as register,
-            page::{choices, choices::confirm},
+            page::choices::{self, confirm},
             routes::CompanyRequest,
             who::Who,
         },
@@ -63,7 +65,7 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
     Ok(context.question(Tab::Companies, &locale.text("page-request-new", []), &content))
 }
 
-/// Only the form for a letter has a law, and only a letter tells of a move.
+/// A form with a law or a path is for a letter, since only a letter has a law or announces a move.
 fn goes_over_allod(company: &Who, chosen: &Sent) -> bool {
     company.peer.is_some() && chosen.one("law").is_empty() && chosen.one("path").is_empty()
 }
@@ -133,7 +135,7 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
     let law = chosen.some("law").unwrap_or(Law::of(own("country"), own("postcode"), locale.lang()).word());
     let known = company.clone();
     let known = if ABOUT_CONTRACT.contains(&chosen.one("right")) { known.for_a_contract() } else { known };
-    // A guess stays out of the fields, where sending the form would confirm it.
+    // A guess is not filled in, because submitting the form would confirm it.
     let typed = |name, noted| chosen.some(name).or(Option::as_deref(noted).filter(|_| known.is_confirmed()));
     let email = typed("email", &company.email).unwrap_or_default();
     let address = typed("address", &company.address).unwrap_or_default();

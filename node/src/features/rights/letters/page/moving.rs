@@ -1,4 +1,4 @@
-//! Moving house: a letter for each company that has the old address and does not get the new one over Allod.
+//! Change-of-address letters for companies that have the old address and do not get the new one over Allod.
 
 use std::sync::Mutex;
 
@@ -26,7 +26,7 @@ const LISTED_MAX: usize = 10_000;
 #[derive(Default)]
 struct Unaddressed(Mutex<Vec<String>>);
 
-/// A box to tick for each of them. `following` are those who need no letter.
+/// Renders a checkbox for each company that has the address, except those in `following`, which need no letter.
 pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup, Trouble> {
     let mut companies: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", ADDRESS)).await?;
     companies.retain(|company| !following.contains(&company.who.peer.as_text()));
@@ -54,7 +54,7 @@ pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup
     })
 }
 
-/// Writes a draft for each. The person reads and sends them one by one.
+/// Writes a draft for each company. The person reads and sends them one by one.
 pub async fn write(context: &PageContext, companies: &[&str]) -> Result<(), Trouble> {
     let mut unaddressed = Vec::new();
     for who in companies {
@@ -70,7 +70,7 @@ pub async fn write(context: &PageContext, companies: &[&str]) -> Result<(), Trou
     Ok(())
 }
 
-/// A row for each such letter that was written since the address changed, and one for each that lacks a recipient.
+/// Returns the rows for letters written since the address changed, and the rows for those that lack a recipient.
 pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
     let mut letters: Vec<RequestJson> =
         context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;

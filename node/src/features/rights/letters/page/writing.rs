@@ -1,4 +1,4 @@
-//! Reading a letter, choosing how it goes out, and saying when it went.
+//! Screens for reading a letter, choosing how to send it, and noting when it was sent.
 
 use axum::{Router, response::Response};
 use maud::{Markup, Render, html};
@@ -42,7 +42,7 @@ async fn read(context: PageContext, named: String, wanted: Sent) -> Shown {
     })
 }
 
-/// A letter that is stored: with its ways out if it has not gone yet.
+/// Shows a stored letter, with the ways to send it if it has not been sent yet.
 pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
     let (proceeding, locale) = (&view.proceeding, &context.locale);
     let (home, step) = (path(&proceeding.request), &proceeding.steps[place]);
@@ -75,7 +75,7 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
     screen(context, view, place, &format!("letter-title-{}", step.what.word()), &below)
 }
 
-/// A reminder or a complaint as it would be. Nothing is stored until the person gets it ready.
+/// Previews a reminder or a complaint. Nothing is stored until the person confirms it.
 async fn preview(context: PageContext, id: String, sent: Sent) -> Shown {
     let (asked, home) = (LetterStepRequest { dry_run: true, ..step_of(&context, &sent) }, path(&id));
     let draft: RequestJson =
@@ -161,7 +161,7 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
     context.question(Tab::Companies, &title, &content)
 }
 
-/// What the letter will do, and each recipient that is known.
+/// Renders the letter's warnings, and a choice for each known way to send it.
 fn ways(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
     let (locale, email) = (&context.locale, step.letter.as_ref().map_or("", |letter| &letter.email));
     let mut ways = vec![("email", email), ("post", &step.address), ("form", &step.web)];
@@ -199,7 +199,7 @@ fn downloads(context: &PageContext, proceeding: &Proceeding, place: usize, best:
     }
 }
 
-/// Hands the newest letter over in the chosen form, and asks when it went out.
+/// Offers the newest letter in the chosen format, and asks when it was sent.
 async fn sending(context: PageContext, id: String, sent: Sent) -> Shown {
     let view = load(&context, &id).await?;
     let (proceeding, locale, home) = (&view.proceeding, &context.locale, path(&id));
