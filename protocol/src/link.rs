@@ -1,6 +1,6 @@
 //! Reaching a peer: dialling, encrypted sessions, and the gossip hints that say there is news.
 
 pub mod dialler;
-pub mod hints;
+pub(crate) mod hints;
 pub mod invariants;
 pub mod session;

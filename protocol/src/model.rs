@@ -8,7 +8,7 @@ pub mod path;
 pub mod purpose;
 pub mod refusal;
 pub mod schema;
-pub mod suggest;
+pub(crate) mod suggest;
 pub mod time;
 pub mod value;
 pub mod words;

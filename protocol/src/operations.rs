@@ -2,6 +2,6 @@
 
 pub mod fulfil;
 pub mod import;
-pub mod migrate_ids;
+pub(crate) mod migrate_ids;
 pub mod restore;
 pub mod view;

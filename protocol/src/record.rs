@@ -33,7 +33,7 @@ use crate::{
 };
 
 /// The version of the built-in field `id`, which never changes.
-pub const ID_VERSION: u64 = 1;
+pub(crate) const ID_VERSION: u64 = 1;
 
 /// The source of values that a person typed.
 pub const SOURCE_TYPED: &str = "typed";
@@ -162,7 +162,7 @@ pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> Res
 }
 
 /// A field as it was at one version, unless it was removed since.
-pub fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<Option<Present>, StoreFault> {
+pub(crate) fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<Option<Present>, StoreFault> {
     let former = Key::version(tx.record_tag(&path.record), tx.field_tag(&path.field), version);
     match tx.get::<VersionRow>(&former)? {
         Some(VersionRow(field)) => Ok(Some(Present { value: load(tx, path, &field)?, version, at: field.at })),
@@ -375,7 +375,7 @@ pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<E
 }
 
 /// Recounts everything: what [`counts`] should say.
-pub fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
+pub(crate) fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
     let mut counts = Counts::default();
     let mut after = None;
     loop {

@@ -2,7 +2,7 @@
 
 pub mod answer;
 pub mod command;
-pub mod deadline;
+pub(crate) mod deadline;
 pub mod effect;
 pub mod event;
 pub mod job;

@@ -28,9 +28,9 @@ use crate::failure::{Failure, NodeRefusal};
 /// The name of the settings file in the home.
 pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
 /// The name of the vault file in the home.
-pub const VAULT: &str = "vault";
+pub(crate) const VAULT: &str = "vault";
 /// The largest settings file, which is a hundred times what the settings need.
-pub const CONFIG_MAX_BYTES: u64 = 64 * 1024;
+pub(crate) const CONFIG_MAX_BYTES: u64 = 64 * 1024;
 /// The largest vault file, which is several times its 256 buckets with two generations each.
 pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
 const PORTS_FILE: &str = "ports.toml";
@@ -172,7 +172,7 @@ fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::
 
 /// Returns the first TCP port among these multiaddrs, or else the first port of any kind.
 #[must_use]
-pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
+pub(crate) fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
     let read = addresses.into_iter().filter_map(|address| dial_address(address));
     read.min_by_key(|address| address.transport != Transport::Tcp).map(|address| address.port)
 }
@@ -271,7 +271,8 @@ impl Settings {
              name = {name}\n\
              # \"person\" or \"vendor\".\n\
              kind = {kind}\n\
-             # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 once, and the node keeps it.\n\
+             # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 once, and the node \
+             keeps it.\n\
              listen = {listen}\n\
              # Where others are told to call, if that is a name or the outer address of a forwarded port.\n\
              {announce}\n\

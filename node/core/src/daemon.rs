@@ -3,9 +3,9 @@
 //! The program's `run` module puts them together.
 
 pub mod background;
-pub mod backup;
+pub(crate) mod backup;
 pub mod bridge;
-pub mod changes;
+pub(crate) mod changes;
 pub mod clock;
 pub mod disk_reserve;
 pub mod disk_space;
@@ -16,7 +16,7 @@ pub mod event_buffer;
 #[cfg(test)]
 pub(crate) mod fixtures;
 pub mod gate;
-pub mod handle;
+pub(crate) mod handle;
 pub mod hardening;
 pub mod home_watch;
 pub mod init;

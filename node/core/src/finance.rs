@@ -45,9 +45,9 @@ const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 /// The category of a card repayment when the card's own payments were not imported.
 pub const CARD: &str = "card";
 /// The category of a payment that is left out because it went to the person's own account.
-pub const OWN: &str = "own";
+pub(crate) const OWN: &str = "own";
 /// The category of a card repayment that is left out because the card's own payments are counted.
-pub const REPAID: &str = "repaid";
+pub(crate) const REPAID: &str = "repaid";
 /// The category of a payment that is left out because it is dated in the future.
 pub const FUTURE: &str = "future";
 /// A company and a bank may date the same payment this many days apart.

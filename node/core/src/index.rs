@@ -1,5 +1,4 @@
-//! The full-text index of the node's own records. It lives in memory, never on disk, and holds nothing that others
-//! lend.
+//! The full-text index of the node's own records. It is never on disk, and holds nothing that others lend.
 //!
 //! Its values are in the clear, so `lock` drops it with the keys. It is filled in the background after unlocking. Each
 //! commit names the records that it changed, and these are indexed again before the next answer.
@@ -7,7 +6,7 @@
 //! Given values that are not accepted can be found and listed. [`Index::each`], from which books, register and queries
 //! get their records, leaves them out.
 
-pub mod query;
+pub(crate) mod query;
 
 use std::{collections::HashSet, sync::Arc};
 
@@ -53,10 +52,12 @@ const TABLES: &str = "
         WITHOUT ROWID;
     CREATE INDEX by_giver ON records (giver, kind) WHERE giver IS NOT NULL;
     CREATE INDEX by_kind ON records (kind, day DESC, sorted);
-    CREATE TABLE fields (id INTEGER PRIMARY KEY, record TEXT NOT NULL, field TEXT NOT NULL, type TEXT NOT NULL, value TEXT NOT NULL,
+    CREATE TABLE fields (id INTEGER PRIMARY KEY, record TEXT NOT NULL, field TEXT NOT NULL, type TEXT NOT NULL,
+        value TEXT NOT NULL,
         text TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL, waits INTEGER NOT NULL);
     CREATE INDEX by_record ON fields (record);
-    CREATE VIRTUAL TABLE words USING fts5 (text, content = 'fields', content_rowid = 'id', tokenize = 'unicode61 remove_diacritics 2', prefix = '1 2 3', columnsize = 0);
+    CREATE VIRTUAL TABLE words USING fts5 (text, content = 'fields', content_rowid = 'id',
+        tokenize = 'unicode61 remove_diacritics 2', prefix = '1 2 3', columnsize = 0);
     CREATE VIRTUAL TABLE terms USING fts5vocab (words, instance);
 ";
 
@@ -186,7 +187,8 @@ impl Index {
     pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) -> rusqlite::Result<()> {
         // '0' is the character after '/'. `text` may be cut short, so the value is read from its JSON.
         let mut query = self.tables.prepare_cached(
-            "SELECT substr(record, length(?1) + 2), source, field, type, iif(type IN ('text', 'list', 'map'), value ->> '$', text)
+            "SELECT substr(record, length(?1) + 2), source, field, type,
+                iif(type IN ('text', 'list', 'map'), value ->> '$', text)
              FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' AND NOT waits ORDER BY record",
         )?;
         let (mut fields, mut row) = (query.query([kind])?, Row::default());
@@ -219,9 +221,10 @@ impl Index {
     /// Returns a page of a kind's records, newest first and then by name. Each maps field names to `{"value","type"}`.
     pub fn records(&self, kind: &str, skip: u32, limit: u32) -> rusqlite::Result<Vec<(String, Json)>> {
         let mut query = self.tables.prepare_cached(
-            "SELECT record, (SELECT json_group_object(field, json_object('value', json(value), 'type', type)) FROM fields
-             WHERE fields.record = records.record) FROM records WHERE kind = ?1 ORDER BY day DESC, sorted LIMIT ?2 OFFSET ?3",
-)?;
+            "SELECT record, (SELECT json_group_object(field, json_object('value', json(value), 'type', type))
+                FROM fields WHERE fields.record = records.record)
+             FROM records WHERE kind = ?1 ORDER BY day DESC, sorted LIMIT ?2 OFFSET ?3",
+        )?;
         let read = |row: &rusqlite::Row<'_>| {
             Ok((row.get(0)?, serde_json::from_str(&row.get::<_, String>(1)?).unwrap_or_default()))
         };
@@ -271,7 +274,8 @@ impl Index {
 
     fn matching(&self, words: &str, kind: Option<&str>, limit: usize) -> rusqlite::Result<Vec<Found>> {
         let mut query = self.tables.prepare_cached(
-            "SELECT * FROM (SELECT fields.record, field, type, value, at, source, records.name, fields.text AS text FROM words
+            "SELECT * FROM (SELECT fields.record, field, type, value, at, source, records.name,
+                fields.text AS text FROM words
              CROSS JOIN fields ON fields.id = words.rowid CROSS JOIN records ON records.record = fields.record
              WHERE words MATCH ?1 AND (?2 IS NULL OR records.kind = ?2) LIMIT ?4) ORDER BY length(text) LIMIT ?3",
         )?;

@@ -27,7 +27,7 @@
 #[cfg(test)]
 extern crate self as allod_core;
 
-pub mod backup;
+mod backup;
 pub mod config;
 pub mod daemon;
 pub mod failure;

@@ -119,7 +119,7 @@ pub struct OwnedHints {
 impl OwnedHints {
     /// The hints that readers take.
     #[must_use]
-    pub fn as_hints(&self) -> Hints<'_> {
+    pub(crate) fn as_hints(&self) -> Hints<'_> {
         Hints {
             name: &self.name,
             format: self.format,

@@ -6,159 +6,159 @@
 use std::time::Duration;
 
 /// The number of topics, `/allod/mail/00` to `/allod/mail/63`. At 100 names gossipsub would ignore a whole hello.
-pub const MAIL_TOPICS: u8 = 64;
+pub(crate) const MAIL_TOPICS: u8 = 64;
 /// The length of every hint. It is fixed, so that it reveals nothing and any node can check it.
 pub const HINT_BYTES: usize = 512;
 /// gossipsub applies the topic's cap to the encoded message, so this includes the framing.
-pub const HINT_ENCODED_MAX_BYTES: usize = 1024 + 64;
+pub(crate) const HINT_ENCODED_MAX_BYTES: usize = 1024 + 64;
 /// The largest gossip RPC. Don't lower it. It is compared with all bytes read so far, so honest bursts would be cut
 /// off.
-pub const GOSSIP_RPC_MAX_BYTES: usize = 64 * 1024;
+pub(crate) const GOSSIP_RPC_MAX_BYTES: usize = 64 * 1024;
 /// Messages waiting for one slow gossip peer. 256 and 1,024 both passed a burst of 200 hints.
-pub const GOSSIP_QUEUE_MESSAGES: usize = 1024;
+pub(crate) const GOSSIP_QUEUE_MESSAGES: usize = 1024;
 /// The burst of hints from one neighbour, several times what an honest carrier forwards in a second.
-pub const HINTS_BURST: u32 = 512;
+pub(crate) const HINTS_BURST: u32 = 512;
 /// Hints per second and neighbour after the burst.
-pub const HINTS_PER_SECOND: u32 = 64;
+pub(crate) const HINTS_PER_SECOND: u32 = 64;
 /// Hints over the rate before a neighbour counts as flooding. The ids of ignored hints still take memory for a minute.
-pub const HINTS_OVERDRAWN_MAX: u32 = 1024;
+pub(crate) const HINTS_OVERDRAWN_MAX: u32 = 1024;
 /// The burst of hints from all neighbours together. Each id costs about 600 bytes for two minutes.
-pub const HINTS_ALL_BURST: u32 = 8192;
+pub(crate) const HINTS_ALL_BURST: u32 = 8192;
 /// Hints per second of all neighbours together after the burst.
-pub const HINTS_ALL_PER_SECOND: u32 = 256;
+pub(crate) const HINTS_ALL_PER_SECOND: u32 = 256;
 /// While the total rate is exceeded, a stranger that recently sent this many hints is muted.
-pub const HINTS_HEAVY: u32 = 64;
+pub(crate) const HINTS_HEAVY: u32 = 64;
 /// How long a flooding neighbour is muted. A stranger that exceeds its own rate is disconnected instead.
 pub const FLOOD_SILENCE: Duration = Duration::from_secs(60);
 
 /// The largest message on `/allod/session/1`, which is 1 MiB plus the overhead of sealing.
-pub const SESSION_FRAME_MAX_BYTES: usize = (1 << 20) + 4096;
+pub(crate) const SESSION_FRAME_MAX_BYTES: usize = (1 << 20) + 4096;
 /// The largest message on `/allod/pair/1`. Two bundles and X-Wing ciphertexts take less than 4 KiB.
-pub const PAIR_FRAME_MAX_BYTES: usize = 16 * 1024;
+pub(crate) const PAIR_FRAME_MAX_BYTES: usize = 16 * 1024;
 /// The memory budget that all proven peers share for long session frames.
-pub const SESSION_BUDGET_BYTES: usize = 32 << 20;
+pub(crate) const SESSION_BUDGET_BYTES: usize = 32 << 20;
 /// Each peer's own budget on `/allod/session/1`. A hello and a short sync always fit, whatever others do.
-pub const SESSION_OWN_BYTES: usize = 64 * 1024;
+pub(crate) const SESSION_OWN_BYTES: usize = 64 * 1024;
 /// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what it can reserve
 /// without sending.
-pub const PEER_LONG_FRAMES: usize = 2;
+pub(crate) const PEER_LONG_FRAMES: usize = 2;
 /// The budget that all strangers share for long frames.
-pub const STRANGER_BUDGET_BYTES: usize = 4 << 20;
+pub(crate) const STRANGER_BUDGET_BYTES: usize = 4 << 20;
 /// Frames of a stranger that may wait for memory, for each protocol. The muxer buffers up to 256 KiB of each.
-pub const STRANGER_FRAMES_WAITING: usize = 2;
+pub(crate) const STRANGER_FRAMES_WAITING: usize = 2;
 /// Each peer's budget on `/allod/pair/1`. It is not shared, so a pairing can starve only itself.
-pub const PAIR_OWN_BYTES: usize = 32 * 1024;
+pub(crate) const PAIR_OWN_BYTES: usize = 32 * 1024;
 
 /// Our unanswered requests on one link. They get half of the streams, and the peer's get the rest.
-pub const WINDOW_REQUESTS: usize = 16;
+pub(crate) const WINDOW_REQUESTS: usize = 16;
 /// The peer's unanswered requests on one link.
-pub const WINDOW_EXCHANGES: usize = 16;
+pub(crate) const WINDOW_EXCHANGES: usize = 16;
 /// Request-response streams on one connection, in and out. Beyond it, libp2p fails ours and silently drops the peer's.
-pub const SESSION_STREAMS: usize = 32;
+pub(crate) const SESSION_STREAMS: usize = 32;
 /// Pairing streams on one connection. A pairing is one conversation, so a few suffice.
-pub const PAIR_STREAMS: usize = 4;
+pub(crate) const PAIR_STREAMS: usize = 4;
 /// The burst of requests from a stranger. A pairing and a hello need five.
-pub const STRANGER_REQUESTS_BURST: u32 = 32;
+pub(crate) const STRANGER_REQUESTS_BURST: u32 = 32;
 /// Requests per second a stranger may send after the burst.
-pub const STRANGER_REQUESTS_PER_SECOND: u32 = 8;
+pub(crate) const STRANGER_REQUESTS_PER_SECOND: u32 = 8;
 /// The time for one exchange, including the peer's work. It allows 1 MiB at 300 kbit/s.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Incoming handshakes in progress.
-pub const PENDING_IN: usize = 32;
+pub(crate) const PENDING_IN: usize = 32;
 /// Dials under way.
-pub const PENDING_OUT: usize = 32;
+pub(crate) const PENDING_OUT: usize = 32;
 /// Incoming connections of strangers. Protected peers do not count.
-pub const STRANGERS_IN: usize = 128;
+pub(crate) const STRANGERS_IN: usize = 128;
 /// Incoming connections of strangers from one address, so that one address cannot take them all.
-pub const STRANGERS_PER_ADDRESS: usize = 32;
+pub(crate) const STRANGERS_PER_ADDRESS: usize = 32;
 /// The burst of connections from one address (IPv4, or a /64 of IPv6). Those of proven peers are refunded.
-pub const ADDRESS_CONNECTIONS_BURST: u32 = 32;
+pub(crate) const ADDRESS_CONNECTIONS_BURST: u32 = 32;
 /// Connections per second and address after the burst.
-pub const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
+pub(crate) const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
 /// The tokens that an address loses for a broken rule. It then waits 8 s if its bucket was full, and 16 s if it was
 /// empty.
-pub const ADDRESS_FINE: u32 = 64;
+pub(crate) const ADDRESS_FINE: u32 = 64;
 /// Addresses whose buckets are remembered.
-pub const ADDRESSES_KNOWN: usize = 4096;
+pub(crate) const ADDRESSES_KNOWN: usize = 4096;
 /// The burst of connections from all addresses together. Those of proven peers are refunded.
-pub const NEWCOMERS_BURST: u32 = 64;
+pub(crate) const NEWCOMERS_BURST: u32 = 64;
 /// Connections per second of all strangers after the burst. Their handshakes and streams take a few percent of a
 /// processor.
-pub const NEWCOMERS_PER_SECOND: u32 = 8;
+pub(crate) const NEWCOMERS_PER_SECOND: u32 = 8;
 /// Streams that a stranger may open at once: its requests, gossip, and libp2p's own.
-pub const STRANGER_STREAMS_BURST: u32 = 48;
+pub(crate) const STRANGER_STREAMS_BURST: u32 = 48;
 /// Streams per second that a stranger may open after the burst.
-pub const STRANGER_STREAMS_PER_SECOND: u32 = 8;
+pub(crate) const STRANGER_STREAMS_PER_SECOND: u32 = 8;
 /// Outgoing connections to strangers.
-pub const STRANGERS_OUT: usize = 128;
+pub(crate) const STRANGERS_OUT: usize = 128;
 /// Connections of strangers in all.
-pub const STRANGERS_ALL: usize = 200;
+pub(crate) const STRANGERS_ALL: usize = 200;
 /// All connections, including protected ones. At 122 KiB each they take 61 MiB, and half of the usual 1,024
 /// descriptors.
-pub const CONNECTIONS_ALL: usize = 512;
+pub(crate) const CONNECTIONS_ALL: usize = 512;
 /// Connections of one peer. With only one, two nodes that dial each other could both lose theirs.
-pub const CONNECTIONS_PER_PEER: usize = 3;
+pub(crate) const CONNECTIONS_PER_PEER: usize = 3;
 /// Resident memory of the process over which no new connection is made.
 pub const MEMORY_MAX_BYTES: usize = 256 << 20;
 /// A connection without a proven peer and without a request is closed after this.
 pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
 /// libp2p's own idle limit. Gossip keeps a stream open on every connection, so in practice it is never reached.
-pub const CONNECTION_IDLE: Duration = Duration::from_secs(3600);
+pub(crate) const CONNECTION_IDLE: Duration = Duration::from_secs(3600);
 
 /// Yamux streams on one connection. Beyond this yamux closes the whole connection, so the other bounds stay far below.
-pub const YAMUX_STREAMS: usize = 128;
+pub(crate) const YAMUX_STREAMS: usize = 128;
 /// QUIC streams on one connection.
-pub const QUIC_STREAMS: u32 = 128;
+pub(crate) const QUIC_STREAMS: u32 = 128;
 /// Unread bytes on one QUIC stream. Yamux allows the same.
-pub const QUIC_STREAM_WINDOW_BYTES: u32 = 256 * 1024;
+pub(crate) const QUIC_STREAM_WINDOW_BYTES: u32 = 256 * 1024;
 /// Unread bytes on one QUIC connection: enough for the waiting streams, and as many that are being read.
-pub const QUIC_CONNECTION_WINDOW_BYTES: u32 = 1 << 20;
+pub(crate) const QUIC_CONNECTION_WINDOW_BYTES: u32 = 1 << 20;
 /// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p would stop accepting
 /// streams, and a peer could open more without being counted.
-pub const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
+pub(crate) const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
 
 /// The time for connecting, including the handshake. It is libp2p's default.
 pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How often a link is pinged.
-pub const PING_INTERVAL: Duration = Duration::from_secs(30);
+pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(30);
 /// How long a ping may stay unanswered.
-pub const PING_TIMEOUT: Duration = Duration::from_secs(20);
+pub(crate) const PING_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// How long closing a connection may take. On a dead line the system would retry for a quarter of an hour.
-pub const CLOSE_GRACE: Duration = Duration::from_secs(2);
+pub(crate) const CLOSE_GRACE: Duration = Duration::from_secs(2);
 
 /// How long a dial waits for a DNS lookup, which is one round of the system's resolver.
-pub const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
+pub(crate) const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 /// Simultaneous DNS lookups, each on a thread. That is four for each of the engine's dials.
-pub const LOOKUPS_AT_ONCE: usize = 64;
+pub(crate) const LOOKUPS_AT_ONCE: usize = 64;
 /// IPv4 addresses of one name that are dialled, and as many of IPv6. With both transports they fill one dial.
-pub const NAME_ADDRESSES_PER_FAMILY: usize = 2;
+pub(crate) const NAME_ADDRESSES_PER_FAMILY: usize = 2;
 /// Addresses tried in one dial; a pairing code and a profile hold a handful.
-pub const DIAL_ADDRESSES: usize = 8;
+pub(crate) const DIAL_ADDRESSES: usize = 8;
 /// The delay before the next address is dialled in parallel.
-pub const DIAL_STAGGER: Duration = Duration::from_millis(300);
+pub(crate) const DIAL_STAGGER: Duration = Duration::from_millis(300);
 
 /// How often the machine's addresses and routes are polled. With the engine's wait of up to a second, a dial follows a
 /// change within two.
-pub const WATCH_INTERVAL: Duration = Duration::from_secs(1);
+pub(crate) const WATCH_INTERVAL: Duration = Duration::from_secs(1);
 /// How long they are polled after a failure: a little more than the engine's longest wait between two dials.
-pub const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
+pub(crate) const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
 /// Dialled addresses whose own routes are polled, at four system calls each.
-pub const WATCHED_DESTINATIONS: usize = 64;
+pub(crate) const WATCHED_DESTINATIONS: usize = 64;
 /// How long a link has to answer a session request after a network change. A new dial then still fits into five
 /// seconds.
-pub const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
+pub(crate) const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
 
 /// Commands waiting for the driver.
-pub const COMMANDS_WAITING: usize = 256;
+pub(crate) const COMMANDS_WAITING: usize = 256;
 /// Events that the driver queues while the engine does not take them. Beyond this no stranger is admitted.
-pub const EVENTS_KEPT: usize = 4096;
+pub(crate) const EVENTS_KEPT: usize = 4096;
 /// How long a connection stays open after its last answer, at shutdown or after a pairing, so that a slow line can
 /// deliver it.
-pub const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
+pub(crate) const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
 /// The time for flushing answers and closing connections at shutdown, including [`SHUTDOWN_LINGER`].
-pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
+pub(crate) const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
 
 // The limits fit each other.
 const _: () = {
@@ -232,16 +232,19 @@ mod tests {
         ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
         ADDRESS_CONNECTIONS_PER_SECOND ["connections/s"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
         ADDRESS_FINE ["connections"] "cut": "an_address_that_was_fined_waits_and_others_do_not";
-        ADDRESSES_KNOWN ["addresses"] "the one nearest to a new one is forgotten": "the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay";
+        ADDRESSES_KNOWN ["addresses"] "the one nearest to a new one is forgotten":
+            "the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay";
         NEWCOMERS_BURST ["connections"] "cut": "strangers_from_everywhere_have_a_pace_together";
         NEWCOMERS_PER_SECOND ["connections/s"] "cut": "strangers_from_everywhere_have_a_pace_together";
-        STRANGERS_PER_ADDRESS ["connections"] "established, then closed": "strangers_of_one_address_do_not_take_all_seats";
+        STRANGERS_PER_ADDRESS ["connections"] "established, then closed":
+            "strangers_of_one_address_do_not_take_all_seats";
         STRANGER_STREAMS_BURST ["streams"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
         STRANGER_STREAMS_PER_SECOND ["streams/s"] "the connection ends, a fine": "a_stranger_with_too_many_streams_is_cut_and_its_address_waits";
         STRANGERS_OUT ["connections"] "DialFailed(Busy)": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
         STRANGERS_ALL ["connections"] "established, then closed": "we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all";
         CONNECTIONS_ALL ["connections"] "established, then closed": "proven_peers_too_have_an_end";
-        CONNECTIONS_PER_PEER ["connections"] "established, then closed": "one_peer_has_three_connections_and_they_are_one_link";
+        CONNECTIONS_PER_PEER ["connections"] "established, then closed":
+            "one_peer_has_three_connections_and_they_are_one_link";
         STRANGER_IDLE ["ms"] "closed": "an_idle_stranger_is_closed_and_a_proven_peer_is_not";
         PING_INTERVAL ["ms"] "a probe": "a_link_that_answers_no_ping_ends";
         PING_TIMEOUT ["ms"] "the second in a row closes": "a_link_that_answers_no_ping_ends";
@@ -249,7 +252,8 @@ mod tests {
         YAMUX_STREAMS ["streams"] "the connection ends": "a_connection_with_too_many_streams_ends_and_no_other_does";
         QUIC_STREAMS ["streams"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
         QUIC_STREAM_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
-        QUIC_CONNECTION_WINDOW_BYTES ["bytes"] "the sender waits": "a_peer_leaves_no_more_than_a_window_unread_over_quic";
+        QUIC_CONNECTION_WINDOW_BYTES ["bytes"] "the sender waits":
+            "a_peer_leaves_no_more_than_a_window_unread_over_quic";
         NEGOTIATING_STREAMS ["streams"] "there are no more": "streams_that_never_agree_on_a_protocol_hide_no_other";
         SESSION_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
         PAIR_STREAMS ["streams"] "dropped": "a_stream_over_the_limit_is_dropped_and_one_at_the_limit_is_served";
@@ -258,7 +262,8 @@ mod tests {
         SESSION_OWN_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
         PEER_LONG_FRAMES ["frames"] "the next waits": "a_proven_peer_that_announces_much_and_sends_nothing_holds_up_no_other";
         STRANGER_BUDGET_BYTES ["bytes"] "the frame waits": "large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by";
-        STRANGER_FRAMES_WAITING ["frames"] "refused unread": "a_strangers_third_frame_that_would_wait_for_room_is_refused";
+        STRANGER_FRAMES_WAITING ["frames"] "refused unread":
+            "a_strangers_third_frame_that_would_wait_for_room_is_refused";
         PAIR_OWN_BYTES ["bytes"] "the frame waits": "pairing_frames_have_a_small_room_for_each_peer";
         SESSION_BUDGET_BYTES ["bytes"] "the frame waits": "frames_of_all_proven_peers_share_one_room";
         WINDOW_REQUESTS ["requests"] "Failed(Busy)": "the_seventeenth_request_of_ours_is_busy_until_one_is_answered";
@@ -268,19 +273,23 @@ mod tests {
         REQUEST_TIMEOUT ["ms"] "Failed(Timeout)": "a_request_without_an_answer_times_out_on_both_sides";
         MAIL_TOPICS ["topics"] "not subscribed to": "every_topic_has_its_number_and_no_other_name_has_one";
         HINT_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
-        HINT_ENCODED_MAX_BYTES ["bytes"] "rejected, and the score falls": "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
+        HINT_ENCODED_MAX_BYTES ["bytes"] "rejected, and the score falls":
+            "three_junk_hints_and_a_neighbour_is_not_heard_any_more";
         GOSSIP_RPC_MAX_BYTES ["bytes"] "the stream is dropped": "a_message_over_the_rpc_cap_harms_nobody_else";
-        GOSSIP_QUEUE_MESSAGES ["messages"] "not sent to that neighbour": "a_neighbour_that_reads_nothing_delays_no_other";
+        GOSSIP_QUEUE_MESSAGES ["messages"] "not sent to that neighbour":
+            "a_neighbour_that_reads_nothing_delays_no_other";
         HINTS_BURST ["hints"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
         HINTS_PER_SECOND ["hints/s"] "ignored": "hints_over_a_neighbours_rate_are_ignored_and_others_are_heard";
-        HINTS_OVERDRAWN_MAX ["hints"] "a stranger is cut, a proven peer silenced": "a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced";
+        HINTS_OVERDRAWN_MAX ["hints"] "a stranger is cut, a proven peer silenced":
+            "a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced";
         HINTS_ALL_BURST ["hints"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         HINTS_ALL_PER_SECOND ["hints/s"] "strangers with many are silenced": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         HINTS_HEAVY ["hints"] "silenced while too many come": "when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard";
         FLOOD_SILENCE ["ms"] "heard again": "a_silenced_peer_is_heard_again_when_its_time_is_over";
         WATCH_INTERVAL ["ms"] "a look": "a_change_is_seen_at_the_next_look_and_not_before";
         WATCH_AFTER_FAILURE ["ms"] "no more looks": "the_network_is_watched_only_while_something_waits_for_it";
-        WATCHED_DESTINATIONS ["addresses"] "the oldest is forgotten": "the_routes_of_the_latest_destinations_are_watched";
+        WATCHED_DESTINATIONS ["addresses"] "the oldest is forgotten":
+            "the_routes_of_the_latest_destinations_are_watched";
         DOUBTED_ANSWER ["ms"] "LinkDown": "after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay";
         COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
         EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";

@@ -1,5 +1,4 @@
-//! Hardens the process before it touches a secret. It disables core dumps and tracing, locks memory if it may, sets a
-//! private umask, raises the limit of open files, and hides panic messages.
+//! Settings and measurements of this process: core dumps, memory, priority, limits and signals.
 
 #![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
 

@@ -10,7 +10,7 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use crate::terminal;
 
 /// The exit code of a program that Ctrl-C ended.
-pub const INTERRUPTED: i32 = 130;
+pub(crate) const INTERRUPTED: i32 = 130;
 
 /// The signal that was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The person's own assistants, which borrow as companies do.
 //!
 //! ```text
-//! the assistant's program ─stdio─ `allod mcp` (mcp) ─its own socket (sockets)─ four tools (tools) ─ its engine ─ the person's engine
+//! the assistant's program ─stdio─ `allod mcp` ─its own socket─ four tools ─ its engine ─ the person's engine
 //! ```
 
 pub mod commands;

@@ -126,7 +126,8 @@ impl SledStore {
         let store = Self::open_or_restore(dir, true, Verified::AtOnce, former)?;
         tracing::warn!(
             files = unreadable.len(),
-            "an unreadable snapshot of the database was removed: all data was read from its log and checked, and nothing is lost"
+            "an unreadable snapshot of the database was removed: all data was read from its log and checked, and \
+             nothing is lost"
         );
         Ok(Some(store))
     }

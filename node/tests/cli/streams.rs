@@ -95,7 +95,10 @@ fn send(signal: &str, process: u32) {
 
 /// A listing that is longer than a pipe holds.
 fn long_listing() -> Value {
-    let item = |number: u32| json!({ "id": format!("contact/{number}"), "kind": "contact", "fields": ["name"], "at": "2026-11-24T09:10:00Z" });
+    let item = |number: u32| {
+        json!({ "id": format!("contact/{number}"), "kind": "contact", "fields": ["name"],
+        "at": "2026-11-24T09:10:00Z" })
+    };
     json!({ "items": (0..20_000).map(item).collect::<Vec<_>>() })
 }
 

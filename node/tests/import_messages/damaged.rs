@@ -409,7 +409,8 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(512))]
 
     #[test]
-    fn arbitrary_bytes_never_make_it_stumble(bytes in proptest::collection::vec(any::<u8>(), 0..400), format in formats()) {
+    fn arbitrary_bytes_never_make_it_stumble(bytes in proptest::collection::vec(any::<u8>(), 0..400),
+        format in formats()) {
         sound(&bytes, format)?;
     }
 

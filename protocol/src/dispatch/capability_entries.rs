@@ -27,7 +27,7 @@ use crate::{
 
 /// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we
 /// accept.
-pub fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), StepError> {
+pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), StepError> {
     let (told, first) = (Body::spoken(), first.into());
     let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
     let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };

@@ -51,7 +51,8 @@ macro_rules! kinds {
             fn from(body: &Body) -> Self {
                 match body {
                     $( $(#[$only])* Body::$name(body) => body.into(), )*
-                    Body::Unknown { kind, bytes } => Self { kind: *kind, version: None, is_within_limits: true, bytes: bytes.clone() },
+                    Body::Unknown { kind, bytes } =>
+                        Self { kind: *kind, version: None, is_within_limits: true, bytes: bytes.clone() },
                 }
             }
         }
@@ -64,11 +65,17 @@ macro_rules! kinds {
             }
 
             pub(crate) fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-                match self { $( $(#[$only])* Self::$name(body) => body.line(names), )* Self::Unknown { kind, .. } => Ok(unread(*kind)) }
+                match self {
+                    $( $(#[$only])* Self::$name(body) => body.line(names), )*
+                    Self::Unknown { kind, .. } => Ok(unread(*kind)),
+                }
             }
 
             pub(crate) fn concerns(&self, grant: GrantId) -> bool {
-                match self { $( $(#[$only])* Self::$name(body) => body.concerns(grant), )* Self::Unknown { .. } => false }
+                match self {
+                    $( $(#[$only])* Self::$name(body) => body.concerns(grant), )*
+                    Self::Unknown { .. } => false,
+                }
             }
         }
     };

@@ -128,7 +128,7 @@ impl Waits {
     }
 
     /// Registers a command that reads several values, some of them live. Returns its id.
-    pub fn start_get(
+    pub(crate) fn start_get(
         &mut self,
         tx: &Tx<'_>,
         ticket: Ticket,
@@ -144,13 +144,13 @@ impl Waits {
     }
 
     /// Registers a live read that a command waits for.
-    pub fn start_read(&mut self, nonce: [u8; 16], read: LiveRead) {
+    pub(crate) fn start_read(&mut self, nonce: [u8; 16], read: LiveRead) {
         self.reads.insert(nonce, read);
     }
 
     /// The read that an answer of this peer belongs to.
     #[must_use]
-    pub fn read_of(&self, peer: RelationshipId, nonce: &[u8; 16]) -> Option<LiveRead> {
+    pub(crate) fn read_of(&self, peer: RelationshipId, nonce: &[u8; 16]) -> Option<LiveRead> {
         self.reads.get(nonce).filter(|read| read.relationship == peer).cloned()
     }
 

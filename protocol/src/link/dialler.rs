@@ -28,7 +28,7 @@ const PRESSED_CALLS: u32 = 64;
 /// How many peers are kept in memory at once.
 const CONTACTS_MAX: usize = 1_024;
 /// How many of these places go to peers taking their turn. The rest are for peers with new entries.
-pub const TURNS_MAX: usize = CONTACTS_MAX / 2;
+pub(crate) const TURNS_MAX: usize = CONTACTS_MAX / 2;
 /// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored peer has no others.
 const CALLS_A_TURN: u32 = 2;
 /// The time between two reads of the store's list of waiting peers.
@@ -93,7 +93,7 @@ impl Dialler {
     }
 
     /// Schedules a read of the store, where more peers may wait than are in memory.
-    pub fn look_for_more(&mut self, running: Duration) {
+    pub(crate) fn look_for_more(&mut self, running: Duration) {
         if self.takes_turns {
             self.next_turn.get_or_insert(running);
         }
@@ -106,7 +106,7 @@ impl Dialler {
     }
 
     /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer at the end.
-    pub fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
+    pub(crate) fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
         if self.wanted.len() >= TURNS_MAX {
             self.make_room();
         }
@@ -148,7 +148,7 @@ impl Dialler {
     }
 
     /// Resets every backoff and tries the best address first again, because our own network has changed.
-    pub fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
+    pub(crate) fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.wanted.values_mut() {
             contact.calls = 0;
             contact.start_over(running, running + backoff(0, rng));
@@ -161,7 +161,7 @@ impl Dialler {
     }
 
     /// The peer whose dial has been due the longest.
-    pub fn take_due(&mut self, running: Duration) -> Option<RelationshipId> {
+    pub(crate) fn take_due(&mut self, running: Duration) -> Option<RelationshipId> {
         if self.dials.len() >= DIALS_MAX {
             return None;
         }
@@ -188,7 +188,7 @@ impl Dialler {
 
     /// Whether a node has answered in the peer's place since the last sync, and refused our hello or hung up.
     #[must_use]
-    pub fn met_stranger(&self, peer: RelationshipId) -> bool {
+    pub(crate) fn met_stranger(&self, peer: RelationshipId) -> bool {
         self.wanted.get(&peer).is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
     }
 
@@ -202,7 +202,7 @@ impl Dialler {
 
     /// Whether a dial to a peer is under way.
     #[must_use]
-    pub fn is_dialling(&self, peer: RelationshipId) -> bool {
+    pub(crate) fn is_dialling(&self, peer: RelationshipId) -> bool {
         self.dials.values().any(|dialled| *dialled == peer)
     }
 
@@ -241,7 +241,7 @@ impl Dialler {
 
     /// For how long it has refused all of them.
     #[must_use]
-    pub fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
+    pub(crate) fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
         let since = self.wanted.get(&peer).and_then(|contact| contact.refused_since);
         since.map_or(Duration::ZERO, |since| running.saturating_sub(since))
     }

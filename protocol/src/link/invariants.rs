@@ -136,7 +136,7 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
 ///
 /// # Panics
 /// If something would leave that was taken back, or to another peer.
-pub fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> Result<bool, StoreFault> {
+pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> Result<bool, StoreFault> {
     let own = tx.get::<OwnLog>(&Key::own_log(relationship.id))?.expect("I3: something would leave in no log");
     let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
     if flight.is_none() && crate::exchanges::rights::parcel::is_part(tx, relationship.id, (own.log, sequence))? {

@@ -160,12 +160,12 @@ impl Sessions {
     }
 
     /// Whether a peer is connected under the present keys.
-    pub fn is_established(&mut self, peer: RelationshipId) -> bool {
+    pub(crate) fn is_established(&mut self, peer: RelationshipId) -> bool {
         self.established(peer).next().is_some()
     }
 
     /// Checks that a connected peer is alive. If its node is gone, the request fails and the session ends.
-    pub fn challenge(&mut self, peer: RelationshipId) {
+    pub(crate) fn challenge(&mut self, peer: RelationshipId) {
         let newest = self.of(peer);
         let Some((&id, session)) = self.established(peer).max_by_key(|(id, _)| Some(**id) == newest) else { return };
         session.challenged.get_or_insert(session.counter);
@@ -188,26 +188,26 @@ impl Sessions {
     }
 
     /// Asks for a request in every session of a peer.
-    pub fn ask_all(&mut self, peer: RelationshipId) {
+    pub(crate) fn ask_all(&mut self, peer: RelationshipId) {
         self.ask(peer, |_, _| true);
     }
 
     /// Asks for a request in the other sessions of this one's peer.
-    pub fn ask_others(&mut self, id: SessionRef) {
+    pub(crate) fn ask_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
             self.ask(peer, |other, _| other != id);
         }
     }
 
     /// Like [`Self::ask_others`], but at most once for each session.
-    pub fn probe_others(&mut self, id: SessionRef) {
+    pub(crate) fn probe_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
             self.ask(peer, |other, session| other != id && !std::mem::replace(&mut session.is_probed, true));
         }
     }
 
     /// Whether the answer to this request meets a pending [`Self::challenge`].
-    pub fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
+    pub(crate) fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
         self.live.get_mut(&id).is_some_and(|session| session.challenged.take_if(|from| *from <= counter).is_some())
     }
 
@@ -231,7 +231,7 @@ impl Sessions {
 
     /// Whether a peer is connected.
     #[must_use]
-    pub fn is_live(&self, relationship: RelationshipId) -> bool {
+    pub(crate) fn is_live(&self, relationship: RelationshipId) -> bool {
         self.newest.contains_key(&relationship)
     }
 
@@ -265,7 +265,7 @@ impl Sessions {
 
     /// The links of sessions with skipped entries. The peer resends those only in a new session.
     #[must_use]
-    pub fn with_entries_left(&self) -> Vec<Link> {
+    pub(crate) fn with_entries_left(&self) -> Vec<Link> {
         self.live.values().filter(|session| session.left_entries).map(|session| session.link).collect()
     }
 
@@ -300,7 +300,7 @@ impl Sessions {
     }
 
     /// Takes the sessions that ended since the last call. Their links may now be unused.
-    pub fn take_ended(&mut self) -> Vec<EndedSession> {
+    pub(crate) fn take_ended(&mut self) -> Vec<EndedSession> {
         std::mem::take(&mut self.ended)
     }
 
@@ -318,7 +318,7 @@ impl Sessions {
     /// sessions do not count. Otherwise a replayed hello would keep the link open, and the peer would never learn that
     /// its session is gone.
     #[must_use]
-    pub fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
+    pub(crate) fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
         let counts = |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
         let sessions = self.live.values().filter(counts).map(|session| (session.link, session.relationship));
         let mut all = sessions.chain(self.hellos.values().map(|hello| (hello.link, hello.relationship)));
@@ -328,18 +328,18 @@ impl Sessions {
     /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count before its first
     /// message, since a replay must not stop us from dialling.
     #[must_use]
-    pub fn is_coming(&self, relationship: RelationshipId) -> bool {
+    pub(crate) fn is_coming(&self, relationship: RelationshipId) -> bool {
         self.is_live(relationship) || self.is_greeting(relationship)
     }
 
     /// Drops all sessions and hellos of a peer.
-    pub fn drop_peer(&mut self, relationship: RelationshipId) {
+    pub(crate) fn drop_peer(&mut self, relationship: RelationshipId) {
         self.hellos.retain(|_, hello| hello.relationship != relationship);
         self.remove_all(|_, session| session.relationship == relationship);
     }
 
     /// The sessions that should send a sync request now, with peer and link. Each has at most one in flight.
-    pub fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
+    pub(crate) fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
         let mut stirred = std::mem::take(&mut self.stirred);
         stirred.sort_unstable();
         stirred.dedup();
@@ -358,7 +358,7 @@ impl Sessions {
     }
 
     /// Removes a pending sync request, and returns its session and counter.
-    pub fn take_request(&mut self, outbound_id: OutboundId) -> Option<(SessionRef, u64)> {
+    pub(crate) fn take_request(&mut self, outbound_id: OutboundId) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&outbound_id)?;
         if let Some(session) = self.live.get_mut(&id) {
             session.under_way = false;
@@ -369,14 +369,14 @@ impl Sessions {
 
     /// The relationship of a proved session on this link, if there is one.
     #[must_use]
-    pub fn at_link(&self, link: Link) -> Option<RelationshipId> {
+    pub(crate) fn at_link(&self, link: Link) -> Option<RelationshipId> {
         let proved = |session: &&Session| session.link == link && session.proved;
         self.live.values().find(proved).map(|session| session.relationship)
     }
 
     /// The link over which this request was sent.
     #[must_use]
-    pub fn link_of(&self, outbound_id: OutboundId) -> Option<Link> {
+    pub(crate) fn link_of(&self, outbound_id: OutboundId) -> Option<Link> {
         let (id, _) = self.requests.get(&outbound_id)?;
         self.live.get(id).map(|session| session.link)
     }
@@ -399,7 +399,7 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour`] if it does not open or is no sync message.
-    pub fn open_answer(&self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+    pub(crate) fn open_answer(&self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
         let session = self.live.get(&id).ok_or(Misbehaviour::Forged)?;
         let plain =
             session.keys.open_message(counter, MessageKind::Answer, sealed).map_err(|_| Misbehaviour::Forged)?;
@@ -547,7 +547,7 @@ impl Sessions {
 
     /// A lower bound on a peer's time: its newest signed time, plus the time elapsed since.
     #[must_use]
-    pub fn time_at_least(&self, relationship: RelationshipId, running: Duration) -> Option<Timestamp> {
+    pub(crate) fn time_at_least(&self, relationship: RelationshipId, running: Duration) -> Option<Timestamp> {
         self.heard.get(&relationship).map(|(at, came)| at.after(running.saturating_sub(*came)))
     }
 

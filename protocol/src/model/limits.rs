@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 /// Longest name of a kind or field: enough for a column header.
-pub const NAME_MAX_BYTES: usize = 64;
+pub(crate) const NAME_MAX_BYTES: usize = 64;
 /// Longest record id: enough for a UUID, a date with a counter, or a short title.
-pub const RECORD_ID_MAX_BYTES: usize = 128;
+pub(crate) const RECORD_ID_MAX_BYTES: usize = 128;
 /// Longest label by which sums are grouped, such as a meter or a payee. Banks' own labels end at 140 letters.
 pub const LABEL_MAX_BYTES: usize = 256;
 /// Size of the values in one export page, not counting its last record. A giver chooses how large records are.
@@ -15,19 +15,19 @@ pub const VALUE_MAX_BYTES: usize = 256 * 1024;
 /// Largest entry, from header to payload: enough for the largest value, padded, and some smaller ones.
 pub const ENTRY_MAX_BYTES: usize = 512 * 1024;
 /// Largest message between nodes: enough for the largest entry and some others.
-pub const MESSAGE_MAX_BYTES: usize = 1024 * 1024;
+pub(crate) const MESSAGE_MAX_BYTES: usize = 1024 * 1024;
 /// Most fields in one record: enough for a row of a wide table.
 pub const FIELDS_PER_RECORD_MAX: usize = 512;
 /// Longest source of a field, such as a file name. A record's row holds one per field, and must fit in a message.
-pub const SOURCE_MAX_BYTES: usize = 256;
+pub(crate) const SOURCE_MAX_BYTES: usize = 256;
 /// Most scalars in a list, or pairs in a map.
 pub const ITEMS_PER_VALUE_MAX: usize = 1024;
 /// Most held-back changes that an import lists: more than anybody reads.
 pub const HELD_BACK_MAX: usize = 1_000;
 /// Most file names that are kept for one import.
-pub const IMPORT_SOURCES_MAX: usize = 64;
+pub(crate) const IMPORT_SOURCES_MAX: usize = 64;
 /// Most writes in one step, so that commits stay short and others wait little.
-pub const STEP_WRITES_MAX: usize = 1_000;
+pub(crate) const STEP_WRITES_MAX: usize = 1_000;
 /// Most bytes written in one step. A single value of the largest size may exceed it.
 pub const STEP_MAX_BYTES: usize = 256 * 1024;
 /// Most selectors in one ask or grant.
@@ -44,7 +44,7 @@ pub const ADDRESSES_MAX: usize = 8;
 pub const ADDRESS_MAX_BYTES: usize = 256;
 /// Use reports sent to one peer before batching starts. Later ones are batched hourly until an hour has none, so that
 /// frequent reads do not fill both logs.
-pub const USED_REPORTS_AT_ONCE: u32 = 6;
+pub(crate) const USED_REPORTS_AT_ONCE: u32 = 6;
 /// Most pending relationships at once. Each costs a row and two keys.
 pub const PENDING_MAX: usize = 64;
 /// Most open invitations at once.
@@ -54,29 +54,29 @@ pub const OPEN_ASKS_MAX: usize = 32;
 /// Most entries in one sync message, whatever their size.
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
 /// Most cells in one `Cells` entry.
-pub const CELLS_PER_ENTRY_MAX: usize = 1_000;
+pub(crate) const CELLS_PER_ENTRY_MAX: usize = 1_000;
 /// Most cases of one type and direction that survive a restore, since one entry must list them all. The rest end.
 pub const STATED_MAX: usize = 1_024;
 /// Most selectors in those cases together.
-pub const STATED_SELECTORS_MAX: usize = 16_384;
+pub(crate) const STATED_SELECTORS_MAX: usize = 16_384;
 /// Most cases of all types in one statement. With the selectors of both sides they still fit in one entry.
-pub const STATED_IN_ALL_MAX: usize = 8_192;
+pub(crate) const STATED_IN_ALL_MAX: usize = 8_192;
 /// Most extras on one body.
-pub const EXTRAS_MAX: usize = 32;
+pub(crate) const EXTRAS_MAX: usize = 32;
 /// Most parts of one parcel: about three million values.
-pub const PARTS_MAX: u32 = 16_384;
+pub(crate) const PARTS_MAX: u32 = 16_384;
 /// Most kinds in a node's list of capabilities: ten times as many as exist.
-pub const SPOKEN_KINDS_MAX: usize = 256;
+pub(crate) const SPOKEN_KINDS_MAX: usize = 256;
 /// Most entries of one peer that wait for an update. They are applied in one step, like those of one message.
-pub const BACKLOG_MAX: usize = ENTRIES_PER_SYNC_MAX;
+pub(crate) const BACKLOG_MAX: usize = ENTRIES_PER_SYNC_MAX;
 /// Total size of the payloads in one peer's backlog.
-pub const BACKLOG_MAX_BYTES: u64 = MESSAGE_MAX_BYTES as u64;
+pub(crate) const BACKLOG_MAX_BYTES: u64 = MESSAGE_MAX_BYTES as u64;
 /// Longest reason for a read, or label of an account: one line.
 pub const SHORT_TEXT_MAX_BYTES: usize = 128;
 /// Longest domain name, as in DNS.
-pub const DOMAIN_MAX_BYTES: usize = 253;
+pub(crate) const DOMAIN_MAX_BYTES: usize = 253;
 /// Most clauses in one set of terms, and most codes of accepted terms: more than anybody reads.
-pub const CLAUSES_MAX: usize = 64;
+pub(crate) const CLAUSES_MAX: usize = 64;
 /// Most languages of one clause: enough for those of the European Union.
 pub const LANGUAGES_MAX: usize = 32;
 /// The highest epoch, so that a peer cannot overflow the counter by stating a large one.
@@ -84,15 +84,15 @@ pub const EPOCH_MAX: u32 = 1 << 31;
 /// How many restores a peer may make beyond one per [`REKEY_EVERY`] since the pairing.
 pub const RESTORES_AHEAD_MAX: u64 = 8;
 /// Size of the read cache of grants and keys: about 30,000 peers, or 75,000 single fields.
-pub const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
+pub(crate) const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// Most live sessions in memory. The least recently used one is dropped with its connection, because a vendor has more
 /// customers than connections and each needs a turn.
 pub const SESSIONS_MAX: usize = 448;
 
 /// The time a pairing may stay unconfirmed.
-pub const PENDING_LIFETIME: Duration = Duration::from_secs(600);
+pub(crate) const PENDING_LIFETIME: Duration = Duration::from_secs(600);
 /// The same once our person has confirmed, so that the pairing survives a laptop that stays closed for weeks.
-pub const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
+pub(crate) const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 /// Default lifetime of an invitation.
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
 /// Longest lifetime of an invitation.
@@ -104,20 +104,20 @@ pub const LEASE_MIN: Duration = Duration::from_secs(10);
 /// The longest lease. It bounds how long an honest node that is cut off can read after a revocation.
 pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
 /// How far ahead of our clock a signed time may lie.
-pub const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
+pub(crate) const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
 /// How often a lender is asked for a new head while its heads are ahead of our clock. Reads work again this soon after
 /// a clock is corrected.
-pub const HEAD_ASKED_EVERY: Duration = Duration::from_secs(600);
+pub(crate) const HEAD_ASKED_EVERY: Duration = Duration::from_secs(600);
 /// The age at which keys are reported as old: a whole rotation was missed.
-pub const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
+pub(crate) const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
 /// How long a peer's false acknowledgement is reported.
-pub const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_400);
+pub(crate) const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_400);
 /// What one peer's entries may write while the disk is nearly full: about twenty revocations.
-pub const QUOTA_BYTES: u64 = 32 * 1024;
+pub(crate) const QUOTA_BYTES: u64 = 32 * 1024;
 /// The quota of all peers together in one run: an eighth of the smallest reserve that is kept for the owner.
-pub const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
+pub(crate) const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
 /// Most assistants in one home. Each has an engine in memory and a socket.
-pub const AGENTS_MAX: usize = 16;
+pub(crate) const AGENTS_MAX: usize = 16;
 /// The longest loan to an assistant unless the person names an end: enough for one task.
 pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
 /// The longest loan to an assistant.
@@ -125,29 +125,29 @@ pub const AGENT_LOAN_MAX: Duration = Duration::from_secs(86_400);
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
 /// Most queued answers to live reads under one grant: twice the reader's hourly limit.
-pub const UNFETCHED_ANSWERS_MAX: usize = 2 * READS_PER_HOUR as usize;
+pub(crate) const UNFETCHED_ANSWERS_MAX: usize = 2 * READS_PER_HOUR as usize;
 /// The longest delay of a use report, unless reports are being batched.
 pub const USED_REPORT_EVERY: Duration = Duration::from_secs(2);
 /// How often keys between two nodes are renewed.
-pub const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);
+pub(crate) const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);
 /// How many key rotations a peer may start beyond one per [`REKEY_EVERY`] since the pairing, since its clock may jump.
 /// Further ones wait.
-pub const REKEYS_AHEAD_MAX: u64 = 8;
+pub(crate) const REKEYS_AHEAD_MAX: u64 = 8;
 /// Hints trigger at most one sync per relationship in this time.
-pub const HINT_EVERY: Duration = Duration::from_secs(60);
+pub(crate) const HINT_EVERY: Duration = Duration::from_secs(60);
 /// How long a restored peer gets no values. The true owner's node has a long weekend to show up.
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
 /// How long the keys that a peer's restore replaced are kept.
 pub const FORMER_KEYS_KEPT: Duration = Duration::from_secs(30 * 86_400);
 /// Most replaced homes of one peer whose keys are kept. A hello may cost a handshake for each.
-pub const FORMER_HOMES_MAX: usize = 8;
+pub(crate) const FORMER_HOMES_MAX: usize = 8;
 /// A backup older than this needs a person's approval. Thirteen months let a yearly backup pass.
 pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
 /// How long an offer that awaits approval blocks others after it was last repeated. A running node repeats it every
 /// five minutes.
-pub const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
+pub(crate) const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
 /// A peer is told of a second node in its name at most this often.
-pub const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
+pub(crate) const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
 /// How long a request, its answer or an agreement is kept as proof after the last entry about it: five years, the usual
 /// limitation period.
 pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);

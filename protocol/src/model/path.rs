@@ -238,7 +238,7 @@ impl FromStr for FieldPath {
 impl FieldPath {
     /// The selector text of its column: `kind/*/field`.
     #[must_use]
-    pub fn column_text(&self) -> String {
+    pub(crate) fn column_text(&self) -> String {
         [self.record.kind.as_str(), "/*/", self.field.as_str()].concat()
     }
 

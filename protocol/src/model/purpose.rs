@@ -74,7 +74,7 @@ impl Purpose {
 
     /// Whether it has the form of a term: 1 to 64 ASCII letters and digits.
     #[must_use]
-    pub fn is_well_formed(&self) -> bool {
+    pub(crate) fn is_well_formed(&self) -> bool {
         (1..=Self::MAX_BYTES).contains(&self.0.len()) && self.0.bytes().all(|b| b.is_ascii_alphanumeric())
     }
 }

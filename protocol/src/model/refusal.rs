@@ -58,7 +58,8 @@ pub enum Fact {
 /// a [`Code`].
 #[macro_export]
 macro_rules! refusals {
-    ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* } = $id:literal; )*) => {
+    ($(#[$of:meta])* $type:ident:
+        $( $(#[$doc:meta])* $name:ident { $($field:ident : $kind:ident),* } = $id:literal; )*) => {
         $(#[$of])*
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum $type {
@@ -80,7 +81,8 @@ macro_rules! refusals {
             pub fn facts(&self) -> Vec<(&'static str, $crate::model::refusal::Fact)> {
                 use $crate::model::refusal::Fact;
                 match self {
-                    $( Self::$name { $($field),* } => vec![ $( (stringify!($field), Fact::$kind($field.clone())) ),* ], )*
+                    $( Self::$name { $($field),* } =>
+                        vec![ $( (stringify!($field), Fact::$kind($field.clone())) ),* ], )*
                 }
             }
         }

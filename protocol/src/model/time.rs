@@ -47,7 +47,7 @@ impl Timestamp {
 
     /// The UTC day that is `months` calendar months later, in days since 1970. The date is clamped to that month's end.
     #[must_use]
-    pub fn day_after_months(self, months: u8) -> u64 {
+    pub(crate) fn day_after_months(self, months: u8) -> u64 {
         crate::model::value::months_later(self.day(), months)
     }
 

@@ -59,7 +59,7 @@ pub struct Decimal {
 
 impl Decimal {
     /// The most digits behind the point.
-    pub const SCALE_MAX: u8 = 38;
+    pub(crate) const SCALE_MAX: u8 = 38;
 
     /// Returns `coefficient / 10^scale`, with trailing zeros removed.
     #[must_use]
@@ -563,13 +563,15 @@ mod tests {
         }
 
         #[test]
-        fn any_decimal_prints_what_it_reads(coefficient in -1_000_000_000_000i128..1_000_000_000_000, scale in 0u8..20) {
+        fn any_decimal_prints_what_it_reads(coefficient in -1_000_000_000_000i128..1_000_000_000_000,
+            scale in 0u8..20) {
             let decimal = Decimal::new(coefficient, scale);
             prop_assert_eq!(Decimal::parse(&decimal.to_string()), Some(decimal));
         }
 
         #[test]
-        fn arbitrary_bytes_never_decode_to_something_not_canonical(bytes in proptest::collection::vec(any::<u8>(), 0..64)) {
+        fn arbitrary_bytes_never_decode_to_something_not_canonical(bytes in proptest::collection::vec(any::<u8>(),
+            0..64)) {
             if let Ok(value) = Value::decode(&bytes) {
                 prop_assert_eq!(value.encode(), bytes);
             }

@@ -429,7 +429,11 @@ fn log_entries(
 }
 
 /// The entries of one grant, both ways, oldest first.
-pub fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Vec<EntryView>, StoreFault> {
+pub(crate) fn entries_of(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+) -> Result<Vec<EntryView>, StoreFault> {
     let mut views = Vec::new();
     for (log, direction) in incarnation::logs(tx, relationship)? {
         views.extend(log_entries(tx, relationship, log, direction, |_, body| body.concerns(grant.id))?);

@@ -55,7 +55,7 @@ pub(crate) fn rule(tx: &Tx<'_>) -> Result<Option<RuleRow>, StoreFault> {
 }
 
 /// Whether this home keeps records about others.
-pub fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
+pub(crate) fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
     if let Some(known) = tx.companys.get() {
         return Ok(*known);
     }
@@ -92,7 +92,7 @@ pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<String, Stor
 }
 
 /// Refuses a field whose record is about another peer.
-pub fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), StepError> {
+pub(crate) fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), StepError> {
     match whose(tx, &path.record)? {
         Whose::Peer(about) if Some(about) != peer => {
             let about = Relationship::load(tx, about)?.petname;

@@ -45,7 +45,7 @@ fn is_base(kind: u16) -> bool {
 }
 
 /// Whether the peer reads a body of this kind and version with these extras.
-pub fn peer_reads(
+pub(crate) fn peer_reads(
     tx: &Tx<'_>,
     id: RelationshipId,
     (kind, version): (u16, u16),

@@ -95,7 +95,7 @@ pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> Result<Option<Domain
 }
 
 /// Our proof in a relationship, if we have a domain.
-pub fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+pub(crate) fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
     proof(tx, &peer.tag, peer.side.role())
 }
 

@@ -454,7 +454,7 @@ pub fn kept(
 }
 
 /// An entry's body, if it is of this kind.
-pub fn kept_as<T: EntryKind>(
+pub(crate) fn kept_as<T: EntryKind>(
     tx: &Tx<'_>,
     peer: &Relationship,
     log: LogId,
@@ -464,7 +464,7 @@ pub fn kept_as<T: EntryKind>(
 }
 
 /// Signs our log's head, which the peer may rely on until `until`.
-pub fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> Result<SignedHead, StoreFault> {
+pub(crate) fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> Result<SignedHead, StoreFault> {
     let own = own(tx, relationship)?;
     let head = Head { log: own.log, sequence: own.next - 1, hash: own.last, at: tx.wall(), until };
     Ok(head.signed_by(|domain, bytes| relationship.sign(tx, domain, bytes)))

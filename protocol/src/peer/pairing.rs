@@ -147,12 +147,12 @@ impl Pairings {
     }
 
     /// Associates a dial or a request with a pairing.
-    pub fn on_outbound(&mut self, outbound_id: OutboundId, id: InvitationId) {
+    pub(crate) fn on_outbound(&mut self, outbound_id: OutboundId, id: InvitationId) {
         self.outbound_ids.insert(outbound_id, id);
     }
 
     /// Removes a dial or a request, and returns its pairing.
-    pub fn take_outbound(&mut self, outbound_id: OutboundId) -> Option<InvitationId> {
+    pub(crate) fn take_outbound(&mut self, outbound_id: OutboundId) -> Option<InvitationId> {
         self.outbound_ids.remove(&outbound_id)
     }
 
@@ -360,12 +360,12 @@ impl Pairings {
     }
 
     /// Takes the declines to send for pairings that nobody confirmed in time.
-    pub fn take_late(&mut self) -> Vec<(Link, PairRequest)> {
+    pub(crate) fn take_late(&mut self) -> Vec<(Link, PairRequest)> {
         std::mem::take(&mut self.late)
     }
 
     /// Takes the links of finished pairings, which may now be unused.
-    pub fn take_compared(&mut self) -> Vec<Link> {
+    pub(crate) fn take_compared(&mut self) -> Vec<Link> {
         std::mem::take(&mut self.compared)
     }
 
@@ -376,13 +376,13 @@ impl Pairings {
 
     /// Whether a pairing continues over this link.
     #[must_use]
-    pub fn uses_link(&self, link: Link) -> bool {
+    pub(crate) fn uses_link(&self, link: Link) -> bool {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
     }
 
     /// Whether a relationship was paired over this link.
     #[must_use]
-    pub fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
+    pub(crate) fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
         self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.relationship == Some(relationship))
     }
 
@@ -515,7 +515,7 @@ fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
 }
 
 /// Erases a pending relationship whose time is over, even one from an earlier run. Returns whether it did.
-pub fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
+pub(crate) fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
     let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
     if late {
         row.erase(tx)?;

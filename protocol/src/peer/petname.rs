@@ -16,7 +16,7 @@ pub const NOBODY: &str = "nobody";
 /// Whether a text is a valid petname: 1 to 64 bytes of trimmed NFC, without `/`, control or invisible characters. It
 /// must not look like an id or a command-line option, or be `everybody` or `nobody`.
 #[must_use]
-pub fn is_petname(text: &str) -> bool {
+pub(crate) fn is_petname(text: &str) -> bool {
     let like_an_id = text.len() > 2 && text.as_bytes()[1] == b'-' && b"acgiklnoprstv".contains(&text.as_bytes()[0]);
     (1..=PETNAME_MAX_BYTES).contains(&text.len())
         && text.trim() == text
@@ -69,7 +69,10 @@ pub fn unadorned(name: &str) -> String {
         "certifi",
         "authentifi",
     ];
-    let is_sign = |c: char| matches!(c, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}' | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}');
+    let is_sign = |c: char| {
+        matches!(c, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}'
+        | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
+    };
     let is_claim = |word: &str| {
         let plain = word.nfkd().filter(|c| c.is_alphanumeric()).collect::<String>().to_lowercase();
         CLAIMS.contains(&plain.trim_end_matches('s').trim_end_matches('e'))
@@ -84,7 +87,7 @@ pub fn unadorned(name: &str) -> String {
 }
 
 /// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for another.
-pub fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
+pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
     let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
     let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
     let clean = clean.replace('/', "-");

@@ -279,7 +279,7 @@ impl Relationship {
 
     /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
     #[must_use]
-    pub fn is_contested_there(&self) -> bool {
+    pub(crate) fn is_contested_there(&self) -> bool {
         matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
     }
 
@@ -406,7 +406,7 @@ impl Relationship {
     }
 
     /// The relationship that a route id leads to.
-    pub fn routed(tx: &Tx<'_>, route: RouteId) -> Result<Option<Self>, StoreFault> {
+    pub(crate) fn routed(tx: &Tx<'_>, route: RouteId) -> Result<Option<Self>, StoreFault> {
         match tx.get::<PeerRef>(&Key::route(route))? {
             Some(PeerRef(id)) => Self::find(tx, id),
             None => Ok(None),
@@ -473,20 +473,20 @@ impl Relationship {
 
     /// Whether it is frozen because two nodes claim to be the peer.
     #[must_use]
-    pub fn is_contested(&self) -> bool {
+    pub(crate) fn is_contested(&self) -> bool {
         self.state == PeerState::Frozen
             && matches!(self.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored))
     }
 
     /// Whether values may go to the peer.
     #[must_use]
-    pub fn gets_values(&self) -> bool {
+    pub(crate) fn gets_values(&self) -> bool {
         self.state == PeerState::Paired && self.doubts.paused_until.is_none() && !self.is_contested_there()
     }
 
     /// The keys of a generation, if they are currently valid for a session.
     #[must_use]
-    pub fn key_set(&self, generation: u32) -> Option<&KeySet> {
+    pub(crate) fn key_set(&self, generation: u32) -> Option<&KeySet> {
         self.key_sets.iter().find(|set| set.generation == generation)
     }
 

@@ -11,7 +11,7 @@ pub(crate) fn of_peer(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str)
 }
 
 /// Announces an event of a case. Its sentence is `event-NAME` in the catalogues, with the facts `peer` and `id`.
-pub fn of_case(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, shown: impl ToString) {
+pub(crate) fn of_case(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, shown: impl ToString) {
     let (peer, id) = (Some(peer.petname.clone()), Some(shown.to_string()));
     tx.happened(WatchEvent { peer, id, ..WatchEvent::new(event, tx.wall()) });
 }

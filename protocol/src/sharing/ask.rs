@@ -185,7 +185,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 }
 
 /// Finds an open incoming ask by a prefix of its id.
-pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
+pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Incoming {
         return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
@@ -194,7 +194,7 @@ pub fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
 }
 
 /// Finds an open outgoing ask by a prefix of its id.
-pub fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
+pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Outgoing {
         return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
@@ -234,7 +234,12 @@ fn ended(end: AskEnd) -> AskState {
 }
 
 /// Marks an ask as answered by a grant, on either side.
-pub fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> Result<(), StoreFault> {
+pub(crate) fn answered_by(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    ask: AskId,
+    grant: &Grant,
+) -> Result<(), StoreFault> {
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
     if ask.is_ours() != (grant.direction == Direction::Held) || ask.state != AskState::Open {
         return Ok(());

@@ -22,7 +22,7 @@ pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey
 
 /// Like [`record_key`], from an extracted column key that can be reused for many records.
 #[must_use]
-pub fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
+pub(crate) fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
     column_key.derive_parts(&[b"allod/record-key/1", record.as_bytes()])
 }
 

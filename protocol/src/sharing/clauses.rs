@@ -59,9 +59,12 @@ pub const READY: &[Ready] = &[
         word: "profiling",
         topic: "use",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:ServiceUsageAnalytics; dpv:hasProcessing dpv:Tracking, dpv:Profiling ]",
-        en: "Use it for what I lent it for. You may also measure your service, follow me on your own pages and build a profile of me.",
-        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi mesurer votre service, me suivre sur vos propres pages et établir mon profil.",
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:ServiceUsageAnalytics; \
+         dpv:hasProcessing dpv:Tracking, dpv:Profiling ]",
+        en: "Use it for what I lent it for. You may also measure your service, follow me on your own pages and \
+         build a profile of me.",
+        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi mesurer votre service, me suivre sur \
+         vos propres pages et établir mon profil.",
     },
     Ready {
         word: "ads",
@@ -228,7 +231,7 @@ pub fn topic(machine: &str) -> Option<&'static str> {
 
 /// Whether two texts have the same clauses, in any order.
 #[must_use]
-pub fn are_same(one: &[Clause], other: &[Clause]) -> bool {
+pub(crate) fn are_same(one: &[Clause], other: &[Clause]) -> bool {
     one.iter().all(|clause| other.contains(clause)) && other.iter().all(|clause| one.contains(clause))
 }
 

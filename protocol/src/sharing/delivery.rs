@@ -122,7 +122,7 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> R
 ///
 /// The other cells of those payloads become due again. A peer may already have received a payload, so it is also told
 /// that the fields are gone. Returns the grants that have something to send, each with its peer.
-pub fn withdraw_removed(
+pub(crate) fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
     record: &RecordPath,
@@ -200,7 +200,7 @@ struct Cut {
 }
 
 /// Cuts all cells of a `once` grant in the step that creates it, and records the range of their entries.
-pub fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
+pub(crate) fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
     let first = log::own(tx, relationship)?.next;
     while is_due(tx, grant)? {
         cut_versions(tx, relationship, grant, None)?;
@@ -565,7 +565,7 @@ pub fn arrived(
 }
 
 /// Counts the fields that are due under these grants, up to `most`. Each unfinished column counts as one more.
-pub fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
+pub(crate) fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {
         count = most.min(count + grant.backfill.len());

@@ -30,7 +30,7 @@ pub fn note_flight(
 }
 
 /// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has stopped waiting.
-pub fn make_room_for_an_answer(
+pub(crate) fn make_room_for_an_answer(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,

@@ -222,7 +222,7 @@ impl Grant {
     /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not
     /// confirmed the purge.
     #[must_use]
-    pub fn can_be_taken_back(&self) -> bool {
+    pub(crate) fn can_be_taken_back(&self) -> bool {
         match self.ended {
             None => true,
             Some(Ended::Expired { .. }) => self.purge != Purge::Confirmed,
@@ -343,7 +343,7 @@ impl Grant {
     /// The grant as `access` shows it for one field. If the field is no longer lent it appears as ended, since the
     /// holder may remember the value. None if the holder never had the field.
     #[must_use]
-    pub fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
+    pub(crate) fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
         if self.is_active(now) && covers(self, path) {
             return Some(self.clone());
         }
@@ -389,7 +389,7 @@ pub fn hex(bytes: &[u8]) -> String {
 /// # Errors
 /// A [`Refusal`] if the selectors are empty, repeated, too many or of a reserved kind, if `until` is not in the future,
 /// or if the lease is out of range.
-pub fn check_terms(
+pub(crate) fn check_terms(
     selectors: &[Selector],
     until: Option<Timestamp>,
     lease: Option<Duration>,

@@ -31,7 +31,7 @@ pub(crate) fn of_selectors(
 
 impl Names<'_, '_> {
     /// A line about some selectors of one grant.
-    pub fn of_grant(
+    pub(crate) fn of_grant(
         &self,
         id: &'static str,
         grant: GrantId,

@@ -236,7 +236,7 @@ fn drop_selectors(
 }
 
 /// Drops all keys and cells of a grant that we hold.
-pub fn drop_all(
+pub(crate) fn drop_all(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,

@@ -47,7 +47,7 @@ use crate::{
 /// The current time for reads from a peer. It is our wall clock, but never earlier than the peer's newest head plus the
 /// time since it arrived (`heard`).
 #[must_use]
-pub fn relationship_now(wall: Timestamp, head: Option<KnownHead>, heard: Option<Timestamp>) -> Timestamp {
+pub(crate) fn relationship_now(wall: Timestamp, head: Option<KnownHead>, heard: Option<Timestamp>) -> Timestamp {
     let signed = head.map_or(wall, |head| head.at);
     wall.max(signed).max(heard.unwrap_or(wall))
 }

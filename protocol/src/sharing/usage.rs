@@ -85,7 +85,7 @@ impl Uses {
 
     /// When the counts are to be written, on the monotonic clock.
     #[must_use]
-    pub fn due_at(&self) -> Option<Duration> {
+    pub(crate) fn due_at(&self) -> Option<Duration> {
         if self.counts.len() >= COUNTS_MAX {
             return self.since;
         }

@@ -63,7 +63,7 @@ impl Job {
     }
 
     /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable.
-    pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
+    pub(crate) fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
         let mut id = [0; 16];
         id[0] = bucket;
         let key = Key::job(id);

@@ -202,7 +202,7 @@ impl Key {
 
     /// All rows of one bucket of a table.
     #[must_use]
-    pub fn bucket_prefix(table: Table, bucket: u8) -> Self {
+    pub(crate) fn bucket_prefix(table: Table, bucket: u8) -> Self {
         Self(vec![table.byte(), bucket])
     }
 

@@ -44,7 +44,7 @@ pub enum StepError {
 impl StepError {
     /// Converts the error of a step that no caller caused. A refusal then means that the store is damaged.
     #[must_use]
-    pub fn into_fault(self) -> StoreFault {
+    pub(crate) fn into_fault(self) -> StoreFault {
         match self {
             Self::Fault(fault) => fault,
             Self::Refused(_) | Self::Misbehaved(_) => StoreFault::damaged("what is stored is refused"),
@@ -206,7 +206,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Takes the relationships that have something new to send since the last call.
-    pub fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
+    pub(crate) fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
         std::mem::take(&mut self.touched)
     }
 
@@ -226,13 +226,13 @@ impl<'a> Tx<'a> {
     }
 
     /// Notes that this step stored a job.
-    pub fn note_job(&mut self) {
+    pub(crate) fn note_job(&mut self) {
         self.started_job = true;
     }
 
     /// Whether this step stored a job.
     #[must_use]
-    pub fn started_job(&self) -> bool {
+    pub(crate) fn started_job(&self) -> bool {
         self.started_job
     }
 
@@ -269,7 +269,7 @@ impl<'a> Tx<'a> {
     }
 
     /// The relationships that this step erased.
-    pub fn take_erased(&mut self) -> Vec<RelationshipId> {
+    pub(crate) fn take_erased(&mut self) -> Vec<RelationshipId> {
         std::mem::take(&mut self.erased)
     }
 
@@ -313,7 +313,7 @@ impl<'a> Tx<'a> {
     }
 
     /// The keys that this step writes, each with `true` for a put and `false` for a deletion.
-    pub fn written_keys(&self) -> impl Iterator<Item = (Key, bool)> {
+    pub(crate) fn written_keys(&self) -> impl Iterator<Item = (Key, bool)> {
         self.batch.writes().map(|(key, value)| (Key::from_stored(key.to_vec()), value.is_some()))
     }
 
@@ -378,7 +378,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Reseals a row of any type under its bucket's newest key. Returns `false` if it already uses that key.
-    pub fn reseal(&mut self, key: &Key, stored: &[u8]) -> Result<bool, StoreFault> {
+    pub(crate) fn reseal(&mut self, key: &Key, stored: &[u8]) -> Result<bool, StoreFault> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, plain) = open_row(self.vault, key.as_bytes(), stored)?;
         if generation == bucket.generation() {
@@ -403,7 +403,7 @@ impl<'a> Tx<'a> {
 
     /// Whether the vault holds a bucket's old key beside the one that replaces it.
     #[must_use]
-    pub fn holds_old_key(&self, bucket: u8) -> bool {
+    pub(crate) fn holds_old_key(&self, bucket: u8) -> bool {
         self.vault.bucket(bucket).previous().is_some()
     }
 
@@ -428,7 +428,7 @@ impl<'a> Tx<'a> {
 
     /// The blinded name of a field.
     #[must_use]
-    pub fn field_tag(&self, field: &FieldName) -> [u8; 8] {
+    pub(crate) fn field_tag(&self, field: &FieldName) -> [u8; 8] {
         first_half(self.tag(b"field", field.as_str()))
     }
 
@@ -440,7 +440,7 @@ impl<'a> Tx<'a> {
 
     /// The blinded form of a petname.
     #[must_use]
-    pub fn petname_tag(&self, petname: &str) -> [u8; 16] {
+    pub(crate) fn petname_tag(&self, petname: &str) -> [u8; 16] {
         self.tag(b"petname", petname)
     }
 
@@ -451,14 +451,14 @@ impl<'a> Tx<'a> {
 
     /// A keyed digest of a value, for comparing only.
     #[must_use]
-    pub fn value_tag(&self, value: &Value) -> [u8; 8] {
+    pub(crate) fn value_tag(&self, value: &Value) -> [u8; 8] {
         let plain = Zeroizing::new(value.encode());
         first_half(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
     }
 
     /// The blinded form of a record's identifier. `within` separates equal identifiers in rows about different people.
     #[must_use]
-    pub fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
+    pub(crate) fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
         let kind = kind.as_str().as_bytes();
         hmac16(self.vault.index_key(), &[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()])
     }

@@ -200,7 +200,7 @@ impl DomainProof {
 
     /// Whether it was signed for this side of this relationship.
     #[must_use]
-    pub fn is_for(&self, tag: &Hash, role: Role) -> bool {
+    pub(crate) fn is_for(&self, tag: &Hash, role: Role) -> bool {
         self.signature.as_slice().try_into().is_ok_and(|signature| {
             VerifyKey::from_bytes(self.key).verify(Self::SIGNED_AS, &self.statement(tag, role), signature).is_ok()
         })
@@ -346,7 +346,7 @@ pub(crate) mod made_up {
 
     thread_local! {
         /// Which release the nodes of this test run at the moment; 0 is the real one.
-        pub static RELEASE: Cell<u16> = const { Cell::new(0) };
+        pub(crate) static RELEASE: Cell<u16> = const { Cell::new(0) };
     }
 
     /// The new extra, on profiles and grants.
@@ -359,7 +359,7 @@ pub(crate) mod made_up {
         }
     }
 
-    pub fn kinds_with_condition() -> &'static [u16] {
+    pub(crate) fn kinds_with_condition() -> &'static [u16] {
         if RELEASE.get() == 0 { &[] } else { &[2, 7] }
     }
 }

@@ -79,7 +79,7 @@ impl Header {
 
     /// Whether body and payload together fit in [`ENTRY_MAX_BYTES`].
     #[must_use]
-    pub fn is_within_limits(&self) -> bool {
+    pub(crate) fn is_within_limits(&self) -> bool {
         u64::from(self.body_bytes) + u64::from(self.payload_bytes) <= ENTRY_MAX_BYTES as u64
     }
 

@@ -11,7 +11,7 @@ use crate::model::time::Timestamp;
 /// Bytes of a hint.
 pub const HINT_BYTES: usize = 512;
 /// How many mailbox topics there are.
-pub const MAILBOXES: u8 = 64;
+pub(crate) const MAILBOXES: u8 = 64;
 const VERSION: u16 = 1;
 const LIFETIME: std::time::Duration = std::time::Duration::from_secs(300);
 
@@ -77,6 +77,6 @@ pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
 
 /// Whether a hint with this expiry counts now. The sender's clock may be one lifetime ahead of ours.
 #[must_use]
-pub fn is_fresh(expires: Timestamp, now: Timestamp) -> bool {
+pub(crate) fn is_fresh(expires: Timestamp, now: Timestamp) -> bool {
     expires > now && expires <= now.after(2 * LIFETIME)
 }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::model::codec::Coded;
 
 /// Bytes of the largest message on this channel.
-pub const PAIR_MAX_BYTES: usize = 16 * 1024;
+pub(crate) const PAIR_MAX_BYTES: usize = 16 * 1024;
 
 /// The id that ties later messages to one pairing attempt. The inviter draws it.
 pub type Attempt = [u8; 16];

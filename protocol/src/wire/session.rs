@@ -137,7 +137,7 @@ impl Sync {
 
     /// Whether it is within what a message may hold.
     #[must_use]
-    pub fn is_within_limits(&self) -> bool {
+    pub(crate) fn is_within_limits(&self) -> bool {
         self.heads.len() <= 16 && self.have.len() <= 16 && self.entries.len() <= ENTRIES_PER_SYNC_MAX
     }
 }

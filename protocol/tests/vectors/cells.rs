@@ -66,7 +66,8 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         assert!(open(&own, Domain::Cell, &cell.aad(), &sealed, padding(cell.record)).is_err(), "{name}");
         refused.push(json!({
             "name": name, "cell": cell.shown(), "tag": hex(&cell.tag), "log": hex(cell.log.as_bytes()),
-            "grant": hex(cell.grant.as_bytes()), "agreement": hex(&cell.agreement), "sealed": hex(&sealed), "refusal": "OpenError",
+            "grant": hex(cell.grant.as_bytes()), "agreement": hex(&cell.agreement), "sealed": hex(&sealed),
+            "refusal": "OpenError",
         }));
     }
 
@@ -141,7 +142,8 @@ fn hints_keep_to_their_vectors() {
     for (name, bytes, now, taken) in cases {
         let hint = hint::decode(&bytes, Timestamp::from_millis(now));
         assert_eq!(hint.is_some_and(|hint| hint.is_proved_by(&key)), taken, "{name}");
-        shown.push(json!({ "name": name, "now": now, "hint": hex(&bytes), "outcome": if taken { "taken" } else { "dropped" } }));
+        shown.push(json!({ "name": name, "now": now, "hint": hex(&bytes),
+            "outcome": if taken { "taken" } else { "dropped" } }));
     }
     check(
         "hints.json",

@@ -40,7 +40,8 @@ fn on<T: Extra>(name: &str, extra: &T, expected: &str) -> Json {
     let (_, body, _) = bodies().into_iter().find(|(other, ..)| *other == name).unwrap();
     let bytes = Extras::of(Some(extra)).behind(body.encode());
     assert_eq!(outcome(body.kind(), &bytes), expected, "extra {} on {name}", T::NUMBER);
-    json!({ "body": name, "kind": body.kind(), "number": T::NUMBER, "extra": shown(extra), "bytes": hex(&bytes), "outcome": expected })
+    json!({ "body": name, "kind": body.kind(), "number": T::NUMBER, "extra": shown(extra), "bytes": hex(&bytes),
+        "outcome": expected })
 }
 
 #[test]

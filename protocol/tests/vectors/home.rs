@@ -57,8 +57,10 @@ impl Identity {
 
     pub fn shown(&self) -> Value {
         json!({
-            "signing_seed": hex(self.signing.to_bytes().as_slice()), "verify_key": hex(self.signing.public().as_bytes()),
-            "agreement_scalar": hex(self.agreement.to_bytes().as_slice()), "agreement_key": hex(&self.agreement.public()),
+            "signing_seed": hex(self.signing.to_bytes().as_slice()),
+            "verify_key": hex(self.signing.public().as_bytes()),
+            "agreement_scalar": hex(self.agreement.to_bytes().as_slice()),
+            "agreement_key": hex(&self.agreement.public()),
             "route": hex(self.route.as_bytes()), "log": hex(self.log.as_bytes()),
         })
     }

@@ -438,7 +438,8 @@ fn a_log_is_received_entry_by_entry_and_what_is_broken_is_not() {
         let (outcome, live) = take(&mut home, now, entry).unwrap();
         let (next, body_key, payload_key) = making.keys();
         entries.push(json!({
-            "name": said.name, "sequence": making.sequence, "now": now, "chain": hex(&making.chain), "next_chain": hex(&next),
+            "name": said.name, "sequence": making.sequence, "now": now, "chain": hex(&making.chain),
+            "next_chain": hex(&next),
             "body_key": hex(body_key.expose()), "payload_key": hex(payload_key.expose()),
             "wire_body": shown(&wire(&said.body, now)), "payload_plain": making.payload.as_deref().map(hex),
             "cells": said.cells.iter().map(Cell::shown).collect::<Vec<_>>(),

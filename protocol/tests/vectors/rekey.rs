@@ -50,7 +50,8 @@ fn a_change_of_keys_keeps_to_its_vector() {
     let context: Vec<u8> = steps[..3].iter().flat_map(|(bytes, _)| bytes.clone()).collect();
     let before = schedule().rekey_key;
     let parts = json!({
-        "rekey_key": hex(before.expose()), "ss_inviter": hex(ss_inviter.expose()), "ss_scanner": hex(ss_scanner.expose()),
+        "rekey_key": hex(before.expose()), "ss_inviter": hex(ss_inviter.expose()),
+        "ss_scanner": hex(ss_scanner.expose()),
         "inviter_seed": hex(&bytes32("inviter rekey")), "scanner_seed": hex(&bytes32("scanner rekey")),
         "for_inviter_dice": hex(&drawn("for inviter")), "for_scanner_dice": hex(&drawn("for scanner")),
         "context_sha256": hex(&sha256(&[&context])),
@@ -66,7 +67,8 @@ fn a_change_of_keys_keeps_to_its_vector() {
     let mut made = json!({
         "session_psk": hex(keys.session_psk.expose()), "rekey_key_after": hex(keys.rekey_key.expose()),
         "hint_key": hex(keys.hint_key.expose()), "chain_scanner": hex(keys.chain_scanner.to_bytes().as_slice()),
-        "inviters_log": { "log": hex(&log), "sequence": 40, "chain": first, "next_chain": hex(next.to_bytes().as_slice()),
+        "inviters_log": { "log": hex(&log), "sequence": 40, "chain": first,
+            "next_chain": hex(next.to_bytes().as_slice()),
             "body_key": hex(body_key.expose()), "payload_key": hex(payload_key.expose()) },
     });
     made.as_object_mut().unwrap().extend(parts.as_object().unwrap().clone());

@@ -117,7 +117,8 @@ fn sessions_keep_to_their_vectors() {
         "A session that the lender (pairing role 1) asks for, one that the holder (role 2) asks for, the first message of a lender that was put back from a backup, and what is refused. Dice are the 32 bytes drawn for an ephemeral key or a nonce.",
         json!({
             "relationship": relationship_shown(), "lender_asks": lender_asks(&log), "holder_asks": holder_asks(),
-            "lender_was_put_back": lender_was_put_back(), "refused_hellos": refused_hellos(), "requests": requests(&log),
+            "lender_was_put_back": lender_was_put_back(), "refused_hellos": refused_hellos(),
+            "requests": requests(&log),
         }),
     );
 }

@@ -67,6 +67,7 @@ fn terms_keep_to_their_vectors() {
         "terms.json",
         "Terms between a person who scanned and a company that invited: bodies, signed statements and hashes. \
          `keys` are the person's, then the company's.",
-        json!({ "tag": hex(&parties.tag), "keys": [hex(&parties.person.key), hex(&parties.company.key)], "vectors": vectors }),
+        json!({ "tag": hex(&parties.tag), "keys": [hex(&parties.person.key), hex(&parties.company.key)],
+            "vectors": vectors }),
     );
 }

@@ -55,7 +55,10 @@ fn measure(engine: &str, binary: &Path) {
     person.must_start();
     vendor.must_start();
     for page in 0..FIELDS / 100 {
-        let item = |number| json!({ "path": format!("note/n{number}/text"), "type": "text", "text": prepared::text(number, 200) });
+        let item = |number| {
+            json!({ "path": format!("note/n{number}/text"), "type": "text",
+            "text": prepared::text(number, 200) })
+        };
         let items: Vec<Value> = (page * 100..(page + 1) * 100).map(item).collect();
         person.api().post("/v1/set", &json!({ "items": items })).expect("fields are set");
     }

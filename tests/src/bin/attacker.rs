@@ -1,7 +1,8 @@
 //! `attacker HOME`: opens what can be opened of a whole home directory, old bytes in the store's files included.
 //!
 //! ```text
-//! attacker HOME [--passphrase-file FILE | --phrase-file FILE] [--older HOME]… [--traffic FILE]… [--name kind/id/field]… [--find TEXT]…
+//! attacker HOME [--passphrase-file FILE | --phrase-file FILE] [--older HOME]… [--traffic FILE]…
+//!     [--name kind/id/field]… [--find TEXT]…
 //! ```
 //! It has the vault opened, every file, the homes and so all keys that the node ever held (`--older`), and recorded
 //! traffic; it calls none of the node's policy. It prints what opened: kinds of rows, values with their places, and

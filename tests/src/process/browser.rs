@@ -83,7 +83,8 @@ impl Browser {
         let camera = place.join("camera.mjpeg");
         let options = json!({
             "args": [
-                "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars", "--no-proxy-server",
+                "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars",
+                "--no-proxy-server",
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
                 "--disable-features=RenderDocument,BackForwardCache", "--remote-debugging-pipe",
                 "--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream",

@@ -174,8 +174,10 @@ impl Raw {
                             mesh = None;
                         }
                         SwarmEvent::Behaviour(
-                            AttackerEvent::Pair(rr::Event::Message { message: rr::Message::Response { response, .. }, .. })
-                            | AttackerEvent::Session(rr::Event::Message { message: rr::Message::Response { response, .. }, .. }),
+                            AttackerEvent::Pair(rr::Event::Message { message: rr::Message::Response { response, .. },
+                                .. })
+                            | AttackerEvent::Session(rr::Event::Message { message: rr::Message::Response { response,
+                                .. }, .. }),
                         ) if !response.is_empty() => drop(score.answered.fetch_add(1, Relaxed)),
                         _ => {}
                     },
@@ -188,7 +190,8 @@ impl Raw {
                             let feed = mesh.get_or_insert_with(|| {
                                 let (feed, taken) = mpsc::channel(64);
                                 let more = Some(Arc::new((tokio::sync::Mutex::new(taken), Arc::clone(&score))));
-                                attacker.mesh.send_request(&node, Written { bytes: Vec::new(), hold: false, feed: more });
+                                attacker.mesh.send_request(&node,
+                                    Written { bytes: Vec::new(), hold: false, feed: more });
                                 feed
                             });
                             // A full channel means that the node does not read any faster.

@@ -88,7 +88,8 @@ impl Assistant {
 
     fn send(&mut self, method: &str, mut params: Value) -> Value {
         if self.revision == NEW {
-            params["_meta"] = json!({ "io.modelcontextprotocol/protocolVersion": NEW, "io.modelcontextprotocol/clientCapabilities": {} });
+            params["_meta"] = json!({ "io.modelcontextprotocol/protocolVersion": NEW,
+                "io.modelcontextprotocol/clientCapabilities": {} });
         }
         self.calls += 1;
         self.server.type_in(&format!(

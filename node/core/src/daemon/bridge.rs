@@ -12,8 +12,8 @@ use tokio::sync::{mpsc, watch};
 use super::logging::Seldom;
 
 /// The low bits of an [`OutboundId`], which the engine chooses. The high bits hold the engine's number.
-const ERRAND_BITS: u32 = 48;
-const ERRAND_MASK: u64 = (1 << ERRAND_BITS) - 1;
+const OUTBOUND_BITS: u32 = 48;
+const OUTBOUND_MASK: u64 = (1 << OUTBOUND_BITS) - 1;
 
 /// The node's listen addresses, shared between threads, and the addresses that it announces instead.
 #[derive(Clone, Debug, Default)]
@@ -138,7 +138,7 @@ impl Bridge {
     }
 
     /// Closes all links and unsubscribes from hints, after the engine was dropped.
-    pub fn close_all(&mut self) {
+    pub(crate) fn close_all(&mut self) {
         for link in std::mem::take(&mut self.links) {
             self.send(NetworkCommand::Close { link });
         }
@@ -147,7 +147,7 @@ impl Bridge {
     }
 
     fn ours(&self, outbound_id: OutboundId) -> Option<OutboundId> {
-        (outbound_id.0 >> ERRAND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & ERRAND_MASK))
+        (outbound_id.0 >> OUTBOUND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
     }
 
     /// Sends a command, and tags its outbound id for the current engine. It may block while the swarm is behind, which
@@ -155,7 +155,7 @@ impl Bridge {
     /// swarm ends.
     pub fn send(&self, mut command: NetworkCommand) {
         if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
-            *outbound_id = OutboundId(self.engine << ERRAND_BITS | outbound_id.0 & ERRAND_MASK);
+            *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
         }
         let _ = self.network.blocking_send(command);
     }

@@ -1,4 +1,4 @@
-//! Which relationships and records the last commits have changed, so that a cache reads only those again.
+//! Tracks the relationships and records that the last commits changed, so that a cache reads only those again.
 
 use std::{
     collections::{BTreeSet, VecDeque},

@@ -64,7 +64,7 @@ impl Reserve {
 
     /// The file's size, or 0 if it is missing or sparse, as a copy of it may be.
     #[must_use]
-    pub fn held_bytes(&self) -> u64 {
+    pub(crate) fn held_bytes(&self) -> u64 {
         let about = fs::symlink_metadata(self.home.join(FILE)).ok();
         about.filter(|about| about.is_file() && disk::is_allocated(about)).map_or(0, |about| about.len())
     }

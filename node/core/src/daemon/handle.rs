@@ -89,7 +89,7 @@ impl EngineHandle {
     }
 
     /// Reads the whole store once. `None` if the thread is gone.
-    pub async fn check_store(&self) -> Option<Result<(), StoreFault>> {
+    pub(crate) async fn check_store(&self) -> Option<Result<(), StoreFault>> {
         self.tell(|told| Order::CheckStore { told }).await
     }
 

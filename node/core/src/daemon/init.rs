@@ -36,7 +36,7 @@ const LOCK: &str = "lock";
 /// The directory of the store.
 pub const STORE: &str = "store";
 /// The directory for logs.
-pub const LOG: &str = "log";
+pub(crate) const LOG: &str = "log";
 
 /// The options for a new home.
 pub struct InitOptions {

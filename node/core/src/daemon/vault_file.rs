@@ -182,7 +182,7 @@ pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &
 
 /// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
 #[must_use]
-pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
+pub(crate) fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
     // NFC at most triples the length. One allocation is therefore enough, and leaves no copy behind.
     let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
     normalized.extend(passphrase.nfc());

@@ -15,14 +15,14 @@ mod columns;
 pub(super) mod entries;
 mod header;
 mod identity;
-pub mod map;
-pub mod memory;
+pub(crate) mod map;
+pub(crate) mod memory;
 mod money;
 mod roles;
 mod rows;
 mod signs;
 mod table;
-pub mod understood;
+pub(crate) mod understood;
 
 use allod_protocol::model::{path::Kind, schema::Schema};
 use csv::StringRecord;

@@ -7,61 +7,61 @@ pub const FILE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The most records in one file, enough for ten years of a busy shop's sales.
 pub const RECORDS_MAX: usize = 1_000_000;
 /// The most skips that are listed. Further ones are only counted.
-pub const SKIPS_MAX: usize = 10_000;
+pub(crate) const SKIPS_MAX: usize = 10_000;
 /// The total size of the texts that the listed skips quote, such as a column's title for each row.
-pub const SKIPS_MAX_BYTES: usize = 1024 * 1024;
+pub(crate) const SKIPS_MAX_BYTES: usize = 1024 * 1024;
 /// The longest text that a file states once and each of its records repeats. An IBAN has 34 bytes.
 pub const LABEL_MAX_BYTES: usize = 256;
 /// The longest field name that is derived from a file. It leaves space for a number and a suffix such as `.label`.
-pub const FOREIGN_NAME_MAX_BYTES: usize = 48;
+pub(crate) const FOREIGN_NAME_MAX_BYTES: usize = 48;
 /// The longest record id that is made from a name, so that it stays readable.
-pub const SLUG_MAX_BYTES: usize = 64;
+pub(crate) const SLUG_MAX_BYTES: usize = 64;
 /// The size of the sample from which the format is detected.
-pub const SNIFF_MAX_BYTES: usize = 64 * 1024;
+pub(crate) const SNIFF_MAX_BYTES: usize = 64 * 1024;
 /// The size of the sample from which a legacy encoding is guessed. More does not improve the guess.
-pub const ENCODING_SAMPLE_MAX_BYTES: usize = 4 * 1024 * 1024;
+pub(crate) const ENCODING_SAMPLE_MAX_BYTES: usize = 4 * 1024 * 1024;
 /// The number of lines that are searched for a table's separator and header.
-pub const HEADER_SEARCH_LINES: usize = 50;
+pub(crate) const HEADER_SEARCH_LINES: usize = 50;
 /// The most restarts after an unclosed quotation mark. Each may scan the rest of the file.
-pub const UNCLOSED_QUOTES_MAX: usize = 20;
+pub(crate) const UNCLOSED_QUOTES_MAX: usize = 20;
 /// The most columns of a table, far more than one for each day of a year or each quarter hour of a day.
 pub const COLUMNS_MAX: usize = 4_096;
 /// The largest object in a JSON file. In memory it may take thirty times as much.
 pub const JSON_ITEM_MAX_BYTES: usize = 8 * 1024 * 1024;
 /// The largest property of a vCard. The largest value takes 356 KiB in folded Base64.
-pub const PROPERTY_MAX_BYTES: usize = 1024 * 1024;
+pub(crate) const PROPERTY_MAX_BYTES: usize = 1024 * 1024;
 /// The most properties of one vCard, many times what a record holds.
-pub const PROPERTIES_PER_CARD_MAX: usize = 4_096;
+pub(crate) const PROPERTIES_PER_CARD_MAX: usize = 4_096;
 /// The most parts of a payment batch that become fields. Each takes up to six of a record's 512 fields.
-pub const BATCH_PARTS_MAX: usize = 80;
+pub(crate) const BATCH_PARTS_MAX: usize = 80;
 /// The most elements of an XML file, enough for twenty years of quarter hours. Each takes about 150 bytes of memory.
-pub const ELEMENTS_MAX: usize = 4_000_000;
+pub(crate) const ELEMENTS_MAX: usize = 4_000_000;
 /// How many times its own size an archive may unpack to. Real exports reach 30, and zip bombs 1,000.
-pub const RATIO_MAX: u64 = 200;
+pub(crate) const RATIO_MAX: u64 = 200;
 /// The total that is unpacked from one archive. Pictures and the like are skipped, and hardly count.
-pub const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;
+pub(crate) const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;
 /// The size of one mail's headers. Those of large providers reach 20 KiB.
-pub const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
+pub(crate) const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
 /// The size of the blocks in which an mbox is read. One fits the processor's cache.
-pub const MAIL_BLOCK_BYTES: usize = 512 * 1024;
+pub(crate) const MAIL_BLOCK_BYTES: usize = 512 * 1024;
 /// The most companies in one survey of mail, and the most people. Twenty years of mail have a few thousand.
-pub const SENDERS_MAX: usize = 20_000;
+pub(crate) const SENDERS_MAX: usize = 20_000;
 /// The size of one sender or person of a survey as JSON, several times the longest names and addresses.
-pub const SENDER_MAX_BYTES: usize = 4 * 1024;
+pub(crate) const SENDER_MAX_BYTES: usize = 4 * 1024;
 /// The longest name of a file in an archive, including its folders.
-pub const MEMBER_NAME_MAX_BYTES: usize = 1024;
+pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
-pub const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
+pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 
 /// The memory that a file's records may take. Bank rows take 15 times their size, and terse readings or a compressed
 /// workbook up to 60 times. The base is small, since each file of an archive gets its own.
-pub const PRODUCED_BYTES: Allowance = Allowance { base: MIB / 4, per_mib: 96 * MIB, most: 4_096 * MIB };
+pub(crate) const PRODUCED_BYTES: Allowance = Allowance { base: MIB / 4, per_mib: 96 * MIB, most: 4_096 * MIB };
 /// The files of a collected archive together get the budget of one file of this many times the archive's size.
-pub const COLLECTED_RATIO_MAX: u64 = 4;
+pub(crate) const COLLECTED_RATIO_MAX: u64 = 4;
 /// In an optimised build, a MiB of rows takes under a second, and a MiB of a workbook a few seconds.
 const PROCESSOR_SECONDS: Allowance = Allowance { base: 30, per_mib: 30, most: 1_800 };
 /// The limits of the child that reads records. While it works, a reader holds up to three times what it produces.
-pub const READING: Limits = Limits {
+pub(crate) const READING: Limits = Limits {
     memory_bytes: Allowance { base: 512 * MIB, per_mib: 192 * MIB, most: 12_288 * MIB },
     processor_seconds: PROCESSOR_SECONDS,
     output_bytes: Allowance { base: 64 * MIB, ..PRODUCED_BYTES },
@@ -69,7 +69,7 @@ pub const READING: Limits = Limits {
 };
 /// The limits of the child that unpacks archives and summarises mail. It holds one member, in a buffer that doubles as
 /// it grows.
-pub const OPENING: Limits = Limits {
+pub(crate) const OPENING: Limits = Limits {
     memory_bytes: Allowance::fixed(1_536 * MIB),
     processor_seconds: PROCESSOR_SECONDS,
     output_bytes: Allowance { base: 16 * MIB, per_mib: RATIO_MAX * MIB, most: 2 * ARCHIVE_MAX_BYTES },

@@ -96,7 +96,7 @@ pub struct Survey {
 
 /// Whether a file that begins like this is an mbox, or one mail as a Maildir keeps it.
 #[must_use]
-pub fn recognises(beginning: &[u8]) -> bool {
+pub(crate) fn recognises(beginning: &[u8]) -> bool {
     headers::is_mail(after_postmark(beginning).unwrap_or(beginning))
 }
 

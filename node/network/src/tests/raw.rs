@@ -166,7 +166,8 @@ impl Raw {
         tokio::spawn(async move {
             loop {
                 tokio::select! {
-                    event = swarm.select_next_some() => if let Some(noticed) = notice(event) { let _ = tell.send(noticed); },
+                    event = swarm.select_next_some() =>
+                        if let Some(noticed) = notice(event) { let _ = tell.send(noticed); },
                     order = taken.recv() => match order {
                         Some(order) => order(&mut swarm),
                         None => return,

@@ -69,7 +69,7 @@ impl Right {
 
     /// Whether a company's node can carry it out.
     #[must_use]
-    pub fn is_about_records(self) -> bool {
+    pub(crate) fn is_about_records(self) -> bool {
         self.brings_records() || matches!(self, Self::Erase | Self::Rectify)
     }
 

@@ -77,7 +77,7 @@ impl Sessions {
 
     /// Whether a handshake with this peer waits for its answer.
     #[must_use]
-    pub fn is_greeting(&self, relationship: RelationshipId) -> bool {
+    pub(crate) fn is_greeting(&self, relationship: RelationshipId) -> bool {
         self.hellos.values().any(|hello| hello.relationship == relationship)
     }
 

@@ -40,7 +40,7 @@ pub const ALL: &str = "all";
 /// The classes of purposes that can have a default of their own.
 pub const CLASSES: [&str; 4] = ["everyday", "tailoring", "promotion", "studies"];
 /// The record with one default for each scope.
-pub const DEFAULTS: &str = "default";
+pub(crate) const DEFAULTS: &str = "default";
 /// The record with the sets that a company accepts.
 pub const ACCEPTED: &str = "accepted";
 

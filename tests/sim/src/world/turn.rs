@@ -340,11 +340,11 @@ fn effect_in_words(effect: &Effect) -> String {
     match effect {
         Effect::Reply { ticket, .. } => format!("answers command {}", ticket.0),
         Effect::Happened(happening) => format!("tells its watchers: {} {:?}", happening.event, happening.peer),
-        Effect::Dial { outbound_id, addresses } => format!("dials {addresses:?} for errand {outbound_id}"),
+        Effect::Dial { outbound_id, addresses } => format!("dials {addresses:?} as outbound {outbound_id}"),
         Effect::Close { link } => format!("closes link {link}"),
         Effect::Protect { link } => format!("protects link {link}"),
         Effect::Send { outbound_id, link, message: what, .. } => {
-            format!("sends {} over link {link} for errand {outbound_id}", message(what))
+            format!("sends {} over link {link} as outbound {outbound_id}", message(what))
         }
         Effect::Answer { exchange, message: what } => format!("answers request {exchange} with {}", message(what)),
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),

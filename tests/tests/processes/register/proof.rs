@@ -82,7 +82,8 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     let ana = world.person("ana");
     let listed = |name: &str, site: &str, countries: &[&str], seat: &str| {
         let (web, email) = (format!("https://www.{site}"), format!("privacy@{site}"));
-        json!({ "name": name, "web": web, "email": email, "relevant-countries": countries, "address": format!("1 Road\n{seat}") })
+        json!({ "name": name, "web": web, "email": email, "relevant-countries": countries,
+            "address": format!("1 Road\n{seat}") })
     };
     let companies = json!([
         listed("Velomax GmbH", "velomax.de", &["de"], "Deutschland"),

@@ -10,7 +10,7 @@ use super::{Member, UnpackBudget, ZIP_ENTRY};
 use crate::import::limits::SNIFF_MAX_BYTES;
 
 /// Whether a file that begins like this is an archive and not an office document.
-pub fn recognises(beginning: &[u8]) -> bool {
+pub(crate) fn recognises(beginning: &[u8]) -> bool {
     beginning.starts_with(ZIP_ENTRY) && memchr::memmem::find(beginning, b"[Content_Types].xml").is_none()
 }
 

@@ -120,7 +120,8 @@ proptest! {
             let (mut numbers, mut days) = (Numbers::default(), Days::default());
             numbers.observe(&text);
             days.observe(&text);
-            let _ = (numbers.amount(&text), days.date(&text, Some(20)), days.is_unclear(&text), without_hour(&text), instant(&text));
+            let _ = (numbers.amount(&text), days.date(&text, Some(20)), days.is_unclear(&text), without_hour(&text),
+                instant(&text));
         }
     }
 }

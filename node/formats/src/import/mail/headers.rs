@@ -16,36 +16,39 @@ type Words = LazyLock<HashSet<&'static str>>;
 /// Mail providers at which anybody can have a mailbox, under any top-level domain.
 static PROVIDERS: Words = LazyLock::new(|| {
     words(
-        "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac proton protonmail pm tuta tutanota \
-         gmx web mail email mailbox posteo fastmail hey zoho zohomail yandex orange wanadoo free sfr neuf bbox numericable \
-         club-internet aliceadsl mailo laposte.net t-online freenet bluewin ik skynet telenet ziggo libero virgilio tiscali \
-         seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq 163 naver riseup disroot",
+        "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac proton protonmail pm \
+         tuta tutanota gmx web mail email mailbox posteo fastmail hey zoho zohomail yandex orange wanadoo free sfr \
+         neuf bbox numericable club-internet aliceadsl mailo laposte.net t-online freenet bluewin ik skynet telenet \
+         ziggo libero virgilio tiscali seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq \
+         163 naver riseup disroot",
     )
 });
 /// Role mailboxes that somebody reads.
 static DESKS: Words = LazyLock::new(|| {
     words(
-        "contact info support service serviceclient serviceclients customerservice hello bonjour help accueil privacy dpo",
+        "contact info support service serviceclient serviceclients customerservice hello bonjour help accueil \
+         privacy dpo",
     )
 });
 /// Role mailboxes that only send.
 static ROBOTS: Words = LazyLock::new(|| {
     words(
-        "news newsletter notification notifications facture factures facturation billing invoice invoices order orders \
-         commande commandes account accounts marketing sales shop boutique",
+        "news newsletter notification notifications facture factures facturation billing invoice invoices order \
+         orders commande commandes account accounts marketing sales shop boutique",
     )
 });
 /// Words around a company's name that are no part of it.
 static FILLERS: Words = LazyLock::new(|| {
     words(
-        "service services client clients customer particuliers support team equipe lequipe newsletter news info facture \
-         factures billing noreply votre your mobile payments europe eu france fr com sa sas sarl gmbh ltd inc bv ab",
+        "service services client clients customer particuliers support team equipe lequipe newsletter news info \
+         facture factures billing noreply votre your mobile payments europe eu france fr com sa sas sarl gmbh ltd \
+         inc bv ab",
     )
 });
 static PURCHASES: Words = LazyLock::new(|| {
     words(
-        "invoice bill receipt order parcel shipped dispatched booking ticket contract facture commande colis expédié \
-         expédiée réservation billet contrat échéance rechnung bestellung paket buchung",
+        "invoice bill receipt order parcel shipped dispatched booking ticket contract facture commande colis \
+         expédié expédiée réservation billet contrat échéance rechnung bestellung paket buchung",
     )
 });
 
