@@ -140,7 +140,7 @@ async fn change(context: &PageContext, sent: &Sent, route: &str, done: &str) -> 
 
 /// Returns a news item for the files that wait. A stray file is not worth a notification.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (folders, locale) = (reader.all::<CollectedJson>(&Url::new("/v1/collect")).await?, &reader.locale);
+    let (folders, locale) = (reader.items::<CollectedJson>(&Url::new("/v1/collect")).await?, &reader.locale);
     let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();
     let title = locale.say("page-collect-waits", [("count", waiting.len().into())]);
     let item = |first| Item::new(Rank::Waits, title, "/import#folders".to_owned(), why(locale, first));
