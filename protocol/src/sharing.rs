@@ -20,6 +20,7 @@ pub mod lending;
 pub(crate) mod live_read;
 pub mod reading;
 pub(crate) mod reassign;
+pub(crate) mod revocation;
 pub(crate) mod suspended;
 pub mod terms;
 pub mod usage;

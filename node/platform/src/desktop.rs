@@ -43,3 +43,8 @@ pub fn browse(link: &str) -> bool {
 fn without_name(link: &str) -> String {
     link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
 }
+
+/// Escapes a text for XML.
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}

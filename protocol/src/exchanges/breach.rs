@@ -152,8 +152,10 @@ impl Task for List {
         for (key, breach) in tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
             let selectors: Vec<Selector> = breach.touched.iter().map(|(_, selector)| selector.clone()).collect();
-            let still_lent =
-                crate::sharing::lending::still_lent(tx, peer.id, &selectors)?.into_iter().map(|(_, one)| one).collect();
+            let still_lent = crate::sharing::revocation::still_lent(tx, peer.id, &selectors)?
+                .into_iter()
+                .map(|(_, one)| one)
+                .collect();
             views.push(View { id: shown(key.last_id()), peer: peer.petname, breach, still_lent });
         }
         views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));

@@ -13,7 +13,7 @@ use crate::{
     sharing::{
         grant::{Ended, Grant},
         holding::drop_all,
-        lending::take_back,
+        revocation::take_back,
         suspended,
     },
     step::{

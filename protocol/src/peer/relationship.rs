@@ -122,8 +122,8 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// Keys of the newest generation that are kept for later use, since its secret is erased. Older rows get them with
-    /// the next change of keys.
+    /// Spare keys of the newest generation, derived before its secret was erased. An older row has none until its keys
+    /// next change.
     pub(crate) reserved_keys: Option<ReservedKeys>,
     /// The proof in their newest profile, if its signature verifies. Whether the domain lists that key is checked
     /// elsewhere.
@@ -132,8 +132,8 @@ pub struct Relationship {
     pub their_terms: AcceptedTerms,
     pub doubts: Doubts,
     pub whereabouts: Whereabouts,
-    /// A node with the peer's keys lacked entries that the peer had signed. If one that has them connects next, there
-    /// are two nodes.
+    /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that has those entries
+    /// connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
 }
 
@@ -283,7 +283,7 @@ impl Relationship {
         matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
     }
 
-    /// Whether the engine may add a notice or its list of kinds to our log. It may after the end too.
+    /// Whether the engine may add a notice or its list of kinds to our log. A closed relationship allows that too.
     pub(crate) fn may_be_told(&self) -> bool {
         self.state != PeerState::Pending && self.frozen.is_none()
     }
@@ -369,8 +369,8 @@ impl Relationship {
         Chosen::holders(tx, word)?.into_iter().map(|id| Self::load(tx, id)).collect()
     }
 
-    /// Finds a relationship by a chosen label, or else by the beginning of its id. An account may look like an id, and
-    /// wins.
+    /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label wins even if it looks
+    /// like an id.
     fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
         let mut fitting = Self::chosen_as(tx, beginning)?;
         if fitting.is_empty() {

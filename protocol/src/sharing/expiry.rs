@@ -18,7 +18,7 @@ use crate::{
     sharing::{
         grant::{Ended, Grant},
         holding,
-        lending::{close_expired, take_back},
+        revocation::{close_expired, take_back},
     },
     step::{
         command::{Direction, Purge},

@@ -15,7 +15,7 @@ use crate::{
         gift::acceptance,
         grant::{Ended, Grant},
         grant_history, holding,
-        lending::stop_lending,
+        revocation::stop_lending,
         suspended,
     },
     step::{

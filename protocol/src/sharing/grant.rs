@@ -1,6 +1,6 @@
 //! The stored state of a grant, which is the same for lender and holder.
 //!
-//! The lender's operations are in [`crate::sharing::lending`], and the holder's in [`crate::sharing::holding`].
+//! The lender uses [`super::lending`] and [`super::revocation`], and the holder [`super::holding`].
 //!
 //! The states are `Active -> Expired | Revoked`. An ended grant never becomes active again: lending again makes a new
 //! grant with fresh keys. An expired grant can still be revoked until its holder confirms the purge, since the holder's

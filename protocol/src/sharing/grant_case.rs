@@ -20,7 +20,7 @@ use crate::{
         flight, give_back,
         grant::{Ended, Grant},
         holding,
-        lending::take_back,
+        revocation::take_back,
     },
     step::{
         command::{Direction, Mode, PeerState, Purge},

@@ -1,36 +1,30 @@
-//! The lender's side of a grant: creates it, revokes it, and closes it when it expires.
+//! The lender's side of a new grant: checks its terms, makes its keys, and writes its entry.
 
 use allod_crypto::SecretKey;
 
 use crate::{
     model::{
-        id::{GrantId, RelationshipId},
+        id::GrantId,
         limits::{LEASE_DEFAULT, READS_PER_HOUR},
         path::Selector,
         refusal::Refusal,
-        time::Timestamp,
     },
     peer::{about, case::Case, log, relationship::Relationship},
     record,
     sharing::{
         delivery,
-        field_keys::{FieldKeyRow, destroy_keys, keys_payload},
+        field_keys::{FieldKeyRow, keys_payload},
         flight, gift,
-        grant::{Ended, Grant, Terms, check_terms, forget_end, overlap},
+        grant::{Grant, Terms, check_terms},
         terms::{choice::agreement_for, receipt},
     },
     step::{
-        command::{Direction, Mode, Purge, RevokedGrant},
-        job::Job,
+        command::{Direction, Mode},
         secret::StoredKey,
-        store::StoreFault,
         table::Key,
         tx::{StepError, Tx},
     },
-    wire::{
-        body::{Cells, Granted, KeysChanged, Revoked},
-        kind::EntryKind,
-    },
+    wire::body::Granted,
 };
 
 /// Creates a grant: stores it, appends its entry with the field keys, and marks its values as due. Nothing is delivered
@@ -91,136 +85,4 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     grant.begin(tx)?;
     receipt::sign(tx, relationship, &grant)?;
     Ok(grant)
-}
-
-/// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, destroys the keys and drops
-/// unacknowledged payloads.
-pub fn take_back(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<RevokedGrant, StepError> {
-    // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to be lent under these
-    // selectors.
-    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
-    log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
-    stop_lending(tx, relationship, grant, places)
-}
-
-/// Ends these selectors locally, without telling the peer.
-pub(crate) fn stop_lending(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<RevokedGrant, StepError> {
-    let at = tx.wall();
-    for place in places {
-        grant.selectors[usize::from(*place)].taken_back = Some(at);
-    }
-    drop_keys_and_followers(tx, grant, places)?;
-    grant.backfill.retain(|(place, _)| !places.contains(place));
-    let remaining = grant.live_selectors();
-    withdraw_flights(tx, relationship, grant, places)?;
-    grant.purge = Purge::Awaited;
-    if remaining.is_empty() {
-        grant.ended = Some(Ended::Revoked { at });
-        forget_end(tx, grant);
-        drop_due(tx, grant)?;
-    }
-    grant.save(tx);
-    Ok(RevokedGrant {
-        mode: grant.mode,
-        grant: grant.id.to_string(),
-        selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
-        at,
-        delivered_through: grant.delivered_through,
-    })
-}
-
-fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
-    for place in places {
-        tx.delete(&Key::follower(tx.selector_tag(&grant.selectors[usize::from(*place)].selector), grant.id));
-    }
-    destroy_keys(tx, grant.scoped(), places)
-}
-
-/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are
-/// destroyed, so that the next cells use fresh ones.
-fn withdraw_flights(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<(), StepError> {
-    let log = log::own(tx, relationship)?.log;
-    for sequence in std::mem::take(&mut grant.unacknowledged) {
-        log::drop_payload(tx, relationship.id.scope(log), sequence);
-        tx.delete(&Key::flight(log, sequence));
-        let Some(wire) = log::kept(tx, relationship, log, sequence)? else { continue };
-        if let Some(cells) = wire.read::<Cells>() {
-            for cell in cells.cells.iter().filter(|cell| !places.contains(&cell.selector)) {
-                delivery::due_again(tx, grant, cell)?;
-            }
-        } else if wire.kind == Granted::KIND {
-            destroy_keys(tx, grant.scoped(), &grant.live_selectors())?;
-        } else if let Some(keys) = wire.read::<KeysChanged>() {
-            for (place, _) in keys.keys {
-                destroy_keys(tx, grant.scoped(), &[place])?;
-            }
-        }
-    }
-    Ok(())
-}
-
-fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
-    if grant.mode == Mode::Once {
-        tx.delete(&Key::lent_once(grant.id));
-        tx.delete_all(&Key::once_versions_of(grant.id))?;
-    }
-    if !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty() {
-        Job::DropDue { grant: grant.id }.start(tx);
-    }
-    Ok(())
-}
-
-/// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and selector.
-pub fn still_lent(
-    tx: &Tx<'_>,
-    relationship: RelationshipId,
-    selectors: &[Selector],
-) -> Result<Vec<(String, Selector)>, StoreFault> {
-    let mut found = Vec::new();
-    for grant in Grant::open_with(tx, relationship)? {
-        if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
-            continue;
-        }
-        for place in grant.live_selectors() {
-            let lent = &grant.selectors[usize::from(place)].selector;
-            if selectors.iter().any(|selector| overlap(lent, selector)) {
-                found.push((grant.id.to_string(), lent.clone()));
-            }
-        }
-    }
-    Ok(found)
-}
-
-/// Ends an expired grant of ours: destroys its keys, and withdraws the payloads that the peer did not fetch.
-pub(crate) fn close_expired(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    end: Timestamp,
-) -> Result<(), StepError> {
-    let places = grant.live_selectors();
-    grant.ended = Some(Ended::Expired { at: end });
-    withdraw_flights(tx, relationship, grant, &places)?;
-    drop_keys_and_followers(tx, grant, &places)?;
-    grant.backfill.clear();
-    grant.purge = Purge::Awaited;
-    drop_due(tx, grant)?;
-    // The holder may have sent its only `Purged` already.
-    grant.purged(tx, &[]);
-    Ok(())
 }

@@ -19,7 +19,7 @@ use crate::{
     record,
     sharing::{
         grant::{Ended, Grant, Terms},
-        lending::take_back,
+        revocation::take_back,
     },
     step::{
         command::{Direction, Mode, NodeKind, RevokedGrant},

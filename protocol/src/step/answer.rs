@@ -42,7 +42,7 @@ pub struct StatusView {
     pub grants_given: u64,
     pub grants_held: u64,
     pub due: u64,
-    /// Peers that know more of this home than it does itself: it is an older copy.
+    /// The peers that have seen more of our log than we have, which shows that this home is an older copy.
     pub older_than: Vec<String>,
     /// The addresses that this node announces to peers.
     pub addresses: Vec<String>,
@@ -79,9 +79,7 @@ pub struct VerifiedView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchEvent {
     pub at: Timestamp,
-    /// `field_changed`, `granted`, `revoked`, `gave_back`, `asked`, `answered`, `declined`, `withdrawn`, `purged`,
-    /// `used`, `peer_online`, `peer_offline`, `paired`, `closed`, `forked`, `pairing`, `peer_restored`, `doubt`,
-    /// `resumed`, `notice`, `peer_unreached`.
+    /// The event's name, such as `granted` or `right_requested`.
     pub event: &'static str,
     pub peer: Option<String>,
     pub grant: Option<String>,

@@ -144,15 +144,13 @@ fn desktop_entry(words: &[String]) -> String {
 }
 
 fn plist(name: &str, words: &[String]) -> String {
-    let agent = maud::html! {
-        plist version="1.0" { dict {
-            key { "Label" } string { (name) }
-            key { "ProgramArguments" } array { @for word in words { string { (word) } } }
-            key { "RunAtLoad" } (maud::PreEscaped("<true/>"))
-            key { "KeepAlive" } dict { key { "Crashed" } (maud::PreEscaped("<true/>")) }
-        } }
-    };
-    format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{}\n", agent.0)
+    let string = |text: &str| format!("<string>{}</string>", super::escaped(text));
+    let (label, arguments) = (string(name), words.iter().map(|word| string(word)).collect::<String>());
+    format!(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<plist version=\"1.0\"><dict><key>Label</key>{label}\
+         <key>ProgramArguments</key><array>{arguments}</array><key>RunAtLoad</key><true/>\
+         <key>KeepAlive</key><dict><key>Crashed</key><true/></dict></dict></plist>\n"
+    )
 }
 
 fn systemctl(order: &[&str]) -> io::Result<()> {

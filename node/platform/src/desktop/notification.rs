@@ -24,7 +24,7 @@ impl Notification {
         let bus = super::has_bus().then(Connection::new_session)?.ok()?;
         bus.add_match_no_cb(&format!("type='signal',sender='{SERVICE}',interface='{SERVICE}'")).ok()?;
         // The title is plain text, and the line is markup.
-        let line = maud::html! { (line) }.0;
+        let line = super::escaped(line);
         let actions: Vec<&str> = action.into_iter().flat_map(|label| ["default", label]).collect();
         let arguments = ("Allod", 0_u32, "allod", title, line, actions, PropMap::new(), -1_i32);
         let (id,) = bus

@@ -9,7 +9,7 @@ use crate::{
         grant::{self, Ended, Grant},
         grant_history,
         holding::drop_all,
-        lending::{still_lent, take_back},
+        revocation::{still_lent, take_back},
         suspended, usage,
     },
     step::{
