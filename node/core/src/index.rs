@@ -72,6 +72,8 @@ pub struct Index {
     /// The cached books, with the day on which they were made.
     books: Option<(Date, Arc<Books>)>,
     waiting_bytes: usize,
+    /// Whether values that wait for a yes were left out, because they took too much room.
+    is_incomplete: bool,
 }
 
 /// A field that matched a search.
@@ -92,7 +94,7 @@ impl Index {
     pub fn new() -> rusqlite::Result<Self> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch(TABLES)?;
-        Ok(Self { tables, owner: String::new(), books: None, waiting_bytes: 0 })
+        Ok(Self { tables, owner: String::new(), books: None, waiting_bytes: 0, is_incomplete: false })
     }
 
     /// Adds or replaces records. A record without fields is removed.
@@ -115,6 +117,7 @@ impl Index {
                     continue;
                 }
                 let has_room = self.waiting_bytes < WAITING_MAX_BYTES;
+                self.is_incomplete |= !has_room && !exported.waiting.is_empty();
                 let fields =
                     || exported.fields.iter().filter(|(field, _)| has_room || !exported.waiting.contains(field));
                 let named = |name: &&str| fields().find(|(field, _)| field.as_str() == *name);
@@ -146,9 +149,11 @@ impl Index {
         step.commit()
     }
 
-    /// Whether values that wait for a yes are left out, because they take too much room.
-    pub fn is_full(&self) -> bool {
-        self.waiting_bytes >= WAITING_MAX_BYTES
+    /// Whether values were left out for which there is room now.
+    ///
+    /// Half of the room must be free, so that a giver can't force a refill with each small change.
+    pub fn is_worth_refilling(&self) -> bool {
+        self.is_incomplete && self.waiting_bytes < WAITING_MAX_BYTES / 2
     }
 
     /// The memory that its tables take.
@@ -358,6 +363,19 @@ mod tests {
         assert!(index.waiting_bytes > 0);
         index.put(&[record("note/1", &[])]).unwrap();
         assert_eq!(index.waiting_bytes, 0);
+    }
+
+    #[test]
+    fn a_little_free_room_does_not_make_a_refill_worth_it() {
+        let mut index = Index::new().unwrap();
+        let mut given = record("note/1", &[("text", "Chloé")]);
+        given.waiting.push(FieldName::parse("text").unwrap());
+        index.waiting_bytes = WAITING_MAX_BYTES;
+        index.put(&[given]).unwrap();
+        for (waiting_bytes, is_worth_it) in [(WAITING_MAX_BYTES - 1, false), (WAITING_MAX_BYTES / 2 - 1, true)] {
+            index.waiting_bytes = waiting_bytes;
+            assert_eq!(index.is_worth_refilling(), is_worth_it);
+        }
     }
 
     #[test]

@@ -494,6 +494,8 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         kept += page.kept;
         hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
         if page.next.is_none() {
+            // The removed values leave memory now, and not only at the next search.
+            *api.index().lock().await = None;
             tables::forget(api, page.import.import.long()).await?;
             return Ok(UndoneJson {
                 import: page.import.into(),

@@ -105,7 +105,7 @@ async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
     let Some((changes, mut index)) = api.event_buffer().changes.take_records().zip(index) else {
         return filled(api).await;
     };
-    let (mut stale, was_full) = (Vec::new(), index.is_full());
+    let mut stale = Vec::new();
     for change in changes {
         match change {
             RecordChange::Record(record) => stale.push(record),
@@ -121,8 +121,7 @@ async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
         index = put(index, records).await?;
         rest = &rest[read..];
     }
-    if was_full && !index.is_full() {
-        // There is room for values that were left out.
+    if index.is_worth_refilling() {
         drop(index);
         return filled(api).await;
     }
