@@ -14,7 +14,10 @@ use serde_json::Value;
 use tokio::net::UnixStream;
 
 pub use self::scripted::*;
-use crate::run::{Daemon, Parts};
+use crate::{
+    program::JOBS,
+    run::{Daemon, Parts},
+};
 
 /// A memory limit that is never reached. All tests share one process, which may exceed a node's real limit.
 pub const SHARED_MEMORY_MAX_BYTES: usize = 1 << 40;
@@ -22,7 +25,7 @@ pub const SHARED_MEMORY_MAX_BYTES: usize = 1 << 40;
 impl TestHome {
     /// The inputs for starting a daemon in this home, on loopback ports.
     pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Parts {
-        allod_platform::sandbox::start_children_as_test(&crate::program::JOBS);
+        serve_jobs();
         let file = passphrase.map(|text| {
             let path = self.outside.path().join("passphrase");
             std::fs::write(&path, text).unwrap();
@@ -95,4 +98,14 @@ pub async fn call(socket: &Path, method: &str, path: &str, body: Value) -> (u16,
 /// Opens a connection that sends nothing.
 pub fn silent(socket: &Path) -> Plain {
     Plain::connect(socket).unwrap()
+}
+
+fn serve_jobs() {
+    allod_platform::sandbox::start_children_as_test("fixtures::each_job_has_a_name_of_its_own", &JOBS);
+}
+
+#[test]
+fn each_job_has_a_name_of_its_own() {
+    serve_jobs();
+    assert_eq!(std::collections::BTreeSet::from(JOBS.map(|job| job.name())).len(), JOBS.len());
 }

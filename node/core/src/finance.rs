@@ -82,8 +82,8 @@ pub struct Payment {
     pub currency: String,
     pub payee: Option<Arc<Payee>>,
     pub category: &'static str,
-    /// Whether a company listed it, in a gift or an answer. It then does not show up to which date the person's
-    /// statements go.
+    /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where the person's
+    /// statements end.
     pub is_foreign: bool,
 }
 

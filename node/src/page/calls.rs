@@ -1,5 +1,5 @@
-//! A screen's calls to the control API. An error becomes the screen that explains it; the `try_` calls leave it to the
-//! caller.
+//! A screen's calls to the control API. An error becomes the screen that explains it, but the `try_` calls and
+//! `post_proved` return it.
 //!
 //! Each answer is read into its route's type, and one that does not fit is an error.
 //!

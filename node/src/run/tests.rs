@@ -454,9 +454,3 @@ async fn doctor_names_a_log_in_which_something_is_missing() {
     let check = logs().await;
     assert!(check["ok"] == false && check["id"] == "doctor-logs-gaps", "{check}");
 }
-
-#[test]
-fn each_job_of_the_sandbox_has_a_name_of_its_own() {
-    let names = std::collections::BTreeSet::from(crate::program::JOBS.map(|job| job.name()));
-    assert_eq!(names.len(), crate::program::JOBS.len());
-}

@@ -52,7 +52,7 @@ async fn settings(context: PageContext) -> Shown {
     let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
     let problem = status
         .last_problem
-        // A company that is away is named under Companies.
+        // A problem with a peer is shown under Companies instead.
         .filter(|problem| problem.peer.is_none())
         .and_then(|problem| locale.terminal(&problem.id, &Facts::none()));
     let content = html! {
@@ -204,7 +204,7 @@ fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
     }
 }
 
-/// The node does not keep the words, so it can only check all of them at once.
+/// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
 async fn words(context: PageContext, sent: Sent) -> Shown {
     context.say_next(match context.try_post(&Url::new("/v1/unlock"), json!({ "phrase": sent.one("words") })).await {
         Ok(_) => html! { span.best { (context.locale.word("page-words-right")) } },

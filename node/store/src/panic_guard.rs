@@ -82,7 +82,7 @@ mod tests {
     fn a_panic_becomes_damage_that_names_the_place_and_not_the_words() {
         let fault = caught::<()>(|| panic!("a secret word")).unwrap_err();
         let StoreFault::Damaged { detail } = fault else { panic!("{fault:?}") };
-        assert!(detail.contains("caught.rs:"), "{detail}");
+        assert!(detail.contains("panic_guard.rs:"), "{detail}");
         assert!(!detail.contains("secret"), "{detail}");
     }
 

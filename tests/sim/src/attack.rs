@@ -5,7 +5,7 @@ use allod_protocol::step::table::{Key, Sealing, Table};
 
 use crate::disk::SimDisk;
 
-/// Everything on a disk, old bytes too, that a vault opens.
+/// Returns the plaintext of every row on the disk that this vault opens, overwritten rows included.
 #[must_use]
 pub fn opened(disk: &SimDisk, vault: &Vault) -> Vec<Vec<u8>> {
     disk.wreckage().iter().filter_map(|(key, stored)| open_row(vault, key, stored)).collect()

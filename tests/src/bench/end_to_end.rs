@@ -84,7 +84,7 @@ fn lend(person: &Node, peer: &str, selectors: &[String]) -> String {
     granted["grant"].as_str().expect("a grant has an id").to_owned()
 }
 
-/// Nothing is due to this peer, and it has all entries.
+/// Waits until this peer has all entries and nothing is due to it.
 fn settled(person: &Node, peer: &str) {
     loop {
         let shown = person.api().get(&format!("/v1/peers/{peer}"), &[]).expect("a peer is shown");
@@ -233,7 +233,7 @@ impl Open {
     }
 }
 
-/// A thread that answers each message of a Unix socket with one of the size that an answer has.
+/// Starts a thread that answers each message on a Unix socket with as many bytes as a real answer has.
 struct Echo {
     stream: UnixStream,
     answer_bytes: usize,

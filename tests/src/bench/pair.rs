@@ -118,14 +118,14 @@ impl Pair {
         pair
     }
 
-    /// The same two on disks, or wherever `moved` puts them.
+    /// Returns a new pair of the nodes that `moved` makes from these two.
     pub fn moved(&self, mut moved: impl FnMut(&Node, &str) -> Node) -> Pair {
         Pair::of(moved(&self.person, "person"), moved(&self.vendor, "vendor"))
     }
 
     /// Pairs them once more, which creates a new relationship with the n-th names.
     pub fn meet(&mut self, n: usize) {
-        // First messages are rationed by the second.
+        // A node accepts only so many first messages a second.
         self.let_pass(Duration::from_millis(20));
         let (ticket, event) =
             self.vendor.event_of(command::Invite { lifetime: Duration::from_secs(60), account: None });
@@ -149,7 +149,7 @@ impl Pair {
         }
     }
 
-    /// What the vendor calls whoever it met last: that peer has no name of our choosing yet.
+    /// The vendor's name for its newest customer, before that one is renamed.
     fn newest_customer(&mut self) -> String {
         let Ok((peer, _)) = self.try_ask_vendor(command::Peer { name: "alice".to_owned() }) else {
             panic!("the vendor calls a new customer by the name that it gives itself")
@@ -169,10 +169,10 @@ impl Pair {
         }
     }
 
-    /// A command of one side, and all that follows from it on both.
+    /// Runs a command on one node, and carries messages until both are idle.
     ///
-    /// # Errors
-    /// What it was refused for.
+    /// # Panics
+    /// If the command is refused.
     pub fn command<C: Command>(&mut self, who: Who, command: C) -> Outcome<C::Output> {
         let (ticket, event) = self.node(who).event_of(command);
         self.run(who, event);

@@ -66,7 +66,7 @@ impl Network {
         ["ip", "netns", "exec", &self.hosts[host]].map(str::to_owned).to_vec()
     }
 
-    /// From now on a host can't call others; what they begin is answered.
+    /// Stops `host` from opening connections to `others`. It still answers theirs.
     ///
     /// # Panics
     /// When the firewall takes no rule.
@@ -111,7 +111,7 @@ impl Drop for Network {
     }
 }
 
-/// Whether `ip` did it.
+/// Runs `ip`, and returns whether it succeeded.
 fn ip(line: &str) -> bool {
     let mut command = Command::new("ip");
     let status = command.args(line.split(' ')).stdout(Stdio::null()).stderr(Stdio::null()).status();

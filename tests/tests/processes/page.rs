@@ -14,7 +14,7 @@ use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, root
 fn routes() -> Vec<String> {
     let found = Command::new("grep")
         .args(["-rhzoP", r#"\.route\(\s*"\K[^"]+"#])
-        .args(["page", "nouns", "screens"].map(|folder| root().join("node/src").join(folder)))
+        .args(["page", "features", "screens"].map(|folder| root().join("node/src").join(folder)))
         .output();
     let found = String::from_utf8(found.unwrap().stdout).unwrap().replace("{kind}", "contact").replace("{id}", "me");
     let routes: Vec<String> = found.split_terminator('\0').map(|route| route.replace(['{', '}'], "")).collect();

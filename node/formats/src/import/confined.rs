@@ -136,6 +136,8 @@ mod tests {
 
     #[test]
     fn a_child_reads_what_the_reader_itself_reads() {
+        const NAME: &str = "import::confined::tests::a_child_reads_what_the_reader_itself_reads";
+        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS]);
         for bytes in [TABLE, EVENT, b"%PDF", b"[{\"a\":", b"Date;Label;Amount\n03/04/2024;Rent;-1,50\n"] {
             assert_eq!(read(bytes, hints()), import::read(bytes, hints()));
         }

@@ -224,15 +224,15 @@ impl Write for Lease {
 }
 
 /// The test that children run, if this is a test program.
-static SERVING_TEST: std::sync::OnceLock<String> = std::sync::OnceLock::new();
+static SERVING_TEST: std::sync::OnceLock<&str> = std::sync::OnceLock::new();
 
 /// Lets a test program, which has no hidden command, serve these jobs.
 ///
-/// A test calls this on its own thread before all else. A child then runs that test, and never returns from this call.
+/// From here on each child runs the test of this name. That test calls this first, and in a child it never returns.
 #[doc(hidden)]
-pub fn start_children_as_test(jobs: &[&'static Job]) {
+pub fn start_children_as_test(test: &'static str, jobs: &[&'static Job]) {
     if let Some(job) = std::env::args().skip_while(|word| word != super::VERB).nth(1) {
         super::serve(jobs, &job);
     }
-    SERVING_TEST.get_or_init(|| thread::current().name().unwrap_or_default().to_owned());
+    SERVING_TEST.get_or_init(|| test);
 }

@@ -70,9 +70,9 @@ fn answer(sandbox: &Sandbox, order: &str) -> Result<String, Stopped> {
     Ok(String::from_utf8(all).unwrap())
 }
 
-/// Each test that starts a child calls this first, and the child then runs that same test.
+/// Each test that starts a child calls this first.
 fn serving() {
-    start_children_as_test(&[&OBEDIENT, &SINGLE]);
+    start_children_as_test("sandbox::tests::a_child_reaches_no_file_socket_program_or_variable", &[&OBEDIENT, &SINGLE]);
 }
 
 #[test]

@@ -52,8 +52,7 @@ fn amounts(world: &mut World, customer: NodeId, shop: NodeId) -> Vec<String> {
 fn shown(world: &mut World, shop: NodeId, customer: &str, selector: &str) -> Vec<FieldView> {
     let selectors = vec![selector.parse().unwrap()];
     let preview = command::Preview { peer: Some(customer.to_owned()), selectors, missing: Missing::Refused };
-    let values = world.done(shop, preview);
-    values
+    world.done(shop, preview)
 }
 
 fn refusal(world: &mut World, node: NodeId, command: impl Command) -> Refusal {

@@ -70,8 +70,7 @@ impl Shop {
     fn imports(&mut self, items: Vec<ImportItem>) -> ImportedView {
         let page =
             ImportPage { items, consent: Consent::Given, source: "import:a.csv".into(), ..ImportPage::default() };
-        let view = self.0.done(self.1, command::Import { page });
-        view
+        self.0.done(self.1, command::Import { page })
     }
 
     fn about(&self, record: &str) -> String {
