@@ -110,7 +110,7 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     assert_eq!(there.stage, PairingStage::Ended);
     for node in [alice, shop] {
         let peers = world.done(node, command::Peers {});
-        assert!(format!("{peers:?}").contains("Peers([])"), "{peers:?}");
+        assert!(peers.is_empty(), "{peers:?}");
     }
 }
 
@@ -330,7 +330,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         for node in [alice, shop] {
             assert!(world.runs(node), "seed {seed}: a node stopped");
             let peers = world.done(node, command::Peers {});
-            assert!(format!("{peers:?}").contains("Peers([])"), "seed {seed}: {peers:?}");
+            assert!(peers.is_empty(), "seed {seed}: {peers:?}");
         }
     }
 }
