@@ -65,6 +65,7 @@ use crate::{
         id::{Link, OutboundId, RelationshipId},
         time::{Now, Timestamp},
     },
+    operations::listing,
     peer::{
         backlog::Backlog,
         pairing::{Pairings, erase_unconfirmed},
@@ -353,6 +354,9 @@ impl Live {
         crate::operations::migrate_ids::older_home(tx)?;
         crate::sharing::gift::acceptance::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
+        if self.settings.kind == NodeKind::Vendor {
+            listing::take_up(tx)?;
+        }
         self.probes.next_at = Some(tx.now.running);
         if Backlog::next(tx, None)?.is_some() {
             Job::Reread { after: None }.start(tx);
@@ -553,6 +557,6 @@ impl Live {
             let message = Message::Sync { session, outbound_id };
             tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
         }
-        Ok(())
+        Ok(listing::follow(tx)?)
     }
 }

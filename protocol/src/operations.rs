@@ -2,6 +2,7 @@
 
 pub mod fulfil;
 pub mod import;
+pub(crate) mod listing;
 pub(crate) mod migrate_ids;
 pub mod restore;
 pub mod view;

@@ -4,7 +4,7 @@ pub mod about;
 pub(crate) mod backlog;
 pub mod capabilities;
 pub mod case;
-pub(crate) mod chosen;
+pub mod chosen;
 pub(crate) mod concern;
 pub mod domain;
 pub mod doubts;

@@ -1,5 +1,6 @@
 //! Runs each command as one step, and replies after the commit.
 
+mod people;
 mod reads;
 mod records;
 mod revoking;
@@ -228,6 +229,9 @@ impl Live {
                 let removed = gone.iter().map(|gone| gone.fields.len() as u64).sum();
                 self.withdraw(tx, gone)?;
                 command::RemoveGift::output((removed, next))
+            }
+            AnyCommand::ReadPeople { people, purposes, usage } => {
+                command::ReadPeople::output(self.read_people(tx, &people, purposes.as_deref(), &usage)?)
             }
             AnyCommand::AccessField { path } => command::AccessField::output(view::access(tx, &path)?),
             AnyCommand::AccessPeer { peer } => {

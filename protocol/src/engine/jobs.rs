@@ -4,8 +4,8 @@ use super::Live;
 use crate::{
     dispatch::admission,
     model::limits::SELECTORS_MAX,
-    peer::{backlog::Backlog, case::Case, log, relationship::Relationship},
-    sharing::{cell::HeldCell, delivery, field_keys, grant::Grant, holding},
+    peer::{backlog::Backlog, case::Case, relationship::Relationship},
+    sharing::{cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
     step::{
         job::{Announce, Job, ResealStage},
         table::{Key, Sealing, Table},
@@ -55,6 +55,11 @@ impl Job {
                 }
                 None => tx.delete(key),
             },
+            Self::Release { after, again } => match systems::release(tx, after)? {
+                None if again => tx.put(key, &Self::Release { after: None, again: false }),
+                None => tx.delete(key),
+                after => tx.put(key, &Self::Release { after, again }),
+            },
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);
@@ -75,24 +80,26 @@ impl Job {
                     // values of the peer's log.
                     Self::reseal(tx, grant.as_bytes()[0])?;
                     Self::reseal(tx, relationship.id.as_bytes()[0])?;
-                    if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
-                        holding::mark_purged(tx, &mut row);
-                    }
                     if announce == Announce::Tell {
                         // The list is split to fit, because a job whose entry is refused would be retried for ever.
                         for some in selectors.chunks(SELECTORS_MAX) {
                             let body = Purged::Selectors { grant, selectors: some.to_vec() };
-                            log::append(tx, &relationship, &body, None)?;
+                            systems::confirm_purge(tx, &relationship, body)?;
                         }
+                    } else if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
+                        systems::mark_purged(tx, &mut row);
                     }
                     // This purge may have been the last reason to stay connected.
                     tx.touch(relationship.id);
                     tx.delete(key);
                 }
             }
-            Self::DropOlder { grant, mut below, after } => {
+            Self::DropOlder { grant, mut below, after, lender } => {
                 let Some((place, epoch)) = below.first().copied() else {
                     tx.delete(key);
+                    if let Some(lender) = lender {
+                        feed::moved(tx, lender)?;
+                    }
                     return Ok(Self::reseal(tx, grant.as_bytes()[0])?);
                 };
                 let start = after.map(Key::from_stored);
@@ -109,7 +116,7 @@ impl Job {
                 } else {
                     rows.last().map(|(row, _)| row.as_bytes().to_vec())
                 };
-                tx.put(key, &Self::DropOlder { grant, below, after });
+                tx.put(key, &Self::DropOlder { grant, below, after, lender });
             }
             Self::Reseal { bucket, stage: ResealStage::Waiting, again } => {
                 let stage = ResealStage::Rows { table: 0, after: None };

@@ -144,6 +144,16 @@ refusals! {
     BadAccount { account: Text } = "bad-account", Usage;
     /// A person's peers have no accounts.
     OnlyCompaniesHaveAccounts { } = "only-companies-accounts", Usage;
+    /// A person has no customers, feed or systems.
+    OnlyCompanies { } = "only-companies", Usage;
+    NoSystem { name: Text } = "system-unknown", NotFound;
+    SystemNameTaken { name: Text } = "system-name-taken", AlreadyExists;
+    BadSystemName { name: Text } = "system-bad-name", Usage;
+    TooManySystems { most: Number } = "system-too-many", Conflict;
+    /// The text is no cursor of a feed.
+    BadCursor { } = "feed-bad-cursor", Usage;
+    /// The cursor is from before a restore, or from another company's feed.
+    OldCursor { } = "feed-old-cursor", Conflict;
     /// In a person's home all records are about that person.
     AboutUs { } = "about-us", Usage;
     /// No relationship has that name. `nearest` is a similar name, or empty.

@@ -1,4 +1,5 @@
-//! The labels that our own side chose for a relationship: the account in our invitation, and a name typed here.
+//! The labels that our own side chose for a relationship: the account in our invitation, a name typed here, and a
+//! customer number.
 //!
 //! A petname often comes from what the peer calls itself, so it does not identify the peer. These labels do, since
 //! nothing that a peer sends can change them. A relationship without a row has none, and that includes all those from
@@ -22,6 +23,8 @@ pub struct Chosen {
     pub account: Option<String>,
     /// The name as it was typed. The petname differs if a number had to be appended.
     pub name: Option<String>,
+    /// A company's own number for this customer. Unlike the account, the customer never sees it.
+    pub customer: Option<String>,
 }
 
 impl Coded for Chosen {}
@@ -36,7 +39,8 @@ impl Chosen {
     /// Replaces the labels of a relationship. An empty label counts as none.
     pub(crate) fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
         let kept = |word: Option<String>| word.as_deref().map(normalised).filter(|word| !word.is_empty());
-        let (before, now) = (Self::of(tx, id)?, Self { account: kept(self.account), name: kept(self.name) });
+        let now = Self { account: kept(self.account), name: kept(self.name), customer: kept(self.customer) };
+        let before = Self::of(tx, id)?;
         if before == now {
             return Ok(());
         }
@@ -65,9 +69,15 @@ impl Chosen {
         Ok(rows.into_iter().map(|(key, _)| RelationshipId::from_bytes(key.last_id())).collect())
     }
 
-    /// The name and then the account, as far as they exist.
+    /// The customer number, or else the account.
+    #[must_use]
+    pub fn number(self) -> Option<String> {
+        self.customer.or(self.account)
+    }
+
+    /// The name, the account and the customer number, as far as they exist.
     pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
-        self.name.iter().chain(&self.account).map(String::as_str)
+        self.name.iter().chain(&self.account).chain(&self.customer).map(String::as_str)
     }
 }
 

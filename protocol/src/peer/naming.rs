@@ -1,4 +1,4 @@
-//! Commands that rename a relationship or give it an account.
+//! Commands that rename a relationship, or give it an account or a customer number.
 //!
 //! On a company's node, a number is appended to a peer's own name if the company chose that label for another peer. So
 //! the company's label means the same customer in every command.
@@ -62,17 +62,40 @@ impl Task for SetAccount {
     type Output = RelationshipId;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
-        if !about::is_companys(tx)? {
-            return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
-        }
-        let peer = Relationship::named(tx, &self.peer)?;
-        if let Some(account) = &self.account {
-            check_account(account)?;
-            if normalised(account) != peer.petname {
-                make_way(tx, account)?;
-            }
-        }
-        Chosen { account: self.account, ..Chosen::of(tx, peer.id)? }.save(tx, peer.id)?;
-        Ok(peer.id)
+        let id = to_label(tx, &self.peer, self.account.as_deref())?;
+        Chosen { account: self.account, ..Chosen::of(tx, id)? }.save(tx, id)?;
+        Ok(id)
     }
+}
+
+/// Sets or removes the customer number of a company's customer. Its output is the relationship's id.
+#[derive(Debug)]
+pub struct SetCustomer {
+    pub peer: String,
+    pub customer: Option<String>,
+}
+
+impl Task for SetCustomer {
+    type Output = RelationshipId;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
+        let id = to_label(tx, &self.peer, self.customer.as_deref())?;
+        Chosen { customer: self.customer, ..Chosen::of(tx, id)? }.save(tx, id)?;
+        Ok(id)
+    }
+}
+
+/// Finds the customer that is to get a label, and frees that label.
+fn to_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> Result<RelationshipId, StepError> {
+    if !about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
+    }
+    let peer = Relationship::named(tx, peer)?;
+    if let Some(label) = label {
+        check_account(label)?;
+        if normalised(label) != peer.petname {
+            make_way(tx, label)?;
+        }
+    }
+    Ok(peer.id)
 }

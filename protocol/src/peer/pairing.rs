@@ -180,8 +180,11 @@ impl Pairings {
     ) -> Result<(), StoreFault> {
         // Up to here a pairing has an account only if our own invitation named it.
         let ours = &self.pairings[&id];
-        let chosen =
-            Chosen { account: ours.account.clone().map(|account| account.0), name: ours.wished_petname.clone() };
+        let chosen = Chosen {
+            account: ours.account.clone().map(|account| account.0),
+            name: ours.wished_petname.clone(),
+            customer: None,
+        };
         for word in chosen.words() {
             if let Some(other) = naming::make_way(tx, word)?
                 && let Some(its) = self.of(other.id).and_then(|its| self.pairings.get_mut(&its))

@@ -75,6 +75,15 @@ pub struct Grant {
     pub gifts_before: u64,
     /// Whether its holder ended it.
     pub given_back: bool,
+    pub kept: Kept,
+}
+
+/// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Kept {
+    No,
+    Untold,
+    Told,
 }
 
 /// One selector of a grant.
@@ -145,6 +154,7 @@ impl Grant {
             shown: body.grant,
             gifts_before: 0,
             given_back: false,
+            kept: Kept::No,
             relationship,
             direction,
             ask: body.ask,

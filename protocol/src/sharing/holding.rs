@@ -12,14 +12,15 @@ use crate::{
         path::Selector,
         time::Timestamp,
     },
-    peer::{case::Case, entry_handler::Authorized, incarnation, log, relationship::Relationship},
+    peer::{case::Case, entry_handler::Authorized, incarnation, relationship::Relationship},
     sharing::{
         ask,
         cell::{HeldCell, open_cell},
+        feed::{self, Deed},
         field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
         gift,
         grant::{Ended, Grant, forget_end},
-        grant_history,
+        grant_history, systems,
     },
     step::{
         command::{Direction, Mode, NodeKind, Purge},
@@ -55,11 +56,21 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         tx.put(&Key::readable(relationship.id, tag, grant.id), &Readable(place));
     }
     grant.begin(tx)?;
+    tell_feed(tx, &grant, Deed::Lent, &grant.live_selectors())?;
     if let Some(ask) = grant.ask {
         ask::answered_by(tx, relationship, ask, &grant)?;
     }
     grant_history::of_grant(tx, relationship, "granted", &grant, order.at());
     Ok(())
+}
+
+/// Notes in a company's feed what the lender did with these selectors.
+fn tell_feed(tx: &mut Tx<'_>, grant: &Grant, deed: Deed, places: &[u16]) -> Result<(), StoreFault> {
+    if places.is_empty() || grant.mode == Mode::Give {
+        return Ok(());
+    }
+    let lent = indices(places).into_iter().map(|place| grant.selectors[place].selector.clone());
+    feed::did(tx, grant.relationship, deed, lent.collect())
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -114,7 +125,7 @@ pub fn cells(
     let mut sealed = payload.into_iter();
     let mut keys: BTreeMap<(u16, u32), Option<SecretKey>> = BTreeMap::new();
     let mut gone = Vec::new();
-    let mut given = Vec::new();
+    let (mut given, mut replaced) = (Vec::new(), Vec::new());
     for cell in &order.body().cells {
         let arrived = if cell.gone { None } else { sealed.next().map(serde_bytes::ByteBuf::into_vec) };
         let Some(lent) = grant.lent(cell.selector).filter(|lent| lent.taken_back.is_none()) else { continue };
@@ -154,6 +165,8 @@ pub fn cells(
             // No cell is stored, so nothing that drops cells can take a gift away.
             given.push((gift::path_of(relationship, &selector, cell.record), content.value));
         } else {
+            // A later epoch may bring the same value again.
+            replaced.extend(held.filter(|held| held.0 == cell.epoch).map(|_| cell.selector));
             let held = HeldCell { version: cell.version, epoch: cell.epoch, received: tx.wall(), sealed: &sealed };
             tx.put_raw(&key, held.encode());
         }
@@ -166,12 +179,15 @@ pub fn cells(
     gift::keep(tx, relationship, grant, given)?;
     grant.last_delivery = Some(order.at());
     grant.save(tx);
+    feed::moved(tx, relationship.id)?;
+    tell_feed(tx, grant, Deed::Changed, &replaced)?;
+    tell_feed(tx, grant, Deed::Removed, &Vec::from_iter(gone.iter().map(|cell| cell.selector)))?;
     if !gone.is_empty() {
         // The keys of removed single fields remain in the store's old bytes, sealed with the key of the grant's bucket.
         if gone.iter().any(|cell| cell.record.is_none()) {
             Job::reseal(tx, grant.id.as_bytes()[0])?;
         }
-        log::append(tx, relationship, &Purged::Cells { grant: grant.id, cells: gone }, None)?;
+        systems::confirm_purge(tx, relationship, Purged::Cells { grant: grant.id, cells: gone })?;
     }
     let changed = order.body().cells.iter().map(|cell| usize::from(cell.selector)).collect();
     grant_history::of_selectors(tx, relationship, "field_changed", grant, &changed, order.at());
@@ -203,6 +219,7 @@ pub fn revoked(
         return Ok(());
     }
     drop_selectors(tx, relationship, grant, &places, at, Announce::Tell)?;
+    tell_feed(tx, grant, Deed::TookBack, &places)?;
     if grant.live_selectors().is_empty() {
         grant.ended = Some(Ended::Revoked { at });
         forget_end(tx, grant);
@@ -231,6 +248,7 @@ fn drop_selectors(
         tx.delete(&Key::cell(grant.scoped(), *place, None));
     }
     grant.purge = Purge::Awaited;
+    feed::moved(tx, relationship.id)?;
     Job::Purge { relationship: relationship.id, grant: grant.id, selectors: places.to_vec(), announce }.start(tx);
     Ok(())
 }
@@ -290,12 +308,6 @@ pub(crate) fn resumed(
         below.push((place, lent.epoch));
     }
     grant.save(tx);
-    Job::DropOlder { grant: grant.scoped(), below, after: None }.start(tx);
+    Job::DropOlder { grant: grant.scoped(), below, after: None, lender: Some(relationship.id) }.start(tx);
     Ok(())
-}
-
-pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
-    grant.purge = Purge::Confirmed;
-    grant.purged_at = Some(tx.wall());
-    grant.save(tx);
 }

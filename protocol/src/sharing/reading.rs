@@ -5,6 +5,7 @@
 
 mod cache;
 mod choice;
+pub(crate) mod loans;
 
 use std::collections::BTreeMap;
 
@@ -201,6 +202,14 @@ pub fn served(
     Ok(held_view(&relationship.petname, grant.shown.to_string(), String::new(), content.value, version, content.at_s))
 }
 
+fn may_be_listed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+    Ok(match relationship.state {
+        PeerState::Paired => true,
+        PeerState::Restored => !incarnation::waits(tx, relationship)?,
+        PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
+    })
+}
+
 /// The records that a peer lends, with the fields that can be read now.
 pub fn list(
     tx: &Tx<'_>,
@@ -227,12 +236,7 @@ pub fn list(
         }
         view.at = view.at.max(at);
     };
-    let readable = match relationship.state {
-        PeerState::Paired => true,
-        PeerState::Restored => !incarnation::waits(tx, relationship)?,
-        PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
-    };
-    if readable {
+    if may_be_listed(tx, relationship)? {
         for grant in Grant::open_with(tx, relationship.id)? {
             if grant.direction != Direction::Held || purpose.is_some_and(|purpose| *purpose != grant.purpose) {
                 continue;

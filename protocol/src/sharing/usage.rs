@@ -25,7 +25,10 @@ use crate::{
         log,
         relationship::Relationship,
     },
-    sharing::{grant::Grant, grant_history},
+    sharing::{
+        grant::{Grant, Kept},
+        grant_history,
+    },
     step::{
         command::{Direction, Unusual, UsedView},
         store::StoreFault,
@@ -147,6 +150,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepEr
             grant.save(tx);
         }
     }
+    add_kept(tx, relationship, &mut lines)?;
     if lines.is_empty() {
         return Ok(());
     }
@@ -156,6 +160,24 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepEr
     let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()), None)?;
     let log = log::own(tx, relationship)?.log;
     keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines);
+    Ok(())
+}
+
+/// Adds a line without a count for each field that a system has begun to keep. What does not fit goes into the next
+/// report.
+fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<(UseLine, UseNote)>) -> Result<(), StoreFault> {
+    for mut grant in Grant::open_with(tx, peer.id)? {
+        let (places, at) = (grant.live_selectors(), tx.wall());
+        if grant.kept == Kept::Untold && lines.len() + places.len() <= SELECTORS_MAX {
+            lines.extend(places.into_iter().map(|selector| {
+                let purpose = grant.purpose.clone();
+                let line = UseLine { grant: grant.id, selector, purpose, count: 0, from: at, to: at };
+                (line, UseNote { reason: String::new(), kept: true })
+            }));
+            grant.kept = Kept::Told;
+            grant.save(tx);
+        }
+    }
     Ok(())
 }
 

@@ -5,11 +5,12 @@
 
 mod grants;
 mod peers;
+mod people;
 mod records;
 
 use std::{any::Any, fmt::Debug};
 
-pub use self::{grants::*, peers::*, records::*};
+pub use self::{grants::*, peers::*, people::*, records::*};
 use crate::model::{refusal::Refusal, time::Timestamp};
 pub use crate::wire::body::{Mode, NodeKind};
 

@@ -12,7 +12,7 @@ use std::{fmt::Debug, time::Duration};
 pub use crate::step::answer::*;
 use crate::{
     model::{
-        id::{AgentId, InvitationId},
+        id::{AgentId, InvitationId, RelationshipId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -303,6 +303,9 @@ commands! {
     /// Removes one page of what a grant in mode give brought, after this record. Returns how many fields were removed,
     /// and the next cursor.
     RemoveGift { grant: String, after: Option<RecordPath> } -> (u64, Option<RecordPath>);
+    /// A company's customers, each with what it lends for these purposes, or for any. The output follows `people`, and
+    /// ends early once it is large, though never before the first. An unknown id is listed as closed.
+    ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
     AccessField { path: FieldPath } -> Vec<GrantView>;
     AccessPeer { peer: String } -> Vec<GrantView>;
     Log { query: LogQuery } -> Listing<EntryView>;

@@ -179,6 +179,16 @@ tables! {
     AgentRows = b'#', Raw;
     /// Which given values count as our own: the giver of each gift, our decisions, and the values that answers held.
     Acceptance = b'+', Tight;
+    /// A company's feed: its customers in the order of their last change. The keys say it all, so the rows are empty.
+    Feed = b'>', Raw;
+    /// Each customer's position in the feed.
+    Listed = b'<', Tight;
+    /// What a company's customers did last, newest first.
+    Activity = b'?', Tight;
+    /// A company's systems that keep copies.
+    Systems = b'^', Tight;
+    /// Confirmations of purges that wait for these systems.
+    HeldPurges = b'~', Tight;
 }
 
 impl Table {
@@ -398,6 +408,13 @@ keys! {
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
+
+    // A company's feed and systems.
+    feed(position: u64, person: RelationshipId) = Feed[&[0], &position.to_be_bytes(), person.as_bytes()];
+    listed(person: RelationshipId) = Listed[person.as_bytes()];
+    activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
+    system(name: [u8; 16]) = Systems[&name];
+    held_purges_of(person: RelationshipId) = HeldPurges[person.as_bytes()];
 }
 
 /// The parts of an entry, as they are kept.

@@ -312,6 +312,11 @@ impl<'a> Tx<'a> {
         Ok(Some(plain))
     }
 
+    /// Whether this step changed what a sealed row says. Resealing does not.
+    pub(crate) fn is_changed(&self, key: &Key) -> Result<bool, StoreFault> {
+        Ok(self.opened(key)? != self.opened_before(key)?)
+    }
+
     /// The keys that this step writes, each with `true` for a put and `false` for a deletion.
     pub(crate) fn written_keys(&self) -> impl Iterator<Item = (Key, bool)> {
         self.batch.writes().map(|(key, value)| (Key::from_stored(key.to_vec()), value.is_some()))

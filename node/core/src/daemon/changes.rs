@@ -9,6 +9,7 @@ use allod_protocol::{
     model::id::RelationshipId,
     step::{store::Batch, table::Table, tx::RecordChange},
 };
+use tokio::sync::watch;
 
 /// How many changed relationships are remembered. Reading more of them one by one takes longer than reading all at
 /// once.
@@ -18,7 +19,7 @@ const RECORDS_MAX: usize = 65_536;
 
 /// The relationships and records that changed last.
 #[derive(Default)]
-pub struct Changes(Mutex<Kept>);
+pub struct Changes(Mutex<Kept>, watch::Sender<()>);
 
 #[derive(Default)]
 struct Kept {
@@ -37,6 +38,9 @@ struct Kept {
 impl Changes {
     /// Records a commit. Call this before any reply or event about the commit is sent.
     pub fn note(&self, batch: &Batch) {
+        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Feed | Table::Systems))) {
+            self.1.send_replace(());
+        }
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
         for (key, _) in batch.writes() {
@@ -55,6 +59,12 @@ impl Changes {
                 }
             }
         }
+    }
+
+    /// Wakes its holder after each commit that moves a company's feed or changes one of its systems. Take it before
+    /// reading the feed, so that no change is missed in between.
+    pub fn feed(&self) -> watch::Receiver<()> {
+        self.1.subscribe()
     }
 
     fn add(&self, id: RelationshipId) {

@@ -212,3 +212,20 @@ page-lent-has-person = They have { $count ->
    *[other] these { $count } things
  } now.
 page-end-takes-person = You take back what { $peer } has. They must drop their copies of what you lent.
+
+## A company's feed and systems
+
+only-companies = This is for a company. This Allod belongs to a person.
+    .try = allod --home FOLDER init --kind vendor
+system-unknown = No system is called { $name }.
+    .try = allod systems
+system-name-taken = A system is already called { $name }.
+    .try = allod systems
+system-bad-name = "{ $name }" can't be the name of a system. Use up to 64 letters and digits, with - _ or . between them.
+    .try = allod systems add crm
+system-too-many = There are already { $most } systems, and there can't be more.
+    .try = allod systems
+feed-bad-cursor = This is not a cursor of the feed.
+    .try = send the "cursor" of the feed's last answer, unchanged
+feed-old-cursor = This cursor is from before a restore, or from another company. Nothing was confirmed.
+    .try = read the feed again from its beginning

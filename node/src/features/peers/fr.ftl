@@ -212,3 +212,20 @@ page-lent-has-person = Cette personne a maintenant { $count ->
    *[other] ces { $count } informations
  }.
 page-end-takes-person = Vous reprenez ce que { $peer } a. Cette personne doit supprimer ses copies de ce que vous avez prêté.
+
+## A company's feed and systems
+
+only-companies = Ceci est réservé aux entreprises. Cet Allod appartient à une personne.
+    .try = allod --home DOSSIER init --kind vendor
+system-unknown = Aucun système ne s’appelle { $name }.
+    .try = allod systems
+system-name-taken = Un système s’appelle déjà { $name }.
+    .try = allod systems
+system-bad-name = « { $name } » ne peut pas être le nom d’un système. Utilisez jusqu’à 64 lettres et chiffres, séparés au besoin par - _ ou un point.
+    .try = allod systems add crm
+system-too-many = Il y a déjà { $most } systèmes, et il ne peut pas y en avoir plus.
+    .try = allod systems
+feed-bad-cursor = Ceci n’est pas un curseur du flux.
+    .try = renvoyez tel quel le « cursor » de la dernière réponse du flux
+feed-old-cursor = Ce curseur date d’avant une restauration, ou vient d’une autre entreprise. Rien n’a été confirmé.
+    .try = relisez le flux depuis le début

@@ -1,0 +1,79 @@
+//! The command that reads all that a company's customers lend.
+
+use crate::{
+    engine::Live,
+    model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, purpose::Purpose, refusal::Refusal},
+    peer::{about, case::Case, chosen::Chosen, relationship::Relationship},
+    sharing::{
+        grant::Kept,
+        reading::loans::{self, Budget},
+        usage,
+    },
+    step::{
+        command::{PeerState, PersonView, Usage},
+        tx::{StepError, Tx},
+    },
+};
+
+/// Most people in one answer, so that the step stays short.
+const PEOPLE_MAX: usize = 250;
+
+impl Live {
+    pub(super) fn read_people(
+        &mut self,
+        tx: &mut Tx<'_>,
+        people: &[RelationshipId],
+        purposes: Option<&[Purpose]>,
+        usage: &Usage,
+    ) -> Result<Vec<PersonView>, StepError> {
+        if !about::is_companys(tx)? {
+            return Err(Refusal::OnlyCompanies {}.into());
+        }
+        if let Usage::Counted { reason } = usage {
+            Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
+        }
+        let (mut views, mut spent_bytes) = (Vec::new(), 0);
+        for id in people.iter().take(PEOPLE_MAX) {
+            // Each person has a whole budget, so that what is left out does not depend on who came before.
+            let mut budget = Budget::default();
+            views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);
+            spent_bytes += budget.spent_bytes;
+            if spent_bytes > Budget::MAX_BYTES / 8 {
+                break;
+            }
+        }
+        Ok(views)
+    }
+
+    fn read_person(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        purposes: Option<&[Purpose]>,
+        usage: &Usage,
+        budget: &mut Budget,
+    ) -> Result<PersonView, StepError> {
+        let (customer, since) = (Chosen::of(tx, id)?.number(), tx.wall());
+        let (name, state, loans) = (String::new(), PeerState::Closed, Vec::new());
+        let mut view = PersonView { id, name, customer, state, since, loans, is_cut: false };
+        let Some(peer) = Relationship::find(tx, id)? else { return Ok(view) };
+        let (heard, mut is_untold) = (self.sessions.time_at_least(id, tx.now.running), false);
+        for (mut grant, mut loan) in loans::readable(tx, &peer, purposes, heard)? {
+            if *usage != Usage::NoValues {
+                let places = loans::fill(tx, &peer, &grant, &mut loan, budget)?;
+                if let Usage::Counted { reason } = usage {
+                    places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
+                } else if !places.is_empty() && grant.kept == Kept::No {
+                    grant.kept = Kept::Untold;
+                    grant.save(tx);
+                    is_untold = true;
+                }
+            }
+            view.loans.push(loan);
+        }
+        if is_untold && peer.state == PeerState::Paired && self.sessions.takes_report(id) {
+            usage::report(tx, &peer)?;
+        }
+        Ok(PersonView { name: peer.petname, state: peer.state, since: peer.since, is_cut: budget.is_cut, ..view })
+    }
+}

@@ -1,0 +1,123 @@
+//! Reads whole loans, for a company's screens and systems. The checks are those of a single read.
+
+use std::collections::BTreeMap;
+
+use super::{choice::why_not, may_be_listed, open_held, relationship_now};
+use crate::{
+    model::{
+        id::Pseudonym,
+        path::{RecordId, RecordPath, Selector},
+        purpose::Purpose,
+        time::Timestamp,
+    },
+    peer::{case::Case, log, relationship::Relationship},
+    sharing::{cell::HeldCell, grant::Grant},
+    step::{
+        command::{Direction, LoanView, Mode},
+        store::StoreFault,
+        table::Key,
+        tx::Tx,
+    },
+};
+
+/// Cells that are fetched at once. Each may be as large as a value.
+const CELLS_AT_ONCE: usize = 64;
+
+/// How much was read of one person, who alone decides how much is lent.
+#[derive(Default)]
+pub(crate) struct Budget {
+    pub(crate) spent_bytes: usize,
+    pub(crate) is_cut: bool,
+}
+
+impl Budget {
+    /// The most that is read of one person, as it is stored: about 150,000 short values.
+    pub(crate) const MAX_BYTES: usize = 16 << 20;
+}
+
+/// The grants of a peer that may be read now, without their values.
+pub(crate) fn readable(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    purposes: Option<&[Purpose]>,
+    heard: Option<Timestamp>,
+) -> Result<Vec<(Grant, LoanView)>, StoreFault> {
+    if !may_be_listed(tx, peer)? {
+        return Ok(Vec::new());
+    }
+    let head = log::theirs(tx, peer)?.head;
+    let now = relationship_now(tx.wall(), head, heard);
+    let mut loans = Vec::new();
+    for grant in Grant::open_with(tx, peer.id)? {
+        let places = grant.live_selectors();
+        let is_wanted = grant.direction == Direction::Held && purposes.is_none_or(|some| some.contains(&grant.purpose));
+        if !is_wanted || places.first().is_none_or(|place| why_not(&grant, *place, now, head).is_some()) {
+            continue;
+        }
+        let readable_until = grant.readable_until(head.map(|head| (head.at, head.until)));
+        let loan = LoanView {
+            grant: grant.shown.long(),
+            purpose: grant.purpose.clone(),
+            mode: grant.mode,
+            ends: grant.not_after,
+            readable_until: readable_until.or(grant.not_after).filter(|until| *until != Timestamp::NEVER),
+            selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
+            records: Vec::new(),
+        };
+        loans.push((grant, loan));
+    }
+    Ok(loans)
+}
+
+/// Adds the copies to a loan that [`readable`] returned. Returns the selectors that had any.
+pub(crate) fn fill(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    grant: &Grant,
+    loan: &mut LoanView,
+    budget: &mut Budget,
+) -> Result<Vec<u16>, StoreFault> {
+    let (mut records, mut places) = (BTreeMap::<RecordPath, Vec<_>>::new(), Vec::new());
+    for place in grant.live_selectors().into_iter().filter(|_| grant.mode != Mode::Reference) {
+        let (selector, mut after) = (&grant.selectors[usize::from(place)].selector, None);
+        while !budget.is_cut {
+            let cells = match selector {
+                Selector::Field(_) => {
+                    let key = Key::cell(grant.scoped(), place, None);
+                    Vec::from_iter(tx.get_raw(&key)?.map(|stored| (key, stored)))
+                }
+                Selector::Column { .. } => {
+                    tx.scan_raw(&Key::cells_of(grant.scoped(), place), after.as_ref(), CELLS_AT_ONCE)?
+                }
+            };
+            for (key, stored) in &cells {
+                let (record, pseudonym) = record_of(selector, key);
+                let view = open_held(tx, peer, grant, place, pseudonym, &HeldCell::read(stored)?, String::new())?;
+                records.entry(record).or_default().push((selector.field().clone(), view.value));
+                budget.spent_bytes += stored.len();
+            }
+            if !cells.is_empty() && after.is_none() {
+                places.push(place);
+            }
+            budget.is_cut = budget.spent_bytes > Budget::MAX_BYTES;
+            if cells.len() < CELLS_AT_ONCE {
+                break;
+            }
+            after = cells.into_iter().next_back().map(|(key, _)| key);
+        }
+    }
+    loan.records = records.into_iter().collect();
+    Ok(places)
+}
+
+/// The record that a cell belongs to. A column's records are known by their pseudonyms alone.
+fn record_of(selector: &Selector, cell: &Key) -> (RecordPath, Option<Pseudonym>) {
+    match selector {
+        Selector::Field(path) => (path.record.clone(), None),
+        Selector::Column { kind, .. } => {
+            let pseudonym = Pseudonym::from_bytes(cell.sixteen(18));
+            let id = RecordId::parse(&pseudonym.long()).expect("a pseudonym is a plain id");
+            (RecordPath { kind: kind.clone(), id }, Some(pseudonym))
+        }
+    }
+}

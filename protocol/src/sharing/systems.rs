@@ -1,0 +1,315 @@
+//! A company's systems: programs that keep copies of lent values, such as a CRM or the mirror.
+//!
+//! The node drops its own copy as soon as a value is taken back. It tells the lender so only when every system has
+//! confirmed the [`super::feed`] up to that customer's present row. Until then the `Purged` entry waits in the store.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, id::RelationshipId, limits::NAME_MAX_BYTES, refusal::Refusal, time::Timestamp},
+    peer::{case::Case, log, relationship::Relationship},
+    sharing::{
+        feed::{self, Cursor, Head, Listed},
+        grant::Grant,
+    },
+    step::{
+        command::Purge,
+        job::Job,
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{StepError, Tx},
+    },
+    wire::body::Purged,
+};
+
+/// The name of the built-in system that fills a PostgreSQL database.
+pub const MIRROR: &str = "mirror";
+/// Most systems of one company. All are read for each purge.
+const SYSTEMS_MAX: usize = 32;
+/// Most people that a system may leave out of what it confirms.
+pub const EXCEPTIONS_MAX: usize = 1_000;
+/// Most waiting confirmations that one step looks at. Each costs a signature.
+const RELEASED_AT_ONCE: usize = 64;
+
+/// One system.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct System {
+    pub name: String,
+    pub since: Timestamp,
+    /// Whether it owes a part of every answer to a rights request.
+    pub answers_rights: bool,
+    pub webhook: Option<Webhook>,
+    /// The position up to which its copy is equal to what is lent, apart from `except`.
+    done: u64,
+    /// People before that position whose copies it could not bring up to date.
+    pub except: Vec<RelationshipId>,
+}
+
+impl Coded for System {}
+
+/// Where a system is told that the feed moved.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Webhook {
+    pub url: String,
+    /// The signing secret, as Standard Webhooks writes it.
+    pub secret: String,
+}
+
+/// Prints no content, since the URL may hold a secret too.
+impl std::fmt::Debug for Webhook {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Webhook(..)")
+    }
+}
+
+impl System {
+    /// All systems, by name.
+    pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        let rows = tx.scan::<Self>(&Key::table(Table::Systems), None, SYSTEMS_MAX)?;
+        let mut all = Vec::from_iter(rows.into_iter().map(|(_, system)| system));
+        all.sort_by(|one, other| one.name.cmp(&other.name));
+        Ok(all)
+    }
+
+    /// The system of this name.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSystem`].
+    pub fn named(tx: &Tx<'_>, name: &str) -> Result<Self, StepError> {
+        Ok(tx.get(&key(tx, name))?.ok_or_else(|| Refusal::NoSystem { name: name.to_owned() })?)
+    }
+
+    /// Whether it has confirmed this customer's present row of the feed.
+    pub fn has_followed(&self, tx: &Tx<'_>, person: RelationshipId) -> Result<bool, StoreFault> {
+        let position = tx.get::<Listed>(&Key::listed(person))?.map_or(0, |listed| listed.position);
+        Ok(position <= self.done && !self.except.contains(&person))
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&key(tx, &self.name), self);
+    }
+
+    /// Takes back all that it confirmed.
+    pub(crate) fn begin_again(mut self, tx: &mut Tx<'_>) {
+        (self.done, self.except) = (0, Vec::new());
+        self.save(tx);
+    }
+}
+
+fn key(tx: &Tx<'_>, name: &str) -> Key {
+    Key::system(tx.petname_tag(name))
+}
+
+/// A confirmation that waits.
+#[derive(Debug, Serialize, Deserialize)]
+struct HeldPurge {
+    body: Purged,
+    since: Timestamp,
+}
+
+impl Coded for HeldPurge {}
+
+/// Tells a lender that copies were dropped: now if every system has dropped its own, and otherwise later. The step that
+/// dropped ours must have moved the lender in the feed.
+pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> Result<(), StepError> {
+    if have_followed(tx, &System::all(tx)?, peer.id)? {
+        return say(tx, peer, &body);
+    }
+    let mut id = [0; 16];
+    tx.rng.fill_bytes(&mut id);
+    tx.put(&Key::held_purges_of(peer.id).and(&id), &HeldPurge { body, since: tx.wall() });
+    Ok(())
+}
+
+fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> Result<bool, StoreFault> {
+    systems.iter().try_fold(true, |all, system| Ok(all && system.has_followed(tx, person)?))
+}
+
+fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> Result<(), StepError> {
+    if let Purged::Selectors { grant, .. } = body
+        && let Some(mut grant) = Grant::find(tx, peer.id, *grant)?
+    {
+        mark_purged(tx, &mut grant);
+    }
+    log::append(tx, peer, body, None).map(drop)
+}
+
+pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
+    grant.purge = Purge::Confirmed;
+    grant.purged_at = Some(tx.wall());
+    grant.save(tx);
+}
+
+/// Starts, or starts again, the one job that sends the confirmations which need wait no longer.
+fn plan_release(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    if !tx.scan_raw(&Key::table(Table::HeldPurges), None, 1)?.is_empty() {
+        let key = Key::job([1; 16]);
+        let job = match tx.get(&key)? {
+            // It finishes its round first, so that frequent confirmations can't keep it from the last rows.
+            Some(Job::Release { after, .. }) => Job::Release { again: after.is_some(), after },
+            _ => Job::Release { after: None, again: false },
+        };
+        tx.put(&key, &job);
+        tx.note_job();
+    }
+    Ok(())
+}
+
+/// One step of that job. Returns where to go on.
+pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, StepError> {
+    let (systems, after) = (System::all(tx)?, after.map(Key::from_stored));
+    let rows = tx.scan::<HeldPurge>(&Key::table(Table::HeldPurges), after.as_ref(), RELEASED_AT_ONCE)?;
+    for (key, held) in &rows {
+        let person = RelationshipId::from_bytes(key.sixteen(0));
+        if have_followed(tx, &systems, person)? {
+            tx.delete(key);
+            if let Some(peer) = Relationship::find(tx, person)? {
+                say(tx, &peer, &held.body)?;
+            }
+        }
+    }
+    Ok(rows.get(RELEASED_AT_ONCE - 1).map(|(key, _)| key.as_bytes().to_vec()))
+}
+
+/// Registers a system. From now on, and for all that waits already, no purge is confirmed without it.
+#[derive(Debug)]
+pub struct AddSystem {
+    /// Up to 64 ASCII letters, digits, `-`, `_` and `.`.
+    pub name: String,
+    pub answers_rights: bool,
+    pub webhook: Option<Webhook>,
+}
+
+impl Task for AddSystem {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let Self { name, answers_rights, webhook } = self;
+        Head::of(tx)?;
+        let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+        if !is_plain || name.len() > NAME_MAX_BYTES || !name.starts_with(|first: char| first.is_alphanumeric()) {
+            return Err(Refusal::BadSystemName { name: name.chars().take(NAME_MAX_BYTES).collect() }.into());
+        }
+        if tx.has(&key(tx, &name))? {
+            return Err(Refusal::SystemNameTaken { name }.into());
+        }
+        if System::all(tx)?.len() == SYSTEMS_MAX {
+            return Err(Refusal::TooManySystems { most: SYSTEMS_MAX as u64 }.into());
+        }
+        System { name, since: tx.wall(), answers_rights, webhook, done: 0, except: Vec::new() }.save(tx);
+        Ok(())
+    }
+}
+
+/// Removes a system, which declares that its copies are gone. The purges that waited for it alone are confirmed.
+#[derive(Debug)]
+pub struct RemoveSystem(pub String);
+
+impl Task for RemoveSystem {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        System::named(tx, &self.0)?;
+        tx.delete(&key(tx, &self.0));
+        Ok(plan_release(tx)?)
+    }
+}
+
+/// Confirms that a system's copy is equal to what is lent, for everybody up to the cursor but `except`. An earlier
+/// cursor than the last one takes nothing back.
+#[derive(Debug)]
+pub struct Done {
+    pub system: String,
+    pub cursor: Cursor,
+    /// Replaces the earlier exceptions. At most [`EXCEPTIONS_MAX`].
+    pub except: Vec<RelationshipId>,
+}
+
+impl Task for Done {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let before = System::named(tx, &self.system)?;
+        if !Head::of(tx)?.knows(self.cursor) {
+            return Err(Refusal::OldCursor {}.into());
+        }
+        if self.except.len() > EXCEPTIONS_MAX {
+            return Err(Refusal::TooMuchToSay {}.into());
+        }
+        let now = System { done: before.done.max(self.cursor.position), except: self.except, ..before.clone() };
+        if now != before {
+            now.save(tx);
+            plan_release(tx)?;
+        }
+        Ok(())
+    }
+}
+
+/// Takes back all that a system confirmed, because its copy went back in time.
+#[derive(Debug)]
+pub struct BeginAgain(pub String);
+
+impl Task for BeginAgain {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        System::named(tx, &self.0)?.begin_again(tx);
+        Ok(())
+    }
+}
+
+/// A system, and how far it has come.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SystemView {
+    pub system: System,
+    /// The place up to which it has confirmed.
+    pub cursor: Cursor,
+    /// How many people it has not followed. Counting stops at 100,000.
+    pub behind: u64,
+    /// When the one changed who has waited longest.
+    pub oldest: Option<Timestamp>,
+}
+
+/// Lists the systems, by name.
+#[derive(Debug)]
+pub struct ListSystems;
+
+impl Task for ListSystems {
+    type Output = Vec<SystemView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<SystemView>, StepError> {
+        const COUNTED_MAX: usize = 100_000;
+        let (head, mut views) = (Head::of(tx)?, Vec::new());
+        for system in System::all(tx)? {
+            let rest = feed::after(tx, system.done, COUNTED_MAX)?;
+            let listed = |person: &RelationshipId| tx.get::<Listed>(&Key::listed(*person)).transpose();
+            let mut waiting = system.except.iter().filter_map(listed).collect::<Result<Vec<_>, _>>()?;
+            waiting.retain(|listed| listed.position <= system.done);
+            let behind = (rest.len() + waiting.len()) as u64;
+            waiting.extend(rest.first().and_then(|(_, person)| listed(person)).transpose()?);
+            let oldest = waiting.iter().map(|listed| listed.at).min();
+            views.push(SystemView { cursor: head.at(system.done), behind, oldest, system });
+        }
+        Ok(views)
+    }
+}
+
+/// Lists the people who wait to hear that their copies were dropped, each with the time since when.
+#[derive(Debug)]
+pub struct WaitingPurges;
+
+impl Task for WaitingPurges {
+    type Output = Vec<(RelationshipId, Timestamp)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let rows = tx.scan::<HeldPurge>(&Key::table(Table::HeldPurges), None, usize::MAX)?;
+        let mut all = Vec::from_iter(rows.iter().map(|(key, held)| (key.sixteen(0).into(), held.since)));
+        all.sort_unstable();
+        all.dedup_by_key(|(person, _)| *person);
+        Ok(all)
+    }
+}

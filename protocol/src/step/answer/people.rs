@@ -1,0 +1,52 @@
+//! A company's customers with all that they lend, as its screens and systems get them.
+
+use super::{Mode, PeerState};
+use crate::model::{
+    id::RelationshipId,
+    path::{FieldName, RecordPath, Selector},
+    purpose::Purpose,
+    time::Timestamp,
+    value::Value,
+};
+
+/// What happens to the values that a read hands out, which decides what their lender is told.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Usage {
+    /// No value is handed out, and nobody is told.
+    NoValues,
+    /// Each field counts as used once. The lender sees the reason, which may be empty.
+    Counted { reason: String },
+    /// A system keeps them. The lender is told so once for each grant, and reads are not counted.
+    Kept,
+}
+
+/// One customer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PersonView {
+    pub id: RelationshipId,
+    /// The petname. Unless the company typed it, the customer chose it, and it proves nothing.
+    pub name: String,
+    /// The company's own number for this customer, or else the account that it named. Several people may share one.
+    pub customer: Option<String>,
+    pub state: PeerState,
+    pub since: Timestamp,
+    /// The loans that may be read now.
+    pub loans: Vec<LoanView>,
+    /// Whether values were left out, because the person lends more than one answer holds.
+    pub is_cut: bool,
+}
+
+/// One grant that a company holds and may read now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LoanView {
+    /// The grant's whole id.
+    pub grant: String,
+    pub purpose: Purpose,
+    pub mode: Mode,
+    pub ends: Option<Timestamp>,
+    /// Until when a copy may be read without news from the lender. `None` if there is no such limit, or no copy.
+    pub readable_until: Option<Timestamp>,
+    pub selectors: Vec<Selector>,
+    /// The copies, in order of path. A grant in mode reference has none.
+    pub records: Vec<(RecordPath, Vec<(FieldName, Value)>)>,
+}
