@@ -34,7 +34,10 @@ use std::{
     io,
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
+    sync::{
+        Arc, Mutex, MutexGuard, OnceLock, PoisonError,
+        atomic::{AtomicBool, Ordering},
+    },
     time::Duration,
 };
 
@@ -79,7 +82,7 @@ pub(crate) use self::{
     locale::{Locale, bdi, marked, time},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
-    places::{company_places, data_places, record_path, take_back_path},
+    places::{company_places, customer_path, data_places, record_path, take_back_path},
     records::{beside, indexed, own_details},
     route::{get, get_post, post},
     sent::Sent,
@@ -152,6 +155,7 @@ struct Inner {
     /// Each request holds this for reading until it has its answer.
     answering: RwLock<()>,
     first: FirstVisit,
+    is_company: AtomicBool,
     screens: fn() -> Router<Page>,
     kept: Mutex<Extensions>,
     overview: overview::Cache,
@@ -171,6 +175,7 @@ impl Page {
             listening: AsyncMutex::new(JoinSet::new()),
             answering: RwLock::default(),
             first,
+            is_company: AtomicBool::default(),
             screens,
             kept: Mutex::default(),
             overview: overview::Cache::default(),
@@ -263,6 +268,22 @@ impl Page {
     #[must_use]
     pub fn lang(&self) -> Lang {
         if self.place().lang == Lang::French.as_str() { Lang::French } else { Lang::English }
+    }
+
+    /// Whether the home is a company's. During the first visit, this is what was answered so far.
+    pub(crate) fn is_company(&self) -> bool {
+        self.0.is_company.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn set_company(&self, is_company: bool) {
+        self.0.is_company.store(is_company, Ordering::Relaxed);
+    }
+
+    /// The language that was chosen, with a company's wording where the home is a company's.
+    pub(crate) fn locale(&self) -> Locale {
+        let mut locale = Locale::new(self.lang());
+        locale.for_company = self.is_company();
+        locale
     }
 
     pub(crate) fn speak(&self, lang: Lang) {

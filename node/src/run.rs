@@ -229,6 +229,7 @@ impl Daemon {
             }
         };
         let router = crate::control::router(Arc::clone(&node), page.clone());
+        page.set_company(node.settings().kind == allod_core::config::KindWord::Vendor);
         page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));
         let premises = Premises {
             home,

@@ -282,8 +282,18 @@ impl PageContext {
             auth.click();
         }
         let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
-        let (locale, query) = (Locale::new(page.lang()), Sent::of_query(&parts.uri));
+        let (locale, query) = (page.locale(), Sent::of_query(&parts.uri));
         Some((Self { page: page.clone(), locale, query, token, said, headers: headers.clone(), here }, asleep))
+    }
+
+    /// Whether this is a company's page.
+    pub fn is_company(&self) -> bool {
+        self.locale.for_company
+    }
+
+    /// Whether the script asks, to refresh a screen that is open. Such a request must not count as a use.
+    pub fn is_refresh(&self) -> bool {
+        self.headers.contains_key(BY_ITSELF)
     }
 
     /// Returns the path of the screen that asks for the passphrase and then comes back here.

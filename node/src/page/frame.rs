@@ -29,15 +29,25 @@ const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
 pub enum Tab {
     Today,
     Data,
+    /// On a company's page, this stands for Customers or Requests.
     Companies,
+    Customers,
+    Requests,
     Settings,
 }
 
 impl Tab {
-    const ALL: [(Self, &'static str, &'static str); 4] = [
+    const OF_A_PERSON: &[(Self, &str, &str)] = &[
         (Self::Today, "/", "page-place-today"),
         (Self::Data, "/data", "page-place-data"),
         (Self::Companies, "/companies", "page-place-companies"),
+        (Self::Settings, "/settings", "page-place-settings"),
+    ];
+    const OF_A_COMPANY: &[(Self, &str, &str)] = &[
+        (Self::Today, "/", "page-place-today"),
+        (Self::Customers, "/customers", "page-place-customers"),
+        (Self::Requests, "/requests", "page-place-requests"),
+        (Self::Data, "/data", "page-place-data"),
         (Self::Settings, "/settings", "page-place-settings"),
     ];
 }
@@ -74,13 +84,19 @@ pub async fn nothing_there(context: PageContext) -> Response {
 impl PageContext {
     fn framed(&self, room: Tab, class: &str, title: &str, content: &Markup) -> Response {
         let locale = &self.locale;
+        let (tabs, room) = match room {
+            _ if !self.is_company() => (Tab::OF_A_PERSON, room),
+            Tab::Companies if self.here.path().starts_with("/requests") => (Tab::OF_A_COMPANY, Tab::Requests),
+            Tab::Companies => (Tab::OF_A_COMPANY, Tab::Customers),
+            _ => (Tab::OF_A_COMPANY, room),
+        };
         let body = html! {
             a.skip href="#page" { (locale.word("page-skip")) }
             header.rail {
                 a.brand href="/" aria-label=(locale.text("page-home", [])) { (PreEscaped(LOGO)) "Allod" }
                 nav.places aria-label=(locale.text("page-places", [])) {
                     ul {
-                        @for (each, path, id) in Tab::ALL {
+                        @for &(each, path, id) in tabs {
                             li { a href=(path) aria-current=[(each == room).then_some("page")] { (locale.word(id)) } }
                         }
                     }

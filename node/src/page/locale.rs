@@ -67,13 +67,15 @@ pub struct Locale {
     now: ZonedDateTime,
     /// Whether the screen is about a person. If so, a message's `-person` variant is used where it exists.
     pub of_person: bool,
+    /// Whether the reader is a company. If so, a message's `-shop` variant is used where it exists.
+    pub for_company: bool,
 }
 
 impl Locale {
     /// Creates a locale for this language, with the system's time and time zone.
     #[must_use]
     pub fn new(lang: Lang) -> Self {
-        Self { lang, now: ZonedDateTime::now(), of_person: false }
+        Self { lang, now: ZonedDateTime::now(), of_person: false, for_company: false }
     }
 
     /// The reader's language.
@@ -87,7 +89,12 @@ impl Locale {
     }
 
     fn form(&self, id: &str) -> String {
-        self.of_person.then(|| format!("{id}-person")).filter(|form| self.has(form)).unwrap_or_else(|| id.to_owned())
+        let of_person = || self.variant(self.of_person, id, "person");
+        self.variant(self.for_company, id, "shop").or_else(of_person).unwrap_or_else(|| id.to_owned())
+    }
+
+    fn variant(&self, is_wanted: bool, id: &str, ending: &str) -> Option<String> {
+        is_wanted.then(|| format!("{id}-{ending}")).filter(|form| self.has(form))
     }
 
     /// Whether the catalogue has such a sentence.
@@ -111,7 +118,7 @@ impl Locale {
     /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
     #[must_use]
     pub fn text<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> String {
-        self.fill(id, &parts, false)
+        self.fill(self.variant(self.for_company, id, "shop").as_deref().unwrap_or(id), &parts, false)
     }
 
     fn fill(&self, id: &str, parts: &[(&'static str, Part<'_>)], is_html: bool) -> String {
@@ -326,7 +333,7 @@ mod tests {
     fn locale(lang: Lang) -> Locale {
         let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let now: jiff::Timestamp = "2027-01-11T09:00:00Z".parse().unwrap();
-        Locale { lang, now: now.to_zoned_datetime(zone), of_person: false }
+        Locale { lang, now: now.to_zoned_datetime(zone), of_person: false, for_company: false }
     }
 
     fn time(text: &str) -> Timestamp {

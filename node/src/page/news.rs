@@ -106,7 +106,7 @@ impl Reader {
     }
 
     pub fn unattended(page: &Page) -> Self {
-        Self { locale: Locale::new(page.lang()), page: page.clone(), token: String::new() }
+        Self { locale: page.locale(), page: page.clone(), token: String::new() }
     }
 
     /// Asks the control API.

@@ -13,10 +13,40 @@ const COMPANY_PLACES: &[(&str, &str)] = &[
     ("/connect", "page-companies-connect"),
 ];
 
-/// Renders the navigation within Companies.
+const CUSTOMER_PLACES: &[(&str, &str)] = &[
+    ("/customers", "page-companies-all"),
+    ("/code", "page-place-code"),
+    ("/ask-all", "page-place-ask-all"),
+    ("/customer-list", "page-place-customer-list"),
+    ("/downloads", "page-place-downloads"),
+];
+
+/// Renders the navigation within Companies, or within Customers on a company's page. Its Requests have none.
 #[must_use]
 pub fn company_places(locale: &Locale, here: &str) -> Markup {
-    local(locale, "page-place-companies", here, COMPANY_PLACES)
+    match here {
+        _ if !locale.for_company => local(locale, "page-place-companies", here, COMPANY_PLACES),
+        "/requests" => Markup::default(),
+        _ => local(locale, "page-place-customers", here, CUSTOMER_PLACES),
+    }
+}
+
+/// Where a company is sent from a screen that is only for a person.
+pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
+    Some(match Vec::from_iter(path.split('/').skip(1))[..] {
+        ["companies"] | ["companies", "find" | "found" | "search" | "add"] => "/customers",
+        ["terms"] | ["terms", "choose" | "letter"] => "/shop/terms",
+        ["requests", "new" | "correct"] => "/requests",
+        ["import", "how", _] => "/import",
+        ["insights" | "move" | "rules" | "happened", ..] | ["first", "details"] => "/",
+        _ => return None,
+    })
+}
+
+/// The screen of a company's customer, by the id of the relationship.
+#[must_use]
+pub fn customer_path(id: &str) -> String {
+    Url::new("/customers").part(id).as_str().to_owned()
 }
 
 const DATA_PLACES: [(&str, &str); 3] =
@@ -25,7 +55,9 @@ const DATA_PLACES: [(&str, &str); 3] =
 /// Renders the navigation within My data.
 #[must_use]
 pub fn data_places(locale: &Locale, here: &str) -> Markup {
-    local(locale, "page-place-data", here, &DATA_PLACES)
+    let [records, _, import] = DATA_PLACES;
+    let of_a_company = [records, import];
+    local(locale, "page-place-data", here, if locale.for_company { &of_a_company } else { &DATA_PLACES })
 }
 
 /// Returns the path of the screen that revokes these selectors, or everything if there are none.

@@ -12,7 +12,7 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{Page, auth::PageContext, sent::Sent};
+use super::{Page, auth::PageContext, frame::go, places::instead_for_a_company, sent::Sent};
 
 type Erased = Arc<dyn Fn(PageContext, String, Sent) -> BoxFuture<'static, Response> + Send + Sync>;
 
@@ -56,6 +56,9 @@ pub fn get_post<A, B>(shown: impl Screen<A>, sent: impl Screen<B>) -> MethodRout
 
 fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
     on(method, move |context: PageContext, path: RawPathParams, sent: Sent| {
+        if let Some(other) = instead_for_a_company(context.here.path()).filter(|_| context.is_company()) {
+            return futures::future::ready(go(other)).boxed();
+        }
         // `company_path` puts a space before some names.
         let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
         screen(context, named.join("/"), sent)

@@ -4,7 +4,7 @@
 //! until three of the 24 words are typed back, and the words are in memory only until then. The node then starts in the
 //! same process, with the chosen passphrase.
 
-use std::{path::Path, time::Duration};
+use std::time::Duration;
 
 use allod_core::{
     daemon::{self, InitOptions, RestoreOptions, init, restore::read_backup},
@@ -31,7 +31,7 @@ use crate::{
     page::{
         Field, Locale, Page, PageContext, Sent, Shown, back,
         document::bare,
-        first_visit::{FirstVisit, START_WITHIN, Stage},
+        first_visit::{START_WITHIN, Stage},
         get, get_post, go, late,
     },
 };
@@ -42,6 +42,7 @@ const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/first", get_post(language, speak))
+        .route("/first/who", get_post(who, answered))
         .route("/first/name", get_post(name, named))
         .route("/first/passphrase", get_post(passphrase, chosen))
         .route("/first/words", get(words))
@@ -103,7 +104,38 @@ async fn language(context: PageContext) -> Response {
 
 async fn speak(context: PageContext, sent: Sent) -> Response {
     context.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
-    go(if sent.one("restore").is_empty() { "/first/name" } else { "/first/restore" })
+    go(if sent.one("restore").is_empty() { "/first/who" } else { "/first/restore" })
+}
+
+async fn who(context: PageContext) -> Response {
+    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+        return go("/first/words");
+    }
+    let locale = &context.locale;
+    let content = html! {
+        (back("/first", locale.word("page-first-language-word")))
+        div.top { h1 { (locale.word("page-first-who")) } }
+        form.sides.even method="post" action=(context.to("/first/who")) {
+            @for kind in ["person", "company"] {
+                div.part {
+                    p.lead { (locale.word(&format!("page-first-who-{kind}-how"))) }
+                    div.actions {
+                        button name="kind" value=(kind) { (locale.word(&format!("page-first-who-{kind}-do"))) }
+                    }
+                }
+            }
+        }
+        p.soft { (locale.word("page-first-who-final")) }
+    };
+    context.step(&locale.text("page-first-who", []), &content)
+}
+
+async fn answered(context: PageContext, sent: Sent) -> Response {
+    // The stage stays locked meanwhile, so that the answer can't change once the home is made.
+    if let Stage::Asking { .. } = &*context.page.first().stage() {
+        context.page.set_company(sent.one("kind") == "company");
+    }
+    go("/first/name")
 }
 
 async fn name(context: PageContext) -> Response {
@@ -114,13 +146,14 @@ async fn name(context: PageContext) -> Response {
     };
     let locale = &context.locale;
     let content = html! {
-        (back("/first", locale.word("page-first-language-word")))
+        (back("/first/who", locale.word("page-first-who")))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/name")) {
             div.part {
                 div.top { (step(locale, 1)) h1 { label for="name" { (locale.word("page-first-name")) } } }
                 div.field {
-                    input #name name="name" autocomplete="name" required
+                    input #name name="name" autocomplete=(if context.is_company() { "organization" } else { "name" })
+                        required
                         aria-describedby=(if context.said.is_some() { "said where" } else { "where" })
                         autofocus[context.said.is_some()] value=(known);
                     span.hint #where { (locale.word("page-first-name-where")) }
@@ -178,8 +211,8 @@ async fn chosen(context: PageContext, sent: Sent) -> Response {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
         Err(wrong) => return context.tell("/first/passphrase", context.locale.word(wrong)),
     };
-    let (home, visit) = (context.page.home().to_owned(), context.page.first().clone());
-    let made = tokio::task::spawn_blocking(move || make(&visit, &home, typed, sent.one("auto") == "yes")).await;
+    let page = context.page.clone();
+    let made = tokio::task::spawn_blocking(move || make(&page, typed, sent.one("auto") == "yes")).await;
     match made {
         Ok(Ok(())) => go("/first/words"),
         Ok(Err(failure)) => context.tell("/first/passphrase", context.failed(&failure)),
@@ -188,11 +221,12 @@ async fn chosen(context: PageContext, sent: Sent) -> Response {
 }
 
 /// Creates the home, still marked as unfinished. Sending the form twice creates only one.
-fn make(visit: &FirstVisit, home: &Path, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
-    let mut stage = visit.stage();
+fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
+    let mut stage = page.first().stage();
     let Stage::Asking { name, .. } = &*stage else { return Ok(()) };
-    let (home, name) = (home.to_owned(), name.clone());
-    let options = InitOptions { home, name, kind: NodeKind::Person, passphrase: Some(passphrase.clone()) };
+    let (home, name) = (page.home().to_owned(), name.clone());
+    let kind = if page.is_company() { NodeKind::Vendor } else { NodeKind::Person };
+    let options = InitOptions { home, name, kind, passphrase: Some(passphrase.clone()) };
     let (unfinished, shown) = init::begin(options)?;
     if let Stage::Asking { made, .. } = std::mem::take(&mut *stage) {
         *stage = Stage::Words { asked: three_of_24(), keyring, home: unfinished, shown, passphrase, made };
@@ -282,7 +316,7 @@ async fn checked(context: PageContext, sent: Sent) -> Response {
         (context.locale.word("page-first-check-right"))
         @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } }
     });
-    go("/first/details")
+    go(if context.is_company() { "/" } else { "/first/details" })
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.

@@ -147,6 +147,8 @@ impl Visit {
         browser.go(&self.desktop.launch(&[]));
         browser.look("first");
         browser.follow(self.says("[value=en]", "[value=fr]"));
+        browser.look("first-who");
+        browser.follow("[value=person]");
         browser.look("first-name");
         browser.fill("#name", ANA);
         browser.follow(BUTTON);
