@@ -8,6 +8,7 @@
 //! and its own port, both kept in `page.toml`. A visitor needs a one-time link from `allod open`, and `auth` checks
 //! each request first.
 
+pub(crate) mod ask_form;
 pub(crate) mod auth;
 mod calls;
 pub(crate) mod concerns;
