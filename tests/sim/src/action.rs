@@ -5,6 +5,7 @@ mod giving;
 mod moving;
 mod rare;
 mod rights;
+mod systems;
 mod telling;
 mod terms;
 mod told;
@@ -116,6 +117,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("rights", 8, rights::act),
     ("terms", 12, terms::act),
     ("moving", 20, moving::act),
+    ("systems", 6, systems::act),
 ];
 
 /// The context in which actions run.

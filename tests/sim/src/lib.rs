@@ -29,6 +29,7 @@
 
 pub mod action;
 pub mod attack;
+pub mod connector;
 pub mod disk;
 pub mod evil;
 pub mod fault;

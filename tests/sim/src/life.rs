@@ -425,13 +425,30 @@ impl Life {
             }
             self.world.run_for(Duration::from_secs(2_700));
         }
-        // The end of a grant that expires about now may still be in flight.
-        while self.model.is_an_end_near(self.world.now_us) {
+        loop {
+            self.let_systems_follow();
+            // The end of a grant that expires about now may still be in flight.
+            if !self.model.is_an_end_near(self.world.now_us) {
+                break;
+            }
             self.world.run_for(Duration::from_secs(60));
         }
         let span = Span { begun_us: self.world.now_us, done_us: self.world.now_us };
         for id in self.ids() {
             self.model.look_at_grants(&self.world, id, span);
+        }
+    }
+
+    /// Lets each company's system catch up, and gives the confirmations that this releases the time to arrive.
+    fn let_systems_follow(&mut self) {
+        for connector in self.model.connectors.values_mut() {
+            connector.follow(&mut self.world);
+            if !self.model.tampered.contains(&connector.node) {
+                connector.check(&mut self.world);
+            }
+        }
+        if !self.model.connectors.is_empty() {
+            self.world.run_for(Duration::from_secs(900));
         }
     }
 

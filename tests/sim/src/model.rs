@@ -103,7 +103,7 @@ pub struct Model {
     pub heights: Heights,
     /// Records by the pseudonym under which a peer sees them.
     pub pseudonyms: BTreeMap<(NodeId, String), RecordPath>,
-    tampered: BTreeSet<NodeId>,
+    pub(crate) tampered: BTreeSet<NodeId>,
     /// When a node was last restored from a backup.
     pub restored_us: BTreeMap<NodeId, u64>,
     /// Selectors whose end a peer had confirmed before their owner was restored to an earlier time. No restore revives
@@ -120,6 +120,8 @@ pub struct Model {
     pub given_back: BTreeSet<GrantId>,
     /// Given fields that were seen in each home since its last restore.
     pub gifts: BTreeMap<NodeId, BTreeSet<FieldPath>>,
+    /// The system of each company that has one.
+    pub connectors: BTreeMap<NodeId, crate::connector::Connector>,
 }
 
 impl Model {

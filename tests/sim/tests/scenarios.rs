@@ -12,6 +12,7 @@ mod scenarios {
     mod copied;
     mod crashing;
     mod customers;
+    mod feed;
     mod finding;
     mod giving;
     mod giving_back;

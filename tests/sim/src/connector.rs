@@ -1,0 +1,91 @@
+//! A company's system as an honest programmer would write it: it follows the feed, keeps a copy, and confirms.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::{
+    model::id::RelationshipId,
+    peer::case::Case,
+    sharing::{
+        feed::{Cursor, ReadFeed},
+        grant::Grant,
+        systems::{AddSystem, Done},
+    },
+    step::command::{Command, LoanView, ReadPeople, Usage},
+};
+
+use crate::{World, inspect::intact, network::NodeId, world::Came};
+
+/// One system, with its copy.
+#[derive(Debug)]
+pub struct Connector {
+    pub node: NodeId,
+    pub name: &'static str,
+    pub cursor: Option<Cursor>,
+    pub copy: BTreeMap<RelationshipId, Vec<LoanView>>,
+}
+
+/// The output of a command, unless it was refused or the node stopped.
+fn output<C: Command>(world: &mut World, node: NodeId, command: C) -> Option<C::Output> {
+    if !world.runs(node) {
+        return None;
+    }
+    match world.command(node, command) {
+        Came::Answer(outcome) => outcome.ok().map(|(output, _)| output),
+        Came::NodeStopped | Came::Nothing => None,
+    }
+}
+
+impl Connector {
+    /// Registers a system at a company's node. It has read nothing yet.
+    pub fn register(world: &mut World, node: NodeId, name: &'static str) -> Self {
+        output(world, node, AddSystem { name: name.to_owned(), answers_rights: false, webhook: None });
+        Self { node, name, cursor: None, copy: BTreeMap::new() }
+    }
+
+    /// Makes the copy equal for at most `limit` people of the feed. Returns how many it met.
+    pub fn read(&mut self, world: &mut World, limit: usize) -> Option<usize> {
+        let page = output(world, self.node, ReadFeed { after: self.cursor, limit })?;
+        if page.is_restarted {
+            self.copy.clear();
+        }
+        for (person, _) in &page.people {
+            let read = ReadPeople { people: vec![*person], purposes: None, usage: Usage::Kept };
+            self.copy.insert(*person, output(world, self.node, read)?.remove(0).loans);
+        }
+        self.cursor = Some(page.cursor);
+        Some(page.people.len())
+    }
+
+    /// Confirms how far it has read.
+    pub fn confirm(&self, world: &mut World) -> Option<()> {
+        output(world, self.node, Done { system: self.name.to_owned(), cursor: self.cursor?, except: Vec::new() })
+    }
+
+    /// Reads the feed to its end, and confirms.
+    pub fn follow(&mut self, world: &mut World) {
+        while self.read(world, 100).is_some_and(|people| people > 0) {}
+        self.confirm(world);
+    }
+
+    /// Checks a copy that has just followed the feed: it holds nothing that ended, and no value that is out of date.
+    ///
+    /// # Panics
+    /// If the feed has missed a change.
+    pub fn check(&self, world: &mut World) {
+        for (person, loans) in &self.copy {
+            let read = ReadPeople { people: vec![*person], purposes: None, usage: Usage::Kept };
+            let now = world.done(self.node, read).remove(0).loans;
+            let open = world.inspect(self.node, |tx| intact(Grant::open_with(tx, *person)));
+            let rest = world.done(self.node, ReadFeed { after: self.cursor, limit: usize::MAX });
+            if rest.people.iter().any(|(changed, _)| changed == person) {
+                continue;
+            }
+            for loan in loans {
+                let is_open = open.iter().any(|grant| grant.shown.long() == loan.grant);
+                assert!(is_open, "the feed did not tell that {} ended", loan.grant);
+                let differs = now.iter().any(|now| now.grant == loan.grant && now.records != loan.records);
+                assert!(!differs, "the feed did not tell that {} changed", loan.grant);
+            }
+        }
+    }
+}

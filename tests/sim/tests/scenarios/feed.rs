@@ -1,0 +1,193 @@
+//! Tests of a company's feed, and of confirmations that wait for its systems.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    model::refusal::Refusal,
+    sharing::{
+        feed::{Deed, ReadFeed, RecentActivity},
+        systems::{Done, ListSystems, RemoveSystem, WaitingPurges},
+    },
+    step::{
+        command::{Purge, ReadPeople, Usage},
+        table::Table,
+    },
+};
+use allod_sim::{World, connector::Connector, network::NodeId, story::Terms};
+
+use super::restoring::backup;
+
+const CITY: &str = "contact/me/city";
+const EMAIL: &str = "contact/me/email";
+const A_WHILE: Duration = Duration::from_secs(900);
+
+/// A shop whose system holds Alice's city, which she lends with the returned grant.
+fn lent(seed: u64) -> (World, NodeId, Connector, String) {
+    let mut world = World::seeded(seed);
+    let (alice, shop) = world.paired("alice", "shop");
+    let mut crm = Connector::register(&mut world, shop, "crm");
+    world.set(alice, CITY, "Paris");
+    world.set(alice, EMAIL, "alice@example.org");
+    let grant = world.grant(alice, shop, [CITY]);
+    world.settle();
+    crm.follow(&mut world);
+    assert!(holds(&crm, "Paris"));
+    (world, alice, crm, grant)
+}
+
+fn holds(connector: &Connector, text: &str) -> bool {
+    let records = connector.copy.values().flatten().flat_map(|loan| &loan.records);
+    records.flat_map(|(_, fields)| fields).any(|(_, value)| value.to_string() == text)
+}
+
+fn purge(world: &mut World, alice: NodeId, grant: &str) -> Purge {
+    world.run_for(A_WHILE);
+    world.grant_of(alice, grant).purge
+}
+
+#[test]
+fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
+    let (mut world, alice, mut crm, grant) = lent(3_001);
+    let shop = crm.node;
+    let mut post = Connector::register(&mut world, shop, "post");
+    world.revoke(alice, &grant);
+    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    assert_eq!([Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)), [0, 0], "its own copy is gone");
+
+    crm.confirm(&mut world);
+    post.follow(&mut world);
+    world.crash(shop);
+    world.start(shop);
+    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited, "the cursor of crm is from before");
+    let behind = Vec::from_iter(world.done(shop, ListSystems).iter().map(|system| system.behind));
+    assert_eq!((behind, world.done(shop, WaitingPurges).len()), (vec![1, 0], 1));
+
+    crm.follow(&mut world);
+    assert!(!holds(&crm, "Paris"));
+    assert_eq!(purge(&mut world, alice, &grant), Purge::Confirmed);
+    assert!(world.done(shop, WaitingPurges).is_empty());
+}
+
+#[test]
+fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait() {
+    let (mut world, alice, mut crm, grant) = lent(3_002);
+    let (shop, bob) = (crm.node, world.person("bob"));
+    world.pair(shop, bob);
+    world.set(bob, CITY, "Nice");
+    let bobs = world.grant(bob, shop, [CITY]);
+    world.revoke(alice, &grant);
+    world.revoke(bob, &bobs);
+    world.settle();
+    crm.read(&mut world, 10);
+    let except = Vec::from_iter(world.relationship_with(shop, alice));
+    world.done(shop, Done { system: "crm".to_owned(), cursor: crm.cursor.unwrap(), except });
+    assert_eq!(purge(&mut world, bob, &bobs), Purge::Confirmed);
+    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    world.done(shop, RemoveSystem("crm".to_owned()));
+    assert_eq!(purge(&mut world, alice, &grant), Purge::Confirmed);
+}
+
+#[test]
+fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
+    let (mut world, alice, mut crm, grant) = lent(3_003);
+    let confirmations = |world: &mut World| {
+        world.run_for(A_WHILE);
+        let (_, entries, _) = world.done(alice, allod_protocol::step::command::GrantDetail { grant: grant.clone() });
+        entries.iter().filter(|entry| entry.kind == "Purged").count()
+    };
+    world.remove(alice, CITY);
+    assert_eq!(confirmations(&mut world), 0);
+    crm.follow(&mut world);
+    assert_eq!((confirmations(&mut world), holds(&crm, "Paris")), (1, false));
+
+    world.forget(alice, crm.node);
+    assert_eq!(confirmations(&mut world), 1);
+    crm.follow(&mut world);
+    assert_eq!(confirmations(&mut world), 2);
+    let deeds = Vec::from_iter(world.done(crm.node, RecentActivity).iter().map(|activity| activity.deed));
+    for deed in [Deed::Joined, Deed::Lent, Deed::Removed, Deed::TookBack, Deed::Left] {
+        assert!(deeds.contains(&deed), "{deed:?} is not in {deeds:?}");
+    }
+}
+
+#[test]
+fn the_feed_moves_for_a_change_and_not_for_a_read_a_restart_or_the_purge_of_another() {
+    let (mut world, alice, mut crm, _) = lent(3_004);
+    let shop = crm.node;
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
+    world.stop(shop);
+    world.start(shop);
+    world.run_for(A_WHILE);
+    assert_eq!(crm.read(&mut world, 10), Some(0));
+
+    let other = world.grant(alice, shop, [EMAIL]);
+    world.revoke(alice, &other);
+    while world.rows(shop, Table::HeldPurges) == 0 {
+        world.step();
+    }
+    crm.read(&mut world, 10);
+    world.run_for(A_WHILE);
+    assert_eq!(crm.read(&mut world, 10), Some(0), "resealing her rows changes nothing");
+
+    for city in ["Lyon", "Nice"] {
+        world.set(alice, CITY, city);
+        world.settle();
+    }
+    assert_eq!((crm.read(&mut world, 10), holds(&crm, "Nice")), (Some(1), true));
+    assert_eq!(world.done(shop, RecentActivity)[0].deed, Deed::Changed);
+}
+
+#[test]
+fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
+    let (mut world, alice, mut crm, _) = lent(3_005);
+    let (shop, hour) = (crm.node, Duration::from_secs(3_600));
+    world.grant_on(alice, shop, [EMAIL], Terms { lease: Some(hour), ..Terms::default() });
+    world.settle();
+    let mut moves = 0;
+    for _ in 0..24 {
+        moves += crm.read(&mut world, 10).unwrap();
+        world.run_for(hour / 6);
+        assert!(crm.copy.values().flatten().all(|loan| loan.readable_until > Some(world.wall(shop))));
+    }
+    assert!((8..=13).contains(&moves), "{moves} moves in four leases");
+}
+
+#[test]
+fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_counted() {
+    let (mut world, alice, mut crm, _) = lent(3_006);
+    let (shop, people) = (crm.node, Vec::from_iter(crm.copy.keys().copied()));
+    world.set(alice, CITY, "Lyon");
+    world.settle();
+    crm.follow(&mut world);
+    for usage in [Usage::NoValues, Usage::Counted { reason: "parcel".to_owned() }] {
+        world.done(shop, ReadPeople { people: people.clone(), purposes: None, usage });
+    }
+    let none = world.done(shop, ReadPeople { people, purposes: Some(Vec::new()), usage: Usage::Kept });
+    assert!(none[0].loans.is_empty());
+    world.run_for(A_WHILE);
+    let used = Vec::from_iter(world.used(alice, shop).into_iter().map(|used| (used.kept, used.count)));
+    assert_eq!(used, [(true, 0), (false, 1)]);
+}
+
+#[test]
+fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
+    let (mut world, alice, mut crm, grant) = lent(3_007);
+    let shop = crm.node;
+    let copy = backup(&world, shop);
+    world.put_back(shop, copy);
+    world.revoke(alice, &grant);
+    let done = Done { system: "crm".to_owned(), cursor: crm.cursor.unwrap(), except: Vec::new() };
+    assert!(matches!(world.outcome(shop, done), Err(Refusal::OldCursor {})));
+    let page = world.done(shop, ReadFeed { after: crm.cursor, limit: 10 });
+    assert_eq!((page.is_restarted, page.people.len()), (true, 1));
+    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    crm.follow(&mut world);
+    assert_eq!((purge(&mut world, alice, &grant), holds(&crm, "Paris")), (Purge::Confirmed, false));
+}
+
+#[test]
+fn a_person_has_no_feed() {
+    let (mut world, alice, ..) = lent(3_008);
+    assert!(matches!(world.outcome(alice, ReadFeed { after: None, limit: 1 }), Err(Refusal::OnlyCompanies {})));
+    assert_eq!([Table::Feed, Table::Listed, Table::Activity].map(|table| world.rows(alice, table)), [0; 3]);
+}
