@@ -1,0 +1,152 @@
+#!/usr/bin/env python3
+"""Keeps Tryton's parties equal to what customers lend for deliveries. It uses only Python's standard library.
+
+    ALLOD_GATEWAY=http://127.0.0.1:8470 ALLOD_KEY=allod_… TRYTON_URL=http://HOST/DATABASE/rest/model TRYTON_KEY=… \\
+        python3 tryton_connector.py STATE_FILE
+
+The key belongs to a system, and has the scopes `feed` and `read:DeliveryOfGoods`.
+
+It reads the feed, fetches each person, makes Tryton equal, and only then says `done`. Each step can be repeated, so it
+may be killed at any moment. The state file holds a cursor, ids and times, and no values. Without that file it checks
+everybody again, so delete it after you have restored Tryton from a backup.
+"""
+
+import base64
+import json
+import os
+import sqlite3
+import sys
+import time
+import urllib.error
+import urllib.parse
+import urllib.request
+from datetime import datetime
+
+# A party is found by this identifier, never by an e-mail address, which is lent and can be taken back.
+MARK = "allod:"
+# Seconds. It is also how late a copy may be dropped after its time has run out.
+WAIT = 20
+
+
+def call(base, key, method, path, body=None, **query):
+    url = os.environ[base].rstrip("/") + path + "?" + urllib.parse.urlencode(query, doseq=True)
+    headers = {"Authorization": "Bearer " + os.environ[key], "Content-Type": "application/json"}
+    data = None if body is None else json.dumps(body).encode()
+    with urllib.request.urlopen(urllib.request.Request(url, data, headers, method=method), timeout=WAIT + 40) as answer:
+        return json.loads(answer.read() or "null")
+
+
+def allod(*arguments, **query):
+    return call("ALLOD_GATEWAY", "ALLOD_KEY", *arguments, **query)
+
+
+def tryton(*arguments, **query):
+    return call("TRYTON_URL", "TRYTON_KEY", *arguments, **query)
+
+
+def search(model, domain, fields):
+    """All matching rows, inactive ones too, since they are copies as well."""
+    domain = [*domain, ["active", "in", [True, False]]]
+    encoded, rows = base64.urlsafe_b64encode(json.dumps(domain).encode()).decode(), []
+    while page := tryton("GET", "/" + model, d=encoded, f=["id", *fields], s=500, p=len(rows)):
+        rows += page
+        if len(page) < 500:
+            break
+    return rows
+
+
+def is_accepted(*arguments):
+    """Whether Tryton took a change. Any failure but its refusal is raised, and the whole page is tried again."""
+    try:
+        tryton(*arguments)
+        return True
+    except urllib.error.HTTPError as error:
+        if error.code != 400:
+            raise
+        return False
+
+
+def write_party(person, contact):
+    """Makes a person's party equal to `contact`. What is absent there is emptied here."""
+    found = search("party.party", [["identifiers.code", "=", MARK + person]], [])
+    if not found and not contact:
+        return
+    new = {"identifiers": [["create", [{"code": MARK + person}]]]}
+    party = (found[0] if found else tryton("POST", "/party.party", new))["id"]
+    for mechanism in search("party.contact_mechanism", [["party", "=", party]], []):
+        tryton("DELETE", f"/party.contact_mechanism/{mechanism['id']}")
+
+    # An invoice may point to the address or the party, so they are overwritten before they are deleted.
+    address = {"street": contact.get("street"), "postal_code": contact.get("postcode"), "city": contact.get("city")}
+    rows = search("party.address", [["party", "=", party]], [])
+    for row in rows or [tryton("POST", "/party.address", {"party": party})]:
+        overwrite(f"/party.address/{row['id']}", address)
+    overwrite(f"/party.party/{party}", {"name": contact.get("name")})
+    for kind in ("email", "phone"):
+        if kind in contact:
+            is_accepted("POST", "/party.contact_mechanism", {"party": party, "type": kind, "value": contact[kind]})
+    if not contact:
+        is_accepted("DELETE", f"/party.party/{party}")
+
+
+def overwrite(path, values):
+    """A customer can lend a value that Tryton refuses. That must not keep the old one, nor stop the others."""
+    if not is_accepted("PUT", path, values):
+        tryton("PUT", path, dict.fromkeys(values))
+
+
+def follow(state, person):
+    """Fetches what a person lends now, and makes Tryton equal."""
+    loans = [loan for loan in allod("GET", "/v1/people/" + person)["lent"] if loan["record"] == "contact/me"]
+    lent = {name: value for loan in loans for name, value in loan["fields"].items() if isinstance(value, str)}
+    contact = {name: " ".join(value.replace("\0", " ").split())[:250] for name, value in lent.items()}
+    times = [loan.get(name) for loan in loans for name in ("ends", "readable_until")]
+    ends = [datetime.fromisoformat(at.replace("Z", "+00:00")).timestamp() for at in times if at]
+    # The end is noted before the copy is made, so that no copy is ever without one.
+    state.execute("INSERT OR IGNORE INTO copy VALUES (?, 0)", [person])
+    write_party(person, contact)
+    state.execute("UPDATE copy SET until = ? WHERE person = ?", [min(ends, default=None), person])
+
+
+def drop_what_ran_out(state):
+    """A copy may be kept only until `readable_until`, also while Allod is not running."""
+    for (person,) in state.execute("SELECT person FROM copy WHERE until <= ?", [time.time()]).fetchall():
+        try:
+            follow(state, person)
+        except OSError:
+            # The copy is made again as soon as Allod answers and still lends it.
+            write_party(person, {})
+
+
+def read_feed(state):
+    cursor = state.execute("SELECT cursor FROM feed").fetchone()
+    page = allod("GET", "/v1/feed", **({"after": cursor[0], "wait": WAIT} if cursor else {}))
+    if not cursor or page.get("restarted"):
+        # One side was restored, or this is the first run. Tryton may hold people whom the feed does not list.
+        for party in search("party.party", [["identifiers.code", "like", MARK + "%"]], ["identifiers.code"]):
+            for code in (one["code"] for one in party["identifiers"] if one["code"].startswith(MARK)):
+                follow(state, code.removeprefix(MARK))
+    for item in page["items"]:
+        follow(state, item["person"])
+    # Only now may customers read that their copies are gone.
+    allod("POST", "/v1/feed/done", {"cursor": page["cursor"]})
+    state.execute("REPLACE INTO feed VALUES (1, ?)", [page["cursor"]])
+
+
+def main():
+    state = sqlite3.connect(sys.argv[1], isolation_level=None)
+    state.execute("CREATE TABLE IF NOT EXISTS feed (id INTEGER PRIMARY KEY, cursor TEXT)")
+    state.execute("CREATE TABLE IF NOT EXISTS copy (person TEXT PRIMARY KEY, until REAL)")
+    print("following the feed", flush=True)
+    while True:
+        for work in (drop_what_ran_out, read_feed):
+            try:
+                work(state)
+            except OSError as error:
+                # Tryton's answer may repeat a value, so only the status and the address are printed.
+                print(f"{error} {getattr(error, 'url', '').split('?')[0]}: trying again", file=sys.stderr, flush=True)
+                time.sleep(2)
+
+
+if __name__ == "__main__":
+    main()
