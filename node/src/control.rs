@@ -197,6 +197,8 @@ mod contract {
             "post /v1/gifts/{name}/refuse",
             "post /v1/letters",
             "post /v1/letters/{id}/steps",
+            "get /v1/parts",
+            "post /v1/parts/{id}",
             "get /v1/rights",
             "post /v1/rights",
             "get /v1/rights/{id}",

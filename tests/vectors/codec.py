@@ -478,6 +478,16 @@ def _is_negotiation(body):
             and all(len(step["signature"]) == 64 and (not step["domain"] or _is_domain_proof(step["domain"])) for step in steps))
 
 
+def _is_covered(covered):
+    def fits(system):
+        return (_fits(system["name"], 64) and all(len(system[part]) <= 32 for part in ("given", "erased", "kept"))
+                and all(_fits(kept["ground"], 256) for kept in system["kept"]))
+    systems, tallies = covered["systems"], covered["given_back"]
+    return len(systems) <= 32 and all(map(fits, systems)) and len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies)
+
+
+SYSTEM_OUTCOME = Struct(name=STRING, given=Many(Tuple(NAME, U32)), erased=Many(Tuple(NAME, U32)),
+                        kept=Many(Struct(kind=NAME, records=U32, until=Maybe(U64), ground=STRING)))
 Extra = collections.namedtuple("Extra", "on type within_limits")
 EXTRA = Tuple(U16, OPEN)
 EXTRAS = {
@@ -493,6 +503,7 @@ EXTRAS = {
     17: Extra((16,), Struct(parts=U32, done=TALLIES, kept=TALLIES, until=Maybe(U64)),
               lambda outcome: outcome["parts"] <= 16_384 and all(
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
+    19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
 }
 
 

@@ -7,6 +7,7 @@ pub mod outcome;
 mod outcome_commands;
 pub mod outcome_page;
 pub mod page;
+pub mod parts;
 pub mod queue_page;
 pub mod right;
 pub mod routes;

@@ -26,7 +26,7 @@ pub use tasks::{Arrived, List, New, Reply, Show, View};
 
 pub use crate::{
     model::path::CONCLUDED,
-    wire::extras::{AnswerKey, Outcome, Tally},
+    wire::extras::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
 };
 use crate::{
     model::{
@@ -44,9 +44,11 @@ use crate::{
         relationship::{Freeze, Relationship},
         watch_event,
     },
+    sharing::systems,
     step::{
         deadline::Deadline,
         store::StoreFault,
+        table::Key,
         tx::{StepError, Tx},
     },
     wire::{extras::Extras, kind::Draft, statement::Open},
@@ -87,6 +89,8 @@ pub struct Request {
     pub(crate) answer_key: Option<AnswerKey>,
     /// What the company's node did. `None` if the answer is only text.
     pub outcome: Option<Outcome>,
+    /// What its other systems did. `None` if the answer says nothing of them.
+    pub covered: Option<Covered>,
 }
 
 impl Coded for Request {}
@@ -124,6 +128,7 @@ impl Request {
             entry: None,
             answer_key: None,
             outcome: None,
+            covered: None,
         }
     }
 
@@ -168,6 +173,7 @@ impl Request {
             Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
             self.answer_key = None;
             Slot::Corrections.shred(tx, self.key())?;
+            systems::shred_parts(tx, &Key::system_parts_of(self.relationship, self.body.request.into()), |_| true)?;
             match Parcel::find(tx, self.relationship, self.body.request)? {
                 Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx)?,
                 Some(_) => {}
@@ -187,6 +193,11 @@ impl Request {
 
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, StepError> {
         log::append_with(tx, peer, &self.body, &Extras::of(self.answer_key.as_ref()), None)
+    }
+
+    /// The extras of the answer that carried it out.
+    pub(crate) fn answer_extras(&self) -> Extras {
+        Extras::of(self.outcome.as_ref()).with_some(self.covered.clone())
     }
 
     /// Whether the company changed records of its own for it. Restoring an older backup undoes that.
@@ -296,6 +307,7 @@ impl Case for Request {
 
     /// Each side resends what the other may have lost. A restore alone never ends a request.
     fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let (extras, none) = (self.answer_extras(), Extras::default());
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),
             // The company has the old records again, so the request stays in its queue.
@@ -314,8 +326,8 @@ impl Case for Request {
             }
         };
         steps.iter().flatten().try_for_each(|step| {
-            let outcome = self.outcome.as_ref().filter(|_| matches!(step.step, Step::Done | Step::Partly));
-            log::append_with(tx, peer, step, &Extras::of(outcome), None).map(drop)
+            let is_answer = matches!(step.step, Step::Done | Step::Partly);
+            log::append_with(tx, peer, step, if is_answer { &extras } else { &none }, None).map(drop)
         })
     }
 
@@ -325,7 +337,7 @@ impl Case for Request {
         let crossed = matches!(ours, Some((Step::Withdrawn, _))) && other.is_some();
         let clock = self.is_over() || self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
         (self.body.right, &self.body.paths) == (theirs.body.right, &theirs.body.paths)
-            && (ours == other && self.outcome == theirs.outcome || crossed)
+            && (ours == other && self.outcome == theirs.outcome && self.covered == theirs.covered || crossed)
             && clock
     }
 }

@@ -65,6 +65,12 @@ pub(crate) const STATED_IN_ALL_MAX: usize = 8_192;
 pub(crate) const EXTRAS_MAX: usize = 32;
 /// Most parts of one parcel: about three million values.
 pub(crate) const PARTS_MAX: u32 = 16_384;
+/// Most systems of one company. All are read for each purge.
+pub(crate) const SYSTEMS_MAX: usize = 32;
+/// Most kinds in each list of a system's part of an answer. The lists of all systems must fit in one entry.
+pub const PART_KINDS_MAX: usize = 32;
+/// Longest reason for which a system keeps records: a line or two.
+pub const PART_GROUND_MAX_BYTES: usize = 256;
 /// Most kinds in a node's list of capabilities: ten times as many as exist.
 pub(crate) const SPOKEN_KINDS_MAX: usize = 256;
 /// Most entries of one peer that wait for an update. They are applied in one step, like those of one message.

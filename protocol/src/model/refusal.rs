@@ -194,6 +194,18 @@ refusals! {
     TakesNoAnswer { peer: Text, id: Text } = "rights-takes-no-answer", Conflict;
     /// The asker's identity is in doubt, so nothing is erased or corrected for it.
     AskerInDoubt { peer: Text } = "rights-asker-in-doubt", Conflict;
+    /// These systems of the company have not given their part of the answer.
+    PartsMissing { systems: Text, id: Text } = "rights-parts-missing", Conflict;
+    /// The system was added without a say in answers.
+    OwesNoPart { name: Text } = "rights-owes-no-part", Conflict;
+    /// A part has records, and the answer to this right carries none.
+    PartTakesNoRecords { } = "rights-part-no-records", Usage;
+    /// A page of a part is not the next one, nor one that came before.
+    PartPageOutOfOrder { page: Number, next: Number } = "rights-part-page", Conflict;
+    PartTooLarge { } = "rights-part-too-large", TooLarge;
+    PartRecordTwice { record: Text } = "rights-part-record-twice", Usage;
+    /// A part keeps records without a ground, or until a time that has passed.
+    PartKeepsBadly { kind: Text } = "rights-part-keeps-badly", Usage;
     /// The values of a rectification are not here.
     CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
     /// No ask has that id.

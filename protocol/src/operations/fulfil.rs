@@ -3,16 +3,19 @@
 //! The node hands over, erases or corrects the data, and signs what it did in the same step.
 
 mod holdings;
+pub mod parts;
 
-use self::holdings::Holding;
+use self::{holdings::Holding, parts::Parts};
 use crate::{
     exchanges::rights::{
-        Answered, Contents, Item, Outcome, Place, Reply, Request, Right, Step, Tally, Transfer, View, names,
+        Answered, Contents, Covered, Item, Outcome, Place, Reply, Request, Right, Step, SystemOutcome, Tally, Transfer,
+        View, names,
         parcel::{self, Parcel},
         rows::Slot,
-        tasks::view,
+        tasks::{is_in_doubt, view},
     },
     model::{
+        limits::TEXT_MAX_BYTES,
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         refusal::Refusal,
         time::Timestamp,
@@ -20,13 +23,12 @@ use crate::{
     },
     peer::{case::Case, log, relationship::Relationship},
     record::{self, SOURCE_TYPED},
-    sharing::{give_back, grant::Grant},
+    sharing::{give_back, grant::Grant, systems::System},
     step::{
         command::{Gone, Whose},
         task::Task,
         tx::{StepError, Tx},
     },
-    wire::extras::Extras,
 };
 
 /// One value that a person wants corrected.
@@ -44,6 +46,12 @@ pub struct Correction {
 pub struct Plan {
     pub outcome: Outcome,
     pub corrections: Vec<Correction>,
+    /// Whether the right is one that the node cannot carry out. Then only the systems have a part.
+    pub is_only_words: bool,
+    /// The systems that have given their part.
+    pub systems: Vec<SystemOutcome>,
+    /// The systems that have not.
+    pub waiting_for: Vec<String>,
     give: Vec<Item>,
     /// Each record with the fields to erase. `None` erases the whole record.
     erase: Vec<(RecordPath, Option<Vec<FieldName>>)>,
@@ -52,10 +60,16 @@ pub struct Plan {
 
 impl Plan {
     fn of(tx: &Tx<'_>, peer: &Relationship, request: &Request, step: Step, keep: &[String]) -> Result<Self, StepError> {
+        let Parts { given, waiting_for } = Parts::of(tx, request)?;
+        let (systems, theirs): (Vec<_>, Vec<_>) = given.into_iter().unzip();
+        let mut plan = Self { systems, waiting_for, ..Self::default() };
+        if !request.body.right.is_about_records() {
+            return Ok(Self { is_only_words: true, ..plan });
+        }
         let (own, loans) = (holdings::own(tx, peer)?, holdings::lent(tx, peer)?);
         // A typing mistake must not erase what was to be kept.
         for path in keep {
-            let mut all = own.iter().chain(loans.iter().flat_map(|(_, copies)| copies));
+            let mut all = own.iter().chain(loans.iter().flat_map(|(_, copies)| copies)).chain(theirs.iter().flatten());
             let has = |one: &Holding| {
                 one.names().any(|field| names(path, one.record.kind.as_str(), one.record.id.as_str(), field.as_str()))
             };
@@ -63,7 +77,7 @@ impl Plan {
                 return Err(Refusal::NothingToKeep { path: path.clone(), id: request.shown.to_string() }.into());
             }
         }
-        let (mut plan, paths) = (Self::default(), request.body.paths.as_slice());
+        let paths = request.body.paths.as_slice();
         match request.body.right {
             Right::Erase => {
                 // A partial erasure that names nothing to keep erases none of the company's own records.
@@ -91,6 +105,17 @@ impl Plan {
                     one.fields.push((FieldName::id(), Value::text(one.record.id.as_str())));
                     let pseudonym = peer.pseudonym(&one.record);
                     plan.give.extend(one.items(Some(pseudonym)));
+                }
+                for (place, records) in theirs.into_iter().enumerate() {
+                    for mut one in records {
+                        if !is_access {
+                            one.drop_conclusions();
+                        }
+                        let Some(one) = plan.choose(one, false, paths, keep) else { continue };
+                        let system = &mut plan.systems[place];
+                        parts::count(&mut system.given, &one.record.kind, 1);
+                        plan.give.extend(holdings::as_systems(peer, &system.name, one).items(None));
+                    }
                 }
                 for (grant, copies) in loans {
                     for copy in copies {
@@ -199,8 +224,7 @@ impl Plan {
     }
 }
 
-/// Shows what the answer `done` would do. There is no plan for a request that is ours, is over, or is not about
-/// records.
+/// Shows what the answer `done` would do. There is no plan for a request that is ours or is over.
 #[derive(Debug)]
 pub struct Preview(pub String);
 
@@ -209,7 +233,7 @@ impl Task for Preview {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Option<Plan>, StepError> {
         let request = Request::named(tx, &self.0)?;
-        if request.is_ours || request.is_over() || !request.body.right.is_about_records() {
+        if request.is_ours || request.is_over() {
             return Ok(None);
         }
         Plan::of(tx, &Relationship::load(tx, request.relationship)?, &request, Step::Done, &[]).map(Some)
@@ -217,6 +241,9 @@ impl Task for Preview {
 }
 
 /// Replies to a request, and carries it out as far as this node can.
+///
+/// `Done` and `Partly` wait for the part of each system that owes one. If a system keeps something, the answer is
+/// `Partly`.
 #[derive(Debug)]
 pub struct Fulfil {
     pub reply: Reply,
@@ -235,7 +262,9 @@ impl Task for Fulfil {
         if (step != Step::Partly || !right.is_about_records()) && (!keep.is_empty() || until.is_some()) {
             return Err(Refusal::KeepsOnlyPartly { id }.into());
         }
-        if !right.is_about_records() || !matches!(step, Step::Done | Step::Partly) {
+        let systems = System::all(tx)?;
+        let is_only_words = !right.is_about_records() && !systems.iter().any(|system| system.answers_rights);
+        if is_only_words || !matches!(step, Step::Done | Step::Partly) {
             return reply.run(tx);
         }
         if until.is_some_and(|until| until <= tx.wall()) {
@@ -244,18 +273,49 @@ impl Task for Fulfil {
         let peer = Relationship::load(tx, request.relationship)?;
         // A parcel can be held back until the asker's identity is settled, but an erasure or correction for a thief
         // could not be undone.
-        if !right.brings_records() && parcel::held_until(tx, &peer)?.is_some() {
+        if matches!(right, Right::Erase | Right::Rectify) && parcel::held_until(tx, &peer)?.is_some() {
             return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
         }
         if Parcel::find(tx, peer.id, request.body.request)?.is_some_and(|one| one.transfer() != Transfer::Complete) {
             return Err(Refusal::CorrectionsMissing { peer: peer.petname, id }.into());
         }
-        let plan = Plan::of(tx, &peer, &request, step, &keep)?;
-        request.outcome = Some(Outcome { until, ..plan.carry_out(tx, &peer, &request)? });
-        let body = Answered { explanation: reply.explanation, ..request.step(step, tx.wall()) };
-        log::append_with(tx, &peer, &body, &Extras::of(request.outcome.as_ref()), None)?;
+        let mut plan = Plan::of(tx, &peer, &request, step, &keep)?;
+        if !plan.waiting_for.is_empty() {
+            // Waiting would not help while the systems are not shown the request.
+            if is_in_doubt(tx, &peer)? {
+                return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
+            }
+            return Err(Refusal::PartsMissing { systems: plan.waiting_for.join(", "), id }.into());
+        }
+        let mut covered = Covered { systems: std::mem::take(&mut plan.systems), given_back: Vec::new() };
+        if right == Right::Erase && !systems.is_empty() {
+            covered.given_back.extend(plan.outcome.done.extract_if(.., |tally| tally.lent));
+        }
+        if !plan.is_only_words {
+            request.outcome = Some(Outcome { until, ..plan.carry_out(tx, &peer, &request)? });
+        }
+        let mut body = Answered { explanation: reply.explanation, ..request.step(step, tx.wall()) };
+        say_what_is_kept(&mut body, &covered.systems);
+        request.covered = Some(covered).filter(|covered| *covered != Covered::default());
+        log::append_with(tx, &peer, &body, &request.answer_extras(), None)?;
         request.take(tx, body)?;
         view(tx, request)
+    }
+}
+
+/// Makes an answer partial if a system keeps something. Without a ground of its own it gets those of the systems, which
+/// an older program would not show.
+fn say_what_is_kept(answer: &mut Answered, systems: &[SystemOutcome]) {
+    let mut grounds: Vec<&str> = systems.iter().flat_map(|one| &one.kept).map(|kept| kept.ground.as_str()).collect();
+    grounds.sort_unstable();
+    grounds.dedup();
+    if !grounds.is_empty() {
+        answer.step = Step::Partly;
+        let ground = &mut answer.explanation.ground;
+        if ground.trim().is_empty() {
+            *ground = grounds.join("; ");
+            ground.truncate(ground.floor_char_boundary(TEXT_MAX_BYTES));
+        }
     }
 }
 

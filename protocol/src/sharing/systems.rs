@@ -6,7 +6,13 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::RelationshipId, limits::NAME_MAX_BYTES, refusal::Refusal, time::Timestamp},
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::{NAME_MAX_BYTES, SYSTEMS_MAX},
+        refusal::Refusal,
+        time::Timestamp,
+    },
     peer::{case::Case, log, relationship::Relationship},
     sharing::{
         feed::{self, Cursor, Head, Listed},
@@ -25,8 +31,6 @@ use crate::{
 
 /// The name of the built-in system that fills a PostgreSQL database.
 pub const MIRROR: &str = "mirror";
-/// Most systems of one company. All are read for each purge.
-const SYSTEMS_MAX: usize = 32;
 /// Most people that a system may leave out of what it confirms.
 pub const EXCEPTIONS_MAX: usize = 1_000;
 /// Most waiting confirmations that one step looks at. Each costs a signature.
@@ -202,7 +206,17 @@ impl Task for AddSystem {
     }
 }
 
-/// Removes a system, which declares that its copies are gone. The purges that waited for it alone are confirmed.
+/// Deletes these rows of systems' parts of answers, and makes their old bytes unreadable.
+pub(crate) fn shred_parts(tx: &mut Tx<'_>, prefix: &Key, is_meant: impl Fn(&Key) -> bool) -> Result<(), StoreFault> {
+    for (key, _) in tx.scan_raw(prefix, None, usize::MAX)?.iter().filter(|(key, _)| is_meant(key)) {
+        tx.delete(key);
+        Job::reseal(tx, key.bucket())?;
+    }
+    Ok(())
+}
+
+/// Removes a system, which declares that its copies are gone. The purges that waited for it alone are confirmed, and
+/// its parts of open answers are shredded.
 #[derive(Debug)]
 pub struct RemoveSystem(pub String);
 
@@ -213,6 +227,8 @@ impl Task for RemoveSystem {
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         System::named(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
+        let tag = tx.petname_tag(&self.0);
+        shred_parts(tx, &Key::table(Table::SystemParts), |row| row.sixteen(32) == tag)?;
         Ok(plan_release(tx)?)
     }
 }

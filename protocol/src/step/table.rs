@@ -189,6 +189,8 @@ tables! {
     Systems = b'^', Tight;
     /// Confirmations of purges that wait for these systems.
     HeldPurges = b'~', Tight;
+    /// What these systems gave for the answers to open rights requests.
+    SystemParts = b'%', Padded;
 }
 
 impl Table {
@@ -415,6 +417,10 @@ keys! {
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
     system(name: [u8; 16]) = Systems[&name];
     held_purges_of(person: RelationshipId) = HeldPurges[person.as_bytes()];
+    system_parts_of(person: RelationshipId, request: [u8; 16]) = SystemParts[person.as_bytes(), &request];
+    /// Page 0 says which pages there are.
+    system_part(person: RelationshipId, request: [u8; 16], system: [u8; 16], page: u32) =
+        SystemParts[person.as_bytes(), &request, &system, &page.to_be_bytes()];
 }
 
 /// The parts of an entry, as they are kept.

@@ -13,8 +13,9 @@ use crate::{
     model::{
         codec::{self, DecodeError},
         limits::{
-            CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES, PARTS_MAX,
-            SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, TEXT_MAX_BYTES,
+            CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
+            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX,
+            SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         path::{FieldName, Kind},
         time::Timestamp,
@@ -74,6 +75,7 @@ extras! {
     13 => UseNotes, on [14];
     15 => AnswerKey, on [15];
     17 => Outcome, on [16];
+    19 => Covered, on [16];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -330,10 +332,53 @@ pub struct Tally {
 
 impl WithinLimits for Outcome {
     fn is_within_limits(&self) -> bool {
-        let fits = |list: &[Tally]| {
-            list.len() <= SELECTORS_MAX && list.iter().all(|one| one.fields.len() <= FIELDS_PER_RECORD_MAX)
+        self.parts <= PARTS_MAX && Tally::fit(&self.done) && Tally::fit(&self.kept)
+    }
+}
+
+impl Tally {
+    fn fit(list: &[Self]) -> bool {
+        list.len() <= SELECTORS_MAX && list.iter().all(|one| one.fields.len() <= FIELDS_PER_RECORD_MAX)
+    }
+}
+
+/// What an answer to a rights request says about the company's other systems.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Covered {
+    /// The systems that gave a part.
+    pub systems: Vec<SystemOutcome>,
+    /// The lent copies that an erasure gave back. [`Outcome`] leaves them out, since a system may have them until
+    /// `Purged` comes.
+    pub given_back: Vec<Tally>,
+}
+
+/// One system's part of an answer, without values.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SystemOutcome {
+    pub name: String,
+    /// How many records of each kind it has in the parcel. [`Outcome`] counts them too.
+    pub given: Vec<(Kind, u32)>,
+    pub erased: Vec<(Kind, u32)>,
+    pub kept: Vec<SystemKeeps>,
+}
+
+/// Records of one kind that a system leaves as they are.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SystemKeeps {
+    pub kind: Kind,
+    pub records: u32,
+    pub until: Option<Timestamp>,
+    pub ground: String,
+}
+
+impl WithinLimits for Covered {
+    fn is_within_limits(&self) -> bool {
+        let fits = |SystemOutcome { name, given, erased, kept }: &SystemOutcome| {
+            name.len() <= NAME_MAX_BYTES
+                && given.len().max(erased.len()).max(kept.len()) <= PART_KINDS_MAX
+                && kept.iter().all(|one| one.ground.len() <= PART_GROUND_MAX_BYTES)
         };
-        self.parts <= PARTS_MAX && fits(&self.done) && fits(&self.kept)
+        self.systems.len() <= SYSTEMS_MAX && self.systems.iter().all(fits) && Tally::fit(&self.given_back)
     }
 }
 

@@ -3,7 +3,7 @@
 use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
     dispatch::kinds::Body,
-    exchanges::rights::{AnswerKey, Outcome, Tally},
+    exchanges::rights::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
     model::path::{FieldName, Kind},
     wire::extras::{
         AcceptedTerms, Account, AskTerms, Clause, DomainProof, Extra, Extras, ReadReason, Speaks, Spoken, UseNote,
@@ -64,11 +64,19 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     };
     let outcome_of =
         |parts| Outcome { parts, done: Vec::new(), kept: vec![kept.clone()], until: Some(at(2_000_000_000_000)) };
+    let covered = |ground: &str| {
+        let (kind, until, ground) = (kept.kind.clone(), Some(at(2_000_000_000_000)), ground.to_owned());
+        let keeps = SystemKeeps { kind: kind.clone(), records: 3, until, ground };
+        let crm = SystemOutcome { name: "crm".into(), given: Vec::new(), erased: vec![(kind, 1)], kept: vec![keeps] };
+        Covered { systems: vec![crm], given_back: vec![Tally { lent: true, ..kept.clone() }] }
+    };
     let extras = [
         on("RightRequested", &AnswerKey(vec![7; 1_216]), "read"),
         on("RightRequested", &AnswerKey(vec![7; 32]), "malformed"),
         on("RightAnswered", &outcome_of(2), "read"),
         on("RightAnswered", &outcome_of(16_385), "malformed"),
+        on("RightAnswered", &covered("Tax law"), "read"),
+        on("RightAnswered", &covered(&"x".repeat(257)), "malformed"),
         on("Paired", &speaks(), "read"),
         on("Resumed", &speaks(), "read"),
         on("Paired", &Speaks { kinds: speaks().kinds.into_iter().rev().collect() }, "malformed"),

@@ -27,6 +27,7 @@ mod scenarios {
     mod once;
     mod overstepping;
     mod pairing;
+    mod parts;
     mod promises;
     mod purposes;
     mod put_back;

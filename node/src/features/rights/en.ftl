@@ -192,6 +192,48 @@ page-queue-by-hand = We did it ourselves. Allod only signs the answer.
 page-queue-final = An answer is signed and final. What it deletes is gone, and what it hands over belongs to the person.
 page-queue-send = Sign and send the answer
 
+## The parts of a company's systems.
+
+rights-parts-missing = The answer still waits for the part of { $systems }, so nothing was sent.
+    .try = again once that part has come; allod rights show { $id } shows which have
+rights-owes-no-part = { $name } was added without --rights, so it has no part in answers.
+    .try = allod systems
+rights-part-no-records = Only an answer to access or port carries records, so this part was not taken.
+    .try = the same part without "records"
+rights-part-page = Page { $page } of this part came before page { $next }, so it was not taken.
+    .try = the pages in order, from page 1
+rights-part-too-large = This part is too large. It may have 32 pages of 1,000 records and 512 KiB each, with 32 kinds and 512 names of values in all.
+    .try = smaller pages, each with "page":N and all but the last with "more":true
+rights-part-record-twice = This part has { $record } twice, so it was not taken.
+    .try = one entry for each record
+rights-part-keeps-badly = To keep { $kind }, a part needs a reason, and an end that has not passed.
+    .try = the same with "ground", and with "until" in the future or without it
+rights-takes-no-file = An answer over Allod carries records, and takes no --file. Nothing was sent.
+    .try = allod set document/NAME/file=@FILE --about CUSTOMER, and then the answer without --file
+rights-systems = The company’s other systems
+rights-system-nothing = { $system } has nothing for this request.
+rights-system-given = { $system } hands over { $count ->
+    [one] one record
+   *[other] { $count } records
+ } ({ $kind }).
+rights-system-gone = { $system } says that it removed { $count ->
+    [one] one record
+   *[other] { $count } records
+ } ({ $kind }).
+rights-system-keeps = { $system } keeps { $count ->
+    [one] one record
+   *[other] { $count } records
+ } ({ $kind }) until { $until }. Its reason: “{ $ground }”
+rights-system-keeps-no-end = { $system } keeps { $count ->
+    [one] one record
+   *[other] { $count } records
+ } ({ $kind }), and does not say until when. Its reason: “{ $ground }”
+rights-system-waits = { $system } has not given its part yet. The answer waits for it.
+rights-system-makes-partial = A system keeps something, so the answer will say that only a part was done.
+rights-list-given-back = What was given back, and may still be in the company’s systems
+rights-copies-remain = { $peer } has not yet confirmed that all its copies of what you lent are gone.
+rights-copies-remain-here = One of your systems may still have a copy of what { $peer } lent. They read this too, until all your systems have confirmed.
+
 ## Events and history.
 
 event-right-requested = { $peer } sent you a request about their data ({ $id })

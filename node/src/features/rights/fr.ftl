@@ -192,6 +192,48 @@ page-queue-by-hand = Nous l’avons fait nous-mêmes. Allod ne fait que signer l
 page-queue-final = Une réponse est signée et définitive. Ce qu’elle supprime disparaît, et ce qu’elle remet appartient à la personne.
 page-queue-send = Signer et envoyer la réponse
 
+## The parts of a company's systems.
+
+rights-parts-missing = La réponse attend encore la part de { $systems }. Rien n’a été envoyé.
+    .try = de nouveau quand cette part sera arrivée ; allod rights show { $id } montre celles qui le sont
+rights-owes-no-part = { $name } a été ajouté sans --rights et ne participe donc pas aux réponses.
+    .try = allod systems
+rights-part-no-records = Seule une réponse à access ou à port contient des fiches. Cette part n’a pas été prise.
+    .try = la même part sans "records"
+rights-part-page = La page { $page } de cette part est arrivée avant la page { $next }. Elle n’a pas été prise.
+    .try = les pages dans l’ordre, à partir de la page 1
+rights-part-too-large = Cette part est trop grande. Elle peut compter 32 pages de 1 000 fiches et 512 Kio chacune, avec en tout 32 catégories et 512 noms de valeurs.
+    .try = des pages plus petites, chacune avec "page":N, et avec "more":true sauf la dernière
+rights-part-record-twice = Cette part contient deux fois { $record }. Elle n’a pas été prise.
+    .try = une seule entrée par fiche
+rights-part-keeps-badly = Pour conserver { $kind }, une part doit donner un motif, et une fin qui n’est pas passée.
+    .try = la même chose avec "ground", et avec un "until" à venir ou sans lui
+rights-takes-no-file = Une réponse par Allod contient des fiches et n’accepte pas --file. Rien n’a été envoyé.
+    .try = allod set document/NOM/file=@FICHIER --about CLIENT, puis la réponse sans --file
+rights-systems = Les autres systèmes de l’entreprise
+rights-system-nothing = { $system } n’a rien pour cette demande.
+rights-system-given = { $system } remet { $count ->
+    [one] { $count } fiche
+   *[other] { $count } fiches
+ } ({ $kind }).
+rights-system-gone = { $system } dit avoir retiré { $count ->
+    [one] { $count } fiche
+   *[other] { $count } fiches
+ } ({ $kind }).
+rights-system-keeps = { $system } conserve { $count ->
+    [one] { $count } fiche
+   *[other] { $count } fiches
+ } ({ $kind }) jusqu’au { $until }. Son motif : « { $ground } »
+rights-system-keeps-no-end = { $system } conserve { $count ->
+    [one] { $count } fiche
+   *[other] { $count } fiches
+ } ({ $kind }), sans dire jusqu’à quand. Son motif : « { $ground } »
+rights-system-waits = { $system } n’a pas encore donné sa part. La réponse l’attend.
+rights-system-makes-partial = Un système conserve quelque chose : la réponse dira donc que la demande n’est satisfaite qu’en partie.
+rights-list-given-back = Ce qui a été rendu, et se trouve peut-être encore dans les systèmes de l’entreprise
+rights-copies-remain = { $peer } n’a pas encore confirmé que toutes ses copies de ce que vous avez prêté ont disparu.
+rights-copies-remain-here = Un de vos systèmes a peut-être encore une copie de ce que { $peer } a prêté. Cette personne le lit aussi, jusqu’à ce que tous vos systèmes aient confirmé.
+
 ## Événements et historique.
 
 event-right-requested = { $peer } vous a envoyé une demande sur ses données ({ $id })

@@ -1,6 +1,10 @@
 //! JSON types for a rights request and its answer, whether it went over Allod or by letter.
 
-use allod_protocol::exchanges::rights::{self, Answered, Explanation, Outcome, Right, Tally, Transfer, View};
+use allod_protocol::{
+    exchanges::rights::{self, Answered, Explanation, Outcome, Right, SystemOutcome, Tally, Transfer, View},
+    model::path::Kind,
+    peer::case::Case,
+};
 use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -63,6 +67,9 @@ pub struct RightAnswerRequest {
 pub struct RequestJson {
     pub request: String,
     pub who: String,
+    /// The `c-` id of who asks, in a request to us.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub person: Option<String>,
     /// `in` or `out`.
     pub direction: String,
     pub right: RightWord,
@@ -120,7 +127,7 @@ pub struct SentRequestJson {
 }
 
 impl From<View> for RequestJson {
-    fn from(View { request, peer, state, in_doubt, transfer }: View) -> Self {
+    fn from(View { request, peer, state, in_doubt, transfer, copies_remain }: View) -> Self {
         let due = known_time(request.answer_due());
         let (direction, what) = if request.is_ours { ("out", "remind") } else { ("in", "answer") };
         let explained = |Answered { at, explanation: Explanation { ground, text, told }, .. }| ExplanationJson {
@@ -130,7 +137,8 @@ impl From<View> for RequestJson {
             passed_to: told,
         };
         Self {
-            outcome: RightOutcomeJson::of(&request, transfer),
+            outcome: RightOutcomeJson::of(&request, transfer, copies_remain),
+            person: (!request.is_ours).then(|| request.key().0.long()),
             request: request.shown.long(),
             next: request.end.is_none().then(|| NextStepJson {
                 what: what.to_owned(),
@@ -171,6 +179,15 @@ pub struct RightOutcomeJson {
     pub kept: Option<Vec<RightTallyJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kept_until: Option<String>,
+    /// The company's other systems that the answer covers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub systems: Vec<SystemPartJson>,
+    /// An erasure was answered, and the company has not yet confirmed that all its lent copies are gone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub copies_remain: bool,
+    /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are among `erased`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub given_back: Option<Vec<RightTallyJson>>,
     /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub transfer: Option<String>,
@@ -189,6 +206,71 @@ pub struct RightTallyJson {
     pub fields: Vec<String>,
 }
 
+/// One system's part of an answer, without values.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SystemPartJson {
+    pub system: String,
+    pub given: Vec<KindCountJson>,
+    pub erased: Vec<KindCountJson>,
+    pub kept: Vec<KindKeptJson>,
+}
+
+/// How many records of a kind.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct KindCountJson {
+    pub kind: String,
+    pub records: u32,
+}
+
+/// Records of a kind that a system leaves as they are.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct KindKeptJson {
+    pub kind: String,
+    pub records: u32,
+    /// RFC 3339.
+    pub until: Option<String>,
+    /// Why, in words for the person.
+    #[schema(min_length = 1, max_length = 256)]
+    pub ground: String,
+}
+
+impl From<&SystemOutcome> for SystemPartJson {
+    fn from(system: &SystemOutcome) -> Self {
+        let counts = |list: &[(Kind, u32)]| {
+            list.iter().map(|(kind, records)| KindCountJson { kind: kind.to_string(), records: *records }).collect()
+        };
+        let kept = system.kept.iter().map(|one| KindKeptJson {
+            kind: one.kind.to_string(),
+            records: one.records,
+            until: one.until.map(known_time),
+            ground: one.ground.clone(),
+        });
+        let (given, erased) = (counts(&system.given), counts(&system.erased));
+        Self { system: system.name.clone(), given, erased, kept: kept.collect() }
+    }
+}
+
+impl SystemPartJson {
+    /// Each kind that it gave or removed, with the id of its sentence.
+    pub fn done(&self) -> impl Iterator<Item = (&'static str, &KindCountJson)> {
+        let given = self.given.iter().map(|one| ("rights-system-given", one));
+        given.chain(self.erased.iter().map(|one| ("rights-system-gone", one)))
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.done().next().is_none() && self.kept.is_empty()
+    }
+}
+
+impl KindKeptJson {
+    /// The id of its sentence.
+    pub const fn message(&self) -> &'static str {
+        if self.until.is_some() { "rights-system-keeps" } else { "rights-system-keeps-no-end" }
+    }
+}
+
 pub fn tallies(list: &[Tally]) -> Vec<RightTallyJson> {
     let one = |tally: &Tally| RightTallyJson {
         kind: tally.kind.to_string(),
@@ -200,7 +282,7 @@ pub fn tallies(list: &[Tally]) -> Vec<RightTallyJson> {
 }
 
 impl RightOutcomeJson {
-    pub fn of(request: &rights::Request, transfer: Option<Transfer>) -> Self {
+    pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
         let transfer = transfer.map(|transfer| match transfer {
             Transfer::UnderWay => "under_way",
             Transfer::Held => "held",
@@ -208,13 +290,17 @@ impl RightOutcomeJson {
             Transfer::Lost => "lost",
         });
         let proof_until = request.proof_until().map(known_time);
-        let plain = Self { transfer: transfer.map(str::to_owned), proof_until, ..Self::default() };
+        let covered = request.covered.clone().unwrap_or_default();
+        let (transfer, systems) = (transfer.map(str::to_owned), covered.systems.iter().map(Into::into).collect());
+        let plain = Self { transfer, proof_until, systems, copies_remain, ..Self::default() };
         let Some(Outcome { done, kept, until, .. }) = &request.outcome else { return plain };
         let right = request.body.right;
+        let (awaited, dropped): (Vec<_>, Vec<_>) = covered.given_back.into_iter().partition(|_| copies_remain);
         Self {
             records: right.brings_records().then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
             given: right.brings_records().then(|| tallies(done)),
-            erased: (right == Right::Erase).then(|| tallies(done)),
+            erased: (right == Right::Erase).then(|| tallies(&[&done[..], &dropped[..]].concat())),
+            given_back: (!awaited.is_empty()).then(|| tallies(&awaited)),
             corrected: (right == Right::Rectify).then(|| tallies(done)),
             kept: Some(tallies(kept)),
             kept_until: until.map(known_time),
@@ -232,6 +318,7 @@ impl RightOutcomeJson {
         let all = [
             ("rights-list-given", self.given.as_deref()),
             ("rights-list-gone", self.erased.as_deref()),
+            ("rights-list-given-back", self.given_back.as_deref()),
             ("rights-list-corrected", self.corrected.as_deref()),
             (kept, self.kept.as_deref().filter(|kept| !kept.is_empty())),
         ];

@@ -11,7 +11,7 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, tallies};
+use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, SystemPartJson, tallies};
 use crate::{
     api::{Api, Items, PathPart, Reply, Routes, bad_parameter, json::FieldJson, read_time, routes},
     page::things::parts,
@@ -27,6 +27,19 @@ pub struct RightPreviewJson {
     /// What it would give, erase or correct; none if the answer is only words.
     pub touches: Option<Vec<RightTallyJson>>,
     pub corrections: Vec<RightCorrectionJson>,
+    /// The company's systems that have given their part.
+    #[serde(default)]
+    pub systems: Vec<SystemPartJson>,
+    /// Those that have not. Until they have, `done` and `partly` are refused.
+    #[serde(default)]
+    pub waiting_for: Vec<String>,
+}
+
+impl RightPreviewJson {
+    /// Whether a system keeps something, which makes the answer partial.
+    pub fn is_partial(&self) -> bool {
+        self.systems.iter().any(|system| !system.kept.is_empty())
+    }
 }
 
 /// One value that a person wants corrected.
@@ -39,6 +52,12 @@ pub struct RightCorrectionJson {
 }
 
 impl RequestJson {
+    /// Returns the message id for lent copies that an answered erasure may have left so far.
+    pub fn copies_message(&self) -> Option<&'static str> {
+        let id = if self.direction == "out" { "rights-copies-remain" } else { "rights-copies-remain-here" };
+        self.outcome.copies_remain.then_some(id)
+    }
+
     /// Returns the message id for a transfer of values that is not complete.
     pub fn transfer_message(&self) -> Option<&'static str> {
         let is_answer = self.outcome.given.is_some();
@@ -103,7 +122,12 @@ async fn preview_right(api: Api, PathPart(id): PathPart) -> Reply<RightPreviewJs
         old: one.old.as_ref().map(json::to_json),
         new: json::to_json(&one.new),
     });
-    Ok(Json(RightPreviewJson { touches: Some(tallies(&plan.outcome.done)), corrections: corrections.collect() }))
+    Ok(Json(RightPreviewJson {
+        touches: (!plan.is_only_words).then(|| tallies(&plan.outcome.done)),
+        corrections: corrections.collect(),
+        systems: plan.systems.iter().map(Into::into).collect(),
+        waiting_for: plan.waiting_for,
+    }))
 }
 
 /// Our fields that the answer to a request brought, as they are now.

@@ -8,7 +8,7 @@ use clap::Args;
 use serde_json::json;
 
 use super::{
-    json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson},
+    json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, SystemPartJson},
     outcome::{RightPreviewJson, is_annex, lendable},
     right::RightWord,
 };
@@ -63,6 +63,24 @@ fn list(screen: &Screen, heading: &str, tallies: &[RightTallyJson]) -> String {
     lines.join("\n  ")
 }
 
+/// What each system gave, and which ones have not. `None` if no system has a part.
+fn systems(screen: &Screen, systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String> {
+    let mut lines = vec![screen.text("rights-heading", &Facts::none().text("heading", screen.word("rights-systems")))];
+    for part in systems {
+        let system = || Facts::none().text("system", &part.system);
+        let facts = |kind: &str, records: u32| system().text("kind", kind).number("count", records.into());
+        lines.extend(part.is_empty().then(|| screen.text("rights-system-nothing", &system())));
+        lines.extend(part.done().map(|(id, one)| screen.text(id, &facts(&one.kind, one.records))));
+        for one in &part.kept {
+            let facts = facts(&one.kind, one.records).text("until", screen.time(&one.until));
+            lines.push(screen.text(one.message(), &facts.text("ground", &one.ground)));
+        }
+    }
+    let waits = |name: &String| screen.text("rights-system-waits", &Facts::none().text("system", name));
+    lines.extend(waiting_for.iter().map(waits));
+    (lines.len() > 1).then(|| lines.join("\n  "))
+}
+
 /// Prints what the answer did.
 pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     let outcome = &request.outcome;
@@ -72,7 +90,8 @@ pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     } else if outcome.keeps_without_end() {
         screen.say("rights-kept-no-end", facts)?;
     }
-    Ok(())
+    systems(screen, &outcome.systems, &[]).map_or(Ok(()), |text| screen.print(&text))?;
+    request.copies_message().map_or(Ok(()), |id| screen.say(id, facts))
 }
 
 /// Prints the last part of `rights show`: what the answer did and brought, or what it would do.
@@ -104,16 +123,22 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
 /// The records that the answer `done` would hand over, erase or correct now.
 async fn preview(session: &Session, request: &RequestJson) -> Done<Option<String>> {
     let (screen, url) = (&session.screen, Url::new("/v1/rights").part(&request.request));
-    let RightPreviewJson { touches, corrections } = session.fetch(&url.word("preview")).await?;
-    if corrections.is_empty() {
-        return Ok(touches.map(|touches| list(screen, &request.right.message("rights-would"), &touches)));
+    let preview: RightPreviewJson = session.fetch(&url.word("preview")).await?;
+    let partial = preview.is_partial().then(|| screen.word("rights-system-makes-partial"));
+    let all = [touched(screen, request, &preview), systems(screen, &preview.systems, &preview.waiting_for), partial];
+    Ok(all.into_iter().flatten().reduce(|text, more| format!("{text}\n{more}")))
+}
+
+fn touched(screen: &Screen, request: &RequestJson, preview: &RightPreviewJson) -> Option<String> {
+    if preview.corrections.is_empty() {
+        return Some(list(screen, &request.right.message("rights-would"), preview.touches.as_ref()?));
     }
     let mut table = Table::new(screen, &["column-path", "rights-column-old", "rights-column-new"]);
-    for one in &corrections {
+    for one in &preview.corrections {
         let old = one.old.as_ref().map_or_else(|| screen.word("rights-not-found"), forms::value);
         table.row([forms::text(&one.path), old, forms::value(&one.new)]);
     }
-    Ok(Some(screen.draw(table)))
+    Some(screen.draw(table))
 }
 
 /// Shows what an answer would do, and asks. Without a terminal it fails.

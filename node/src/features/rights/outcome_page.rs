@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::{
-    json::{NewRightRequest, RequestJson, RightTallyJson},
+    json::{NewRightRequest, RequestJson, RightTallyJson, SystemPartJson},
     outcome::{is_annex, lendable},
     right::RightWord,
     shown::correct_path,
@@ -70,6 +70,39 @@ pub fn tallies(locale: &Locale, heading: &str, tallies: &[RightTallyJson]) -> Ma
     }
 }
 
+/// What each of a company's systems gave for an answer, and which ones have not.
+pub fn systems(locale: &Locale, systems: &[SystemPartJson], waiting_for: &[String]) -> Markup {
+    html! {
+        @if !systems.is_empty() || !waiting_for.is_empty() {
+            section.part {
+                h2 { (locale.word("rights-systems")) }
+                ul.ledger {
+                    @for part in systems {
+                        @let system = || ("system", (&part.system).into());
+                        @let kind = |kind: &str| ("kind", bdi(&kind_label(locale, kind)).into());
+                        @let count = |records: u32| ("count", u64::from(records).into());
+                        li {
+                            @if part.is_empty() { p { (locale.say("rights-system-nothing", [system()])) } }
+                            @for (id, one) in part.done() {
+                                p { (locale.say(id, [system(), kind(&one.kind), count(one.records)])) }
+                            }
+                            @for one in &part.kept {
+                                @let until = ("until", locale.day(&one.until).into());
+                                @let ground = ("ground", (&one.ground).into());
+                                @let parts = [system(), kind(&one.kind), count(one.records), until, ground];
+                                p { (locale.say(one.message(), parts)) }
+                            }
+                        }
+                    }
+                    @for name in waiting_for {
+                        li { p.late { (locale.say("rights-system-waits", [("system", name.into())])) } }
+                    }
+                }
+            }
+        }
+    }
+}
+
 /// What the answer to a request did, and on the person's side what it brought.
 pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Markup, Trouble> {
     let (locale, outcome, is_ours) = (&context.locale, &request.outcome, request.direction == "out");
@@ -81,10 +114,12 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
     lists.retain(|(heading, _)| values.is_empty() || *heading != "rights-list-given");
     Ok(html! {
         @if let Some(id) = request.transfer_message() { p { (say(id)) } }
+        @if let Some(id) = request.copies_message() { section.note { p { (say(id)) } } }
         @if !values.is_empty() { (brought(context, request, &values)) }
         @for (heading, list) in lists { (tallies(locale, heading, list)) }
         @if let Some(at) = &outcome.kept_until { p { b { (until("rights-kept-until", at)) } } }
         @if outcome.keeps_without_end() { p { b { (say("rights-kept-no-end")) } } }
+        (systems(locale, &outcome.systems, &[]))
         @if !values.is_empty() {
             section.part {
                 h2 { (locale.word("page-answer-now")) }

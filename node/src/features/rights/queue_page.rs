@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::{
     json::RequestJson,
     outcome::RightPreviewJson,
-    outcome_page::{outcome, tallies},
+    outcome_page::{outcome, systems, tallies},
     right::RightWord,
     shown::last_day,
 };
@@ -143,6 +143,8 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
         } @else if let Some(touches) = &preview.touches {
             (tallies(locale, &request.right.message("rights-would"), touches))
         }
+        (systems(locale, &preview.systems, &preview.waiting_for))
+        @if preview.is_partial() { p { b { (locale.word("rights-system-makes-partial")) } } }
         @if is_open { (form(context, request, &preview, typed)) }
     };
     Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))

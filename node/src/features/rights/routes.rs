@@ -9,7 +9,7 @@ use axum::Json;
 use super::{
     json::{NewRightRequest, RequestJson, RightAnswerRequest, SentRequestJson},
     letters::routes as letters,
-    outcome,
+    outcome, parts,
 };
 use crate::{
     api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told},
@@ -19,6 +19,7 @@ use crate::{
 pub fn routes() -> Routes {
     routes!("rights", [request_right, list_rights, show_right, answer_right, withdraw_right])
         .merge(outcome::routes())
+        .merge(parts::routes())
         .merge(letters::routes())
 }
 

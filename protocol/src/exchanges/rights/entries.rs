@@ -269,6 +269,7 @@ impl EntryHandler for Answered {
         let at = body.at.min(latest).max(request.body.asked);
         if matches!(step, Step::Done | Step::Partly) {
             request.outcome = said.extras().get::<Outcome>();
+            request.covered = said.extras().get();
             let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
             if parts > 0 && request.body.right.brings_records() {
                 Parcel::expect(tx, peer, &request, parts)?;

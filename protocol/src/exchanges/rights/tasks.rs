@@ -20,9 +20,13 @@ use crate::{
     },
     peer::{about, capabilities, case::Case, log, relationship::Relationship},
     record,
-    sharing::{gift, grant},
+    sharing::{
+        gift,
+        grant::{self, Grant},
+        systems::System,
+    },
     step::{
-        command::{FieldView, Listing, NodeKind, Page, PeerState},
+        command::{Direction, FieldView, Listing, Mode, NodeKind, Page, PeerState, Purge},
         secret::StoredKey,
         store::StoreFault,
         task::Task,
@@ -41,14 +45,32 @@ pub struct View {
     pub in_doubt: bool,
     /// `None` if the request has no parcel.
     pub transfer: Option<Transfer>,
+    /// Whether an erasure was answered while the company has not confirmed that all its lent copies are gone.
+    pub copies_remain: bool,
+}
+
+/// Whether a peer is frozen or was restored recently.
+pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
+    Ok(peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored)
+}
+
+fn copies_remain(tx: &Tx<'_>, request: &Request) -> Result<bool, StoreFault> {
+    let is_answered = request.end.as_ref().is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
+    // A company without systems drops its copies within moments, and need not be told to wait for itself.
+    if request.body.right != Right::Erase || !is_answered || !request.is_ours && System::all(tx)?.is_empty() {
+        return Ok(false);
+    }
+    let way = if request.is_ours { Direction::Given } else { Direction::Held };
+    let is_awaited = |one: &Grant| one.direction == way && one.mode != Mode::Give && one.purge == Purge::Awaited;
+    Ok(Grant::with(tx, request.relationship)?.iter().any(is_awaited))
 }
 
 pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, StepError> {
     let peer = Relationship::load(tx, request.relationship)?;
-    let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
-    let in_doubt = peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored;
+    let (in_doubt, copies_remain) = (is_in_doubt(tx, &peer)?, copies_remain(tx, &request)?);
     let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
-    Ok(View { state: request.state_at(tx.wall()), request, peer: peer.petname, in_doubt, transfer })
+    Ok(View { state: request.state_at(tx.wall()), request, peer: peer.petname, in_doubt, transfer, copies_remain })
 }
 
 /// Whether the peer is a company whose program cannot read any request.

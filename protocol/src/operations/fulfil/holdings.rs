@@ -119,6 +119,13 @@ pub(super) fn as_copy(peer: &Relationship, grant: &Grant, Holding { record, mut 
     Holding { record: made(LENT_COPY, &format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long())), fields }
 }
 
+/// Converts a record of a system to its form in an answer. Its place there is its own, since the node and other systems
+/// may have records of the same name.
+pub(super) fn as_systems(peer: &Relationship, system: &str, Holding { record, mut fields }: Holding) -> Holding {
+    fields.push((FieldName::id(), Value::text(record.id.as_str())));
+    Holding { record: made(record.kind.as_str(), &format!("{system}.{}", peer.pseudonym(&record).long())), fields }
+}
+
 /// The superseded values of a record's fields, each as a record of its own. Values from when the record was about
 /// another peer are left out.
 pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, StepError> {

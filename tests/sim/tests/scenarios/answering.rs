@@ -25,7 +25,7 @@ use super::{
     rights::{A_WHILE, both_are_off, paired, restore, show},
 };
 
-fn ask(world: &mut World, person: NodeId, company: &str, right: Right, paths: &[&str]) -> RequestId {
+pub fn ask(world: &mut World, person: NodeId, company: &str, right: Right, paths: &[&str]) -> RequestId {
     let paths = paths.iter().map(ToString::to_string).collect();
     let id = world
         .outcome(person, New { peer: company.to_owned(), right, paths, text: String::new() })
@@ -36,7 +36,7 @@ fn ask(world: &mut World, person: NodeId, company: &str, right: Right, paths: &[
     id
 }
 
-fn answer(id: RequestId, step: Step, keep: &[&str]) -> Fulfil {
+pub fn answer(id: RequestId, step: Step, keep: &[&str]) -> Fulfil {
     let explanation = Explanation { ground: "bills".to_owned(), text: String::new(), told: vec!["Post".to_owned()] };
     Fulfil {
         reply: Reply { request: id.long(), step, explanation },
@@ -45,13 +45,13 @@ fn answer(id: RequestId, step: Step, keep: &[&str]) -> Fulfil {
     }
 }
 
-fn done(world: &mut World, company: NodeId, id: RequestId) {
+pub fn done(world: &mut World, company: NodeId, id: RequestId) {
     world.outcome(company, answer(id, Step::Done, &[])).unwrap();
     world.settle();
 }
 
 /// The marked values, which begin with `#`, among all that a node was given.
-fn marks(world: &World, node: NodeId) -> BTreeSet<String> {
+pub fn marks(world: &World, node: NodeId) -> BTreeSet<String> {
     world.gifts(node).values().map(|view| view.value.to_string()).filter(|text| text.contains('#')).collect()
 }
 
@@ -59,7 +59,7 @@ fn stored(world: &World, node: NodeId, path: &str) -> Option<String> {
     world.stored_value(node, &path.parse().unwrap()).map(|(text, _)| text)
 }
 
-fn with_an_order(seed: u64) -> (World, NodeId, NodeId) {
+pub fn with_an_order(seed: u64) -> (World, NodeId, NodeId) {
     let (mut world, alice, shop) = paired(seed);
     world.set_about(shop, "order/7/item", "#lamp", "alice");
     (world, alice, shop)

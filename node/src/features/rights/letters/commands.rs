@@ -196,7 +196,10 @@ pub async fn file_answer(
     options: &FilingOptions,
 ) -> Done<bool> {
     let Some(view) = by_letter(session, id).await? else {
-        return if options.file.is_empty() && options.on.is_none() { Ok(false) } else { Err(over_allod(id)) };
+        if !options.file.is_empty() {
+            return Err(CliError::usage("rights-takes-no-file", Facts::none()));
+        }
+        return if options.on.is_none() { Ok(false) } else { Err(over_allod(id)) };
     };
     let mut files = Vec::new();
     for path in &options.file {

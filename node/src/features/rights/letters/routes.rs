@@ -87,6 +87,7 @@ fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> Reques
     RequestJson {
         request: proceeding.request.clone(),
         who: proceeding.who.clone(),
+        person: None,
         direction: "out".to_owned(),
         right: proceeding.right,
         paths: proceeding.paths.clone(),
