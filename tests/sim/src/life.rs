@@ -425,13 +425,16 @@ impl Life {
             }
             self.world.run_for(Duration::from_secs(2_700));
         }
-        loop {
+        // A grant may end after its holder's system has followed, which then has to follow again.
+        for _ in 0..16 {
             self.let_systems_follow();
             // The end of a grant that expires about now may still be in flight.
-            if !self.model.is_an_end_near(self.world.now_us) {
+            while self.model.is_an_end_near(self.world.now_us) {
+                self.world.run_for(Duration::from_secs(60));
+            }
+            if self.model.connectors.keys().all(|node| self.world.rows(*node, Table::HeldPurges) == 0) {
                 break;
             }
-            self.world.run_for(Duration::from_secs(60));
         }
         let span = Span { begun_us: self.world.now_us, done_us: self.world.now_us };
         for id in self.ids() {
