@@ -22,6 +22,7 @@ pub mod namespace;
 pub mod node;
 pub mod outcome;
 pub mod pairing;
+pub mod postgres;
 pub mod raw_store;
 pub mod running;
 pub mod terminal;
@@ -32,6 +33,7 @@ pub use self::{
     node::Node,
     outcome::{Outcome, Refused},
     pairing::{Paired, pair},
+    postgres::Postgres,
     running::Running,
     world::{Engine, World},
 };

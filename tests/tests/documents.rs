@@ -17,7 +17,7 @@ use std::{
     thread,
 };
 
-use allod_tests::process::{binary, eventually, has_tool, root};
+use allod_tests::process::{Postgres, binary, eventually, has_tool, root};
 use tempfile::TempDir;
 
 /// The time after which a command or a wait counts as hung.
@@ -107,6 +107,8 @@ fn links(page: &Path) -> Vec<PathBuf> {
 enum Step {
     /// Makes and starts these homes, and connects each person with the shop. The first home is the reader's.
     Homes(Vec<String>),
+    /// Starts a PostgreSQL server. Without one, the rest of the page is skipped.
+    Postgres,
     /// Runs hidden commands once.
     Run(String),
     /// Starts a hidden command, and leaves it running.
@@ -138,6 +140,7 @@ fn steps(page: &str) -> Vec<Step> {
             let comment = take(&mut rest, "<!--", "-->").expect("a comment begins here").trim();
             match comment.split_once(':').unwrap_or((comment, "")) {
                 ("homes", names) => steps.push(Step::Homes(names.split_whitespace().map(str::to_owned).collect())),
+                ("postgres", "") => steps.push(Step::Postgres),
                 ("run", commands) => steps.push(Step::Run(commands.to_owned())),
                 ("start", command) => steps.push(Step::Start(command.to_owned())),
                 ("wait", command) => steps.push(Step::Wait(command.to_owned())),
@@ -164,6 +167,7 @@ struct Reader {
     /// The real id for each id that the page has shown.
     ids: BTreeMap<String, String>,
     running: Vec<Child>,
+    database: Option<Postgres>,
     /// Counts the commands, so that each has a file of its own for its output.
     started: usize,
 }
@@ -171,13 +175,18 @@ struct Reader {
 impl Reader {
     fn new(page: &str) -> Self {
         let folder = tempfile::tempdir().expect("a temporary directory");
-        Self { page: page.to_owned(), folder, ids: BTreeMap::new(), running: Vec::new(), started: 0 }
+        Self { page: page.to_owned(), folder, ids: BTreeMap::new(), running: Vec::new(), database: None, started: 0 }
     }
 
     fn follow(&mut self, steps: &[Step]) {
         for step in steps {
             match step {
                 Step::Homes(names) => self.make_homes(names),
+                Step::Postgres => {
+                    let Some(database) = Postgres::start() else { return };
+                    let url = self.database.insert(database).url();
+                    self.run(&format!("umask 077; echo {url} > database.url"), 0, "");
+                }
                 Step::Run(commands) => self.run(commands, 0, ""),
                 Step::Start(command) => self.start(command, ""),
                 Step::Wait(command) => self.wait(command),
@@ -256,6 +265,7 @@ impl Reader {
             .env("PATH", format!("{}:{}", built.display(), std::env::var("PATH").unwrap_or_default()))
             .env("HOME", self.folder.path())
             .envs([("LC_ALL", "C.UTF-8"), ("TZ", "UTC")])
+            .envs(self.database.iter().flat_map(Postgres::environment))
             .stdin(Stdio::null())
             .stdout(file.try_clone().expect("a file can be shared"))
             .stderr(file);
