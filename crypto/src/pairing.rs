@@ -24,5 +24,5 @@ pub use handshake::{
     Inviter, InviterAwaitsFifth, InviterAwaitsThird, Paired, PairingRefused, RelationshipKeys, Scanner,
     ScannerAwaitsFourth, ScannerAwaitsSecond, first_message_is_genuine,
 };
-pub use invitation::{AddressError, DialAddress, Host, Invitation, InvitationError, Transport};
+pub use invitation::{AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, Transport};
 pub use words::{Emoji, Sas};

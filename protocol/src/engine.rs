@@ -163,7 +163,6 @@ struct Live {
     is_disk_full: bool,
     /// The next stored deadline.
     ends_at: Option<Timestamp>,
-    next_pairing: Option<Duration>,
     next_renewal: Option<Duration>,
     /// When to check for due key changes, and to send delayed use reports.
     next_rekey: Duration,
@@ -217,7 +216,6 @@ impl Engine {
             quotas_used_bytes: 0,
             is_disk_full: false,
             ends_at: Some(Timestamp::from_millis(0)),
-            next_pairing: None,
             next_renewal: None,
             next_rekey: now.running + rekey::LOOK_EVERY,
         };
@@ -372,8 +370,7 @@ impl Live {
                 }
             }
         }
-        self.next_pairing = self.pairings.tick(tx)?;
-        Ok(())
+        Ok(self.pairings.take_up(tx)?)
     }
 
     fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> Result<(), StepError> {

@@ -1,6 +1,7 @@
 //! A relationship with one peer: how it begins, the signed log of each side, and what is known about the peer.
 
 pub mod about;
+pub mod arrival;
 pub(crate) mod backlog;
 pub mod capabilities;
 pub mod case;

@@ -290,7 +290,8 @@ HEAD = Struct(head=Struct(log=ID, sequence=U64, hash=HASH, at=U64, until=U64), s
 ENTRY = Struct(header=OPEN, signature=OPEN, body=OPEN, payload=OPEN)
 SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY), proof=OPEN)
 PAIR_REQUEST = Enum(First=Struct(noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
-                    Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID))
+                    Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID),
+                    Named=Struct(name=ID, noise=OPEN))
 PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OPEN), Done=Struct(profile=OPEN),
                    Used=None, Expired=None, Failed=None)
 SESSION_REQUEST = Enum(Hello=Struct(route=ID, generation=U32, session=ID, noise=OPEN),

@@ -23,12 +23,15 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use crate::{
-    key::{SecretKey, sha256},
+    key::{SecretKey, ct_eq, sha256},
     limits::{HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX, INVITATION_WAYS_MAX},
     reader::Reader,
 };
 
+mod counter;
 mod find;
+
+pub use counter::CounterCode;
 
 const PREFIX: &str = "ALLOD:";
 /// The newest version.
@@ -37,6 +40,8 @@ const VERSION: u8 = 2;
 const WAY_ADDRESS: u8 = 1;
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
+/// The end of a secret that says that its inviter finds invitations by name.
+const MARK_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
 const BEGINS_CHARACTERS: usize = 12;
 
@@ -114,25 +119,39 @@ impl Invitation {
         expires_unix_s: u64,
         rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
-        addresses.iter().try_for_each(DialAddress::check)?;
+        Invitation::with_secret(SecretKey::random(rng), bundle_hash, addresses, expires_unix_s)
+    }
+
+    /// Like [`Invitation::new`], but it tells its scanner to send its [`Invitation::name`] with the first message.
+    ///
+    /// The mark is a checksum in the last four bytes of the secret, so older programs read it as any other invitation.
+    pub fn named(
+        bundle_hash: [u8; 32],
+        addresses: Vec<DialAddress>,
+        expires_unix_s: u64,
+        rng: &mut dyn CryptoRng,
+    ) -> Result<Invitation, AddressError> {
+        let mut secret = Zeroizing::new([0; 32]);
+        rng.fill_bytes(secret.as_mut_slice());
+        let mark = mark(&secret);
+        secret[32 - MARK_BYTES..].copy_from_slice(&mark);
+        Invitation::with_secret(SecretKey::from_bytes(*secret), bundle_hash, addresses, expires_unix_s)
+    }
+
+    fn with_secret(
+        secret: SecretKey,
+        bundle_hash: [u8; 32],
+        addresses: Vec<DialAddress>,
+        expires_unix_s: u64,
+    ) -> Result<Invitation, AddressError> {
         let is_name = |address: &DialAddress| matches!(address.host, Host::Dns(_));
         let has_only_names = !addresses.is_empty() && addresses.iter().all(is_name);
         let version = if addresses.len() > INVITATION_V1_ADDRESSES_MAX || has_only_names { VERSION } else { 1 };
-        let mut ways = Vec::new();
-        for address in &addresses {
-            let mut body = Vec::new();
-            address.push(&mut body);
-            if version > 1 {
-                ways.push(WAY_ADDRESS);
-                ways.extend(u16::try_from(body.len()).expect("a checked address has 258 bytes at most").to_le_bytes());
-            }
-            ways.extend(body);
-        }
+        let ways = ways(&addresses, version)?;
         let size_bytes = 1 + 32 + 32 + 8 + 1 + ways.len() + CHECKSUM_BYTES;
         if addresses.len() > INVITATION_WAYS_MAX || size_bytes > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
-        let secret = SecretKey::random(rng);
         // The buffer never grows, since reallocating would leave the secret behind.
         let mut raw = Zeroizing::new(Vec::with_capacity(size_bytes));
         raw.push(version);
@@ -148,18 +167,7 @@ impl Invitation {
 
     /// Parses a text that contains only an invitation. The caller checks whether it has expired.
     pub fn parse(text: &str) -> Result<Invitation, InvitationError> {
-        let text = text.trim();
-        if text.len() > INVITATION_TEXT_MAX_BYTES {
-            return Err(InvitationError::TooLong);
-        }
-        let is_prefixed = text.get(..PREFIX.len()).is_some_and(|start| start.eq_ignore_ascii_case(PREFIX));
-        if !is_prefixed {
-            return Err(not_an_invitation(text));
-        }
-        let (raw, tail) = decode_base32(&text[PREFIX.len()..])?;
-        let invitation = Invitation::from_bytes(&raw)?;
-        // Leftover bits are refused, so that each invitation has only one encoding.
-        if tail == Tail::LeftOver { Err(InvitationError::Damaged) } else { Ok(invitation) }
+        parse(text, Invitation::from_bytes)
     }
 
     /// Parses the raw bytes from [`Invitation::to_bytes`].
@@ -181,27 +189,7 @@ impl Invitation {
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
-        let count = usize::from(reader.u8()?);
-        if count > count_max {
-            return Err(InvitationError::Damaged);
-        }
-        let mut addresses = Vec::new();
-        for _ in 0..count {
-            match version {
-                1 => addresses.push(reader.address()?.ok_or(InvitationError::Damaged)?),
-                _ => addresses.extend(reader.way()?),
-            }
-        }
-        reader.array::<CHECKSUM_BYTES>()?;
-        if !reader.rest.is_empty() || !has_checksum(raw) {
-            return Err(InvitationError::Damaged);
-        }
-        if addresses.iter().any(|address| address.check().is_err()) {
-            return Err(InvitationError::Damaged);
-        }
-        if count > 0 && addresses.is_empty() {
-            return Err(InvitationError::Newer { version });
-        }
+        let addresses = reader.ways_to_end(raw, version, count_max)?;
         Ok(Invitation { raw: Zeroizing::new(raw.to_vec()), secret, bundle_hash, addresses, expires_unix_s })
     }
 
@@ -222,6 +210,13 @@ impl Invitation {
     /// SHA-256 of the raw bytes. Both sides bind it into the handshake, so they must have the same invitation.
     pub fn hash(&self) -> [u8; 32] {
         sha256(&[&self.raw])
+    }
+
+    /// What its inviter finds it by, if it was made by [`Invitation::named`]. The name reveals nothing of it.
+    pub fn name(&self) -> Option<[u8; 16]> {
+        let secret = self.secret.expose();
+        let is_named = ct_eq(&mark(secret), &secret[32 - MARK_BYTES..]);
+        is_named.then(|| beginning(&sha256(&[b"allod/pair/name/1", &self.raw])))
     }
 
     /// SHA-256 of the inviter's bundle. Only that bundle's owner can answer.
@@ -293,10 +288,48 @@ fn is_host_name(name: &str) -> bool {
     name.len() <= HOST_NAME_MAX_BYTES && name.split('.').all(is_label)
 }
 
+/// Checks and encodes addresses as the ways of a version.
+fn ways(addresses: &[DialAddress], version: u8) -> Result<Vec<u8>, AddressError> {
+    let mut ways = Vec::new();
+    for address in addresses {
+        address.check()?;
+        let mut body = Vec::new();
+        address.push(&mut body);
+        if version > 1 {
+            ways.push(WAY_ADDRESS);
+            ways.extend(u16::try_from(body.len()).expect("a checked address has 258 bytes at most").to_le_bytes());
+        }
+        ways.extend(body);
+    }
+    Ok(ways)
+}
+
+/// Decodes a text that holds only a prefix and Base32, and passes its bytes to `from_bytes`.
+fn parse<T>(text: &str, from_bytes: fn(&[u8]) -> Result<T, InvitationError>) -> Result<T, InvitationError> {
+    let text = text.trim();
+    if text.len() > INVITATION_TEXT_MAX_BYTES {
+        return Err(InvitationError::TooLong);
+    }
+    let is_prefixed = text.get(..PREFIX.len()).is_some_and(|start| start.eq_ignore_ascii_case(PREFIX));
+    if !is_prefixed {
+        return Err(not_an_invitation(text));
+    }
+    let (raw, tail) = decode_base32(&text[PREFIX.len()..])?;
+    let parsed = from_bytes(&raw)?;
+    // Leftover bits are refused, so that each invitation has only one encoding.
+    if tail == Tail::LeftOver { Err(InvitationError::Damaged) } else { Ok(parsed) }
+}
+
+fn beginning<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
+    *hash.first_chunk().expect("no caller takes more than half of a hash")
+}
+
+fn mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
+    beginning(&sha256(&[b"allod/pair/named/1", &secret[..32 - MARK_BYTES]]))
+}
+
 fn checksum(bytes: &[u8]) -> [u8; CHECKSUM_BYTES] {
-    let mut checksum = [0; CHECKSUM_BYTES];
-    checksum.copy_from_slice(&sha256(&[bytes])[..CHECKSUM_BYTES]);
-    checksum
+    beginning(&sha256(&[bytes]))
 }
 
 fn has_checksum(raw: &[u8]) -> bool {
@@ -340,6 +373,32 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 }
 
 impl Reader<'_, InvitationError> {
+    /// Reads the count, the ways and the checksum, which are the end of `raw`.
+    fn ways_to_end(mut self, raw: &[u8], version: u8, count_max: usize) -> Result<Vec<DialAddress>, InvitationError> {
+        let count = usize::from(self.u8()?);
+        if count > count_max {
+            return Err(InvitationError::Damaged);
+        }
+        let mut addresses = Vec::new();
+        for _ in 0..count {
+            match version {
+                1 => addresses.push(self.address()?.ok_or(InvitationError::Damaged)?),
+                _ => addresses.extend(self.way()?),
+            }
+        }
+        self.array::<CHECKSUM_BYTES>()?;
+        if !self.rest.is_empty() || !has_checksum(raw) {
+            return Err(InvitationError::Damaged);
+        }
+        if addresses.iter().any(|address| address.check().is_err()) {
+            return Err(InvitationError::Damaged);
+        }
+        if count > 0 && addresses.is_empty() {
+            return Err(InvitationError::Newer { version });
+        }
+        Ok(addresses)
+    }
+
     /// Reads a way of version 2. `None` if it is not a known kind of address.
     fn way(&mut self) -> Result<Option<DialAddress>, InvitationError> {
         let kind = self.u8()?;

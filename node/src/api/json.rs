@@ -251,6 +251,12 @@ pub struct PeerJson {
     /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub self_named: bool,
+    /// It began with a counter code, so nobody compared the words then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_code: bool,
+    /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub words: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub domain: Option<DomainJson>,
     pub since: String,

@@ -8,8 +8,8 @@ use allod_formats::import::Format;
 use allod_protocol::{
     model::{
         limits::{
-            INVITATION_LIFETIME_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
-            TEXT_MAX_BYTES,
+            INVITATION_LIFETIME_MAX, LASTS_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX,
+            SHORT_TEXT_MAX_BYTES, TEXT_MAX_BYTES,
         },
         purpose::Purpose,
         value::Type,
@@ -38,6 +38,7 @@ fn list(least: usize, mut item: Value) -> Value {
 
 /// The rule for a member of the type `owner`, or for a parameter of the route `owner`.
 fn rule(owner: &str, name: &str) -> Value {
+    let owner = if owner == "PlannedAskJson" { "AskRequest" } else { owner };
     let (path, selector) = (format!("{NAME}/{ID}(/{NAME})?"), format!(r"{NAME}/(\*|{ID})/{NAME}"));
     let words = json!({ "pattern": r"[\p{L}\p{N}]", "maxLength": 200 });
     match (owner, name) {
@@ -48,6 +49,7 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
         (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
         (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
+        (_, "lasts_s") => json!({ "minimum": 1, "maximum": LASTS_MAX.as_secs() }),
         ("/v1/insights", "until" | "since") => json!({ "format": "date" }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
         ("LetterStepRequest", "on" | "received") => json!({ "anyOf": [{ "format": "date" }, { "const": "" }] }),
@@ -85,7 +87,7 @@ fn rule(owner: &str, name: &str) -> Value {
         ("/v1/history" | "QueryRequest", "after") => text("[0-9]{1,19}"),
         ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
-        ("/v1/fields", "reason") | (_, "account") => json!({ "maxLength": SHORT_TEXT_MAX_BYTES }),
+        ("/v1/fields", "reason") | (_, "account" | "customer") => json!({ "maxLength": SHORT_TEXT_MAX_BYTES }),
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
         (_, "q") | ("/v1/terms/{name}/letter", "who") => json!({ "minLength": 1 }),
         ("BreachRequest", "text") | (_, "concluded" | "runs_at") => json!({ "pattern": r"[^\s\x85]" }),
@@ -121,7 +123,7 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
     match owner {
         "UnlockRequest" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
         "PassphraseRequest" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
-        "AskRequest" => request["anyOf"] = json!([filled("selectors"), filled("optional")]),
+        "AskRequest" | "PlannedAskJson" => request["anyOf"] = json!([filled("selectors"), filled("optional")]),
         "/v1/access" => request["oneOf"] = json!([filled("path"), filled("peer")]),
         "Sender" => request["required"] = json!(["sender"]),
         "LetterStepRequest" => request["required"] = json!(["what"]),

@@ -1,5 +1,6 @@
 //! Runs each command as one step, and replies after the commit.
 
+mod pairing;
 mod people;
 mod reads;
 mod records;
@@ -9,8 +10,7 @@ use super::{Live, waits::Telling};
 use crate::{
     exchanges::rekey,
     model::{
-        id::{InvitationId, RelationshipId},
-        limits::INVITATION_LIFETIME_MAX,
+        id::RelationshipId,
         path::{Path, Selector},
         purpose::Purpose,
         refusal::Refusal,
@@ -39,10 +39,9 @@ use crate::{
     step::{
         command::{
             self, AnyCommand, AskDirection, AskState, Command, Direction, EntryView, FieldView, GrantView, GrantedView,
-            Hindrance, ImportPage, Lending, Listing, Missing, Mode, Page, PairingStage, PeerState, PeerView,
-            StatusView, Ticket, UsedView, WordsAre,
+            Hindrance, ImportPage, Lending, Listing, Missing, Mode, Page, PeerState, PeerView, StatusView, Ticket,
+            UsedView,
         },
-        effect::Effect,
         task::AnyTask,
         tx::{StepError, Tx},
     },
@@ -57,6 +56,7 @@ fn needs_room(command: &AnyCommand) -> bool {
             | AnyCommand::Import { page: ImportPage { dry_run: false, .. } }
             | AnyCommand::UndoImport { .. }
             | AnyCommand::Invite { .. }
+            | AnyCommand::InviteCustomer { .. }
             | AnyCommand::Accept { .. }
             | AnyCommand::Ask { .. }
             | AnyCommand::AnswerAsk { .. }
@@ -107,12 +107,10 @@ impl Live {
                 command::Export::output(listing)
             }
             AnyCommand::Invite { lifetime, account } => {
-                if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
-                    return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
-                }
-                let (id, text, expires) = self.pairings.invite(tx, &self.reachable(), lifetime, account)?;
-                self.next_pairing = Some(tx.now.running + lifetime);
-                command::Invite::output((id, text, expires))
+                self.invite(tx, command::InviteCustomer { lifetime, account, customer: None, ask: None })?
+            }
+            AnyCommand::InviteCustomer { lifetime, account, customer, ask } => {
+                self.invite(tx, command::InviteCustomer { lifetime, account, customer, ask })?
             }
             AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
             AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
@@ -303,63 +301,6 @@ impl Live {
             older_than,
             addresses: self.reachable(),
         })
-    }
-
-    fn accept(
-        &mut self,
-        tx: &mut Tx<'_>,
-        ticket: Ticket,
-        text: &str,
-        petname: Option<String>,
-    ) -> Result<(), StepError> {
-        if let Some(name) = petname.as_ref().filter(|name| !crate::peer::petname::is_petname(name)) {
-            return Err(Refusal::BadPetname { name: name.clone() }.into());
-        }
-        let sessions = &self.sessions;
-        let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
-            for id in sessions.relationships() {
-                let known = Relationship::load(tx, id)?;
-                // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom
-                // we know.
-                if known.state == PeerState::Paired
-                    && addresses.iter().all(|address| known.their_profile.addresses.contains(address))
-                {
-                    return Ok(Some(known.petname));
-                }
-            }
-            Ok(None)
-        };
-        let (id, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
-        let outbound_id = self.outbound_id();
-        self.pairings.on_outbound(outbound_id, id);
-        tx.effect(Effect::Dial { outbound_id, addresses });
-        self.next_pairing = Some(tx.now.running);
-        self.pairings.watch(tx, id, PairingStage::Open, ticket)
-    }
-
-    fn confirm(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: InvitationId, words: WordsAre) -> Result<(), StepError> {
-        match words {
-            WordsAre::TheSame => {
-                if let Some((relationship, link)) = self.pairings.confirmed(tx, id)? {
-                    let relationship = Relationship::load(tx, relationship)?;
-                    let peer = relationship.id;
-                    self.confirm_here(tx, relationship)?;
-                    self.tell_those_who_wait(tx)?;
-                    let greet = !self.sessions.is_live(peer) && !self.sessions.is_greeting(peer);
-                    if let Some(link) = link.filter(|link| greet && self.links.contains(link)) {
-                        let relationship = Relationship::load(tx, peer)?;
-                        self.hello(tx, &relationship, link)?;
-                    }
-                }
-            }
-            WordsAre::Different => {
-                if let Some((link, request)) = self.pairings.differs(tx, id)? {
-                    self.decline_pairing(tx, link, &request);
-                }
-            }
-        }
-        tx.reply(ticket, Ok(command::Confirm::output(self.pairings.view(id)?)));
-        Ok(())
     }
 
     fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Vec<PeerView>, StepError> {

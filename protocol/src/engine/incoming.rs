@@ -35,7 +35,6 @@ impl Live {
             Some(answer) => tx.effect(Effect::Answer { exchange, message: Message::Bytes(answer.encode()) }),
             None => tx.effect(Effect::Refuse { exchange }),
         }
-        self.next_pairing = Some(tx.now.running);
         Ok(())
     }
 
@@ -46,7 +45,6 @@ impl Live {
             let message = Message::Bytes(request.encode());
             tx.effect(Effect::Send { outbound_id, link, channel: Channel::Pair, message });
         }
-        self.next_pairing = Some(tx.now.running);
     }
 
     pub(super) fn answered(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, bytes: &[u8]) -> Result<(), StepError> {

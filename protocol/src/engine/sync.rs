@@ -278,6 +278,7 @@ impl Live {
         for (through, claim) in claims {
             if claim == Claim::True && receipt::acknowledge(tx, &relationship, through)? {
                 self.arrived(tx, &relationship, through)?;
+                crate::sharing::ask::welcome(tx, &relationship)?;
             }
             let next = log::own(tx, &relationship)?.next;
             wanted |= self.sessions.acknowledged(session, through, next);
@@ -465,7 +466,7 @@ impl Live {
         self.hints.learn(&relationship, tx);
         self.keep_in_touch(tx, &relationship);
         watch_event::of_peer(tx, &relationship, "paired");
-        Ok(())
+        crate::sharing::ask::welcome(tx, &relationship)
     }
 
     /// Keeps dialling this peer if we are a person. Vendors wait to be called.

@@ -30,7 +30,7 @@ enum Runs {
 
 /// A tick goes through these in order. Dialling is last, since the others can give it something to do.
 const TIMERS: &[(Runs, Left, Work)] = &[
-    (Runs::EveryTick, |live, now| running(live.next_pairing, now), Live::expire_pairings),
+    (Runs::EveryTick, |live, now| live.pairings.next_in(now), Live::expire_pairings),
     (Runs::EveryTick, |live, now| running(live.waits.next_at(), now), Live::expire_waits),
     (Runs::EveryTick, |live, now| running(live.first_word.next_at(), now), Live::release_reads),
     (Runs::EveryTick, |live, now| running(live.next_renewal, now), Live::renew_heads),
@@ -76,8 +76,7 @@ impl Live {
     }
 
     fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        self.next_pairing = self.pairings.tick(tx)?;
-        Ok(())
+        Ok(self.pairings.tick(tx)?)
     }
 
     fn expire_waits(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {

@@ -45,10 +45,12 @@ pub const ADDRESS_MAX_BYTES: usize = 256;
 /// Use reports sent to one peer before batching starts. Later ones are batched hourly until an hour has none, so that
 /// frequent reads do not fill both logs.
 pub(crate) const USED_REPORTS_AT_ONCE: u32 = 6;
-/// Most pending relationships at once. Each costs a row and two keys.
+/// Most pairings under way as the scanner, and as many as a person's inviter. Each costs a row and two keys.
 pub const PENDING_MAX: usize = 64;
-/// Most open invitations at once.
+/// Most open invitations of a person.
 pub const INVITATIONS_MAX: usize = 32;
+/// Most open invitations of a company, and most pairings under way that began with one.
+pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
 /// Most entries in one sync message, whatever their size.
@@ -103,6 +105,8 @@ pub(crate) const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
 /// Longest lifetime of an invitation.
 pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
+/// The longest loan that an ask can name by its length: a hundred years, so that its end is a date that can be shown.
+pub const LASTS_MAX: Duration = Duration::from_secs(36_525 * 86_400);
 /// Default lease of a grant in mode follow.
 pub const LEASE_DEFAULT: Duration = Duration::from_secs(7 * 86_400);
 /// The shortest lease: shorter ones would end between two syncs.

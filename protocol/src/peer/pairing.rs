@@ -11,24 +11,27 @@
 //! both `Paired` entries are verified, and is erased after ten minutes otherwise. It is kept longer once our person has
 //! confirmed, since the other side may already be paired.
 
+mod allowance;
 pub mod invitation;
 mod inviter;
+mod roster;
 mod scanner;
+mod shelf;
+mod state;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
     time::Duration,
 };
 
-use allod_crypto::{
-    Aad, Domain, KeySchedule, Padding, Role, SecretKey, open,
-    pairing::{
-        Bundle, BundleSecrets, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas, ScannerAwaitsFourth,
-        ScannerAwaitsSecond,
-    },
-    seal,
-};
+use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, SecretKey, open, seal};
 
+use self::{
+    invitation::{InvitationRow, InvitationState},
+    roster::Roster,
+    shelf::Shelf,
+    state::{Handshake, PairedRest, Pairing},
+};
 use crate::{
     model::{
         id::{InvitationId, Link, LogId, OutboundId, RelationshipId, RouteId},
@@ -37,25 +40,20 @@ use crate::{
         time::Now,
     },
     peer::{
+        arrival::{Arrival, ByCode},
         chosen::Chosen,
         naming,
-        pairing::invitation::{InvitationRow, cancel},
         petname::free_petname,
         relationship::{NewRelationship, Relationship, Side},
     },
     step::{
-        command::{self, Command, EmojiView, PairingStage, PairingView, PeerState, Ticket},
+        command::{self, Command, PairingStage, PairingView, PeerState, Ticket},
         effect::Effect,
         store::StoreFault,
-        table::{Key, Table},
+        table::Key,
         tx::{Misbehaviour, StepError, Tx},
     },
-    wire::{
-        body::Profile,
-        extras::{Account, Extras},
-        kind::EntryKind,
-        pair::{Attempt, PairRequest},
-    },
+    wire::{body::Profile, extras::Extras, kind::EntryKind, pair::PairRequest},
 };
 
 /// How long a handshake may take between two messages.
@@ -63,49 +61,14 @@ const STEP_DEADLINE: Duration = Duration::from_secs(30);
 /// First messages that are checked per second; more are dropped unread. A link's first attempt and its later ones have
 /// separate budgets, so that a flood on one link blocks nobody else.
 const FIRSTS_PER_SECOND: u32 = 100;
-
-/// The state of a handshake.
-enum Handshake {
-    InviterAwaitsThird(Box<InviterAwaitsThird>),
-    InviterAwaitsFifth(Box<InviterAwaitsFifth>),
-    ScannerDials {
-        secrets: Box<BundleSecrets>,
-        invitation: Box<Invitation>,
-    },
-    ScannerAwaitsSecond(Box<ScannerAwaitsSecond>),
-    ScannerAwaitsFourth(Box<ScannerAwaitsFourth>),
-    ScannerAwaitsDone {
-        keys: Box<KeySchedule>,
-        rest: Box<PairedRest>,
-    },
-    /// The handshake has not begun, or is over.
-    Idle,
-}
-
-struct Pairing {
-    stage: PairingStage,
-    role: Role,
-    handshake: Handshake,
-    attempt: Option<Attempt>,
-    link: Option<Link>,
-    relationship: Option<RelationshipId>,
-    peer: Option<String>,
-    wished_petname: Option<String>,
-    /// Our name for the inviter, if we are already connected with it.
-    connected_as: Option<String>,
-    account: Option<Account>,
-    sas: Option<Sas>,
-    ended: Option<Refusal>,
-    others_tried: u64,
-    /// When it ends by itself, on the monotonic clock.
-    deadline: Duration,
-    watchers: Vec<(Ticket, PairingStage)>,
-}
+/// Pairings that one tick times out. Each may erase a relationship.
+const LATE_AT_ONCE: usize = 64;
 
 /// All pairings of this run.
 #[derive(Default)]
 pub struct Pairings {
-    pairings: BTreeMap<InvitationId, Pairing>,
+    pairings: Roster,
+    shelf: Shelf,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     firsts: Pace,
     more: Pace,
@@ -142,8 +105,34 @@ fn open_profile(
 }
 
 impl Pairings {
-    fn under_way(&self) -> usize {
-        self.pairings.values().filter(|pairing| pairing.is_under_way()).count()
+    /// Takes up the invitations of an earlier run.
+    pub(crate) fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        self.shelf = Shelf::load(tx)?;
+        self.tick(tx)
+    }
+
+    /// Finds a pairing. One that began with a stored invitation is rebuilt if it is not in memory, without its words.
+    fn recall(&mut self, tx: &Tx<'_>, id: InvitationId) -> Result<&mut Pairing, StepError> {
+        if self.pairings.get(id).is_some() {
+            return Ok(self.pairings.get_mut(id).expect("it is there"));
+        }
+        let row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
+        let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
+        let peer = row.relationship.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+        (pairing.stage, pairing.ended) = match (row.state, &peer) {
+            (InvitationState::Open, _) if row.expires > tx.wall() => {
+                pairing.deadline = tx.now.running + row.expires.since(tx.wall());
+                (PairingStage::Open, None)
+            }
+            (InvitationState::Open, _) => (PairingStage::Ended, Some(Refusal::PairingTimedOut {})),
+            (InvitationState::Cancelled, _) => (PairingStage::Ended, Some(Refusal::PairingCancelled {})),
+            (_, Some(peer)) if peer.state != PeerState::Pending => (PairingStage::Paired, None),
+            (_, Some(peer)) if peer.confirmed_here => (PairingStage::Waiting, None),
+            (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
+        };
+        (pairing.account, pairing.customer) = (row.account.clone(), row.customer.clone());
+        (pairing.relationship, pairing.peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
+        Ok(self.pairings.insert(id, pairing))
     }
 
     /// Associates a dial or a request with a pairing.
@@ -163,7 +152,7 @@ impl Pairings {
 
     /// Handles a failed dial or request, which ends a pairing that has not shown its words yet.
     pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
-        let before_words = self.pairings.get(&id).is_some_and(|pairing| pairing.stage == PairingStage::Open);
+        let before_words = self.pairings.get(id).is_some_and(|pairing| pairing.stage == PairingStage::Open);
         if before_words {
             self.end(tx, id, Refusal::InviterSilent {});
         }
@@ -179,20 +168,20 @@ impl Pairings {
         (their_profile, extras): (Profile, Extras),
     ) -> Result<(), StoreFault> {
         // Up to here a pairing has an account only if our own invitation named it.
-        let ours = &self.pairings[&id];
+        let ours = self.pairings.get(id).expect("the caller holds this pairing");
         let chosen = Chosen {
             account: ours.account.clone().map(|account| account.0),
             name: ours.wished_petname.clone(),
-            customer: None,
+            customer: ours.customer.clone(),
         };
         for word in chosen.words() {
             if let Some(other) = naming::make_way(tx, word)?
-                && let Some(its) = self.of(other.id).and_then(|its| self.pairings.get_mut(&its))
+                && let Some(its) = self.pairings.of(other.id).and_then(|its| self.pairings.get_mut(its))
             {
                 its.peer = Some(other.petname);
             }
         }
-        let pairing = self.pairings.get_mut(&id).expect("the caller holds this pairing");
+        let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
         let wished = chosen.name.clone().unwrap_or_else(|| their_profile.name.clone());
         let petname = free_petname(tx, &wished)?;
         let new = NewRelationship {
@@ -215,7 +204,15 @@ impl Pairings {
         relationship.describe(their_profile, &extras);
         crate::peer::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);
-        if pairing.role == Role::Scanner {
+        let words = || paired.sas.words().map(str::to_owned).to_vec();
+        let by_code = pairing.code.map(|name| ByCode { name, words: words(), request: None });
+        Arrival { ask: pairing.ask.take().map(|ask| *ask), by_code }.save(tx, relationship.id);
+        if let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? {
+            row.relationship = Some(relationship.id);
+            tx.put(&Key::invitation(id), &row);
+        }
+        // Whoever printed a counter code does not know who scans it, so an account would be a lie.
+        if pairing.role == Role::Scanner && pairing.code.is_none() {
             pairing.account = extras.get();
         }
         pairing.relationship = Some(relationship.id);
@@ -233,7 +230,7 @@ impl Pairings {
 
     /// Sets a pairing's stage, and answers the commands that wait for it.
     fn go(&mut self, tx: &mut Tx<'_>, id: InvitationId, stage: PairingStage) {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return };
+        let Some(pairing) = self.pairings.get_mut(id) else { return };
         pairing.stage = stage;
         let over = matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired);
         if over && pairing.relationship.is_some() {
@@ -246,7 +243,7 @@ impl Pairings {
     }
 
     fn end(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) {
-        if let Some(pairing) = self.pairings.get_mut(&id)
+        if let Some(pairing) = self.pairings.get_mut(id)
             && !matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
         {
             pairing.ended = Some(why);
@@ -258,7 +255,7 @@ impl Pairings {
 
     /// Ends a pairing and erases what it left.
     fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<(), StoreFault> {
-        let Some(pairing) = self.pairings.get(&id) else { return Ok(()) };
+        let Some(pairing) = self.pairings.get(id) else { return Ok(()) };
         if pairing.stage == PairingStage::Paired {
             return Ok(());
         }
@@ -275,7 +272,7 @@ impl Pairings {
     /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an
     /// entry, only a signed one can end it.
     fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StoreFault> {
-        let paired = self.pairings.get(&id).filter(|pairing| pairing.stage == PairingStage::Paired);
+        let paired = self.pairings.get(id).filter(|pairing| pairing.stage == PairingStage::Paired);
         if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
             && let Some(row) = Relationship::find(tx, relationship)?
             && row.may_stand_alone(tx)?
@@ -293,7 +290,7 @@ impl Pairings {
         seen: PairingStage,
         ticket: Ticket,
     ) -> Result<(), StepError> {
-        let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
+        let pairing = self.recall(tx, id)?;
         if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
             let view = pairing.view(id);
             tx.reply(ticket, Ok(command::AwaitPairing::output(view)));
@@ -309,7 +306,7 @@ impl Pairings {
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> Result<Option<(RelationshipId, Option<Link>)>, StepError> {
-        let pairing = self.pairings.get_mut(&id).ok_or(Refusal::NoSuchPairing {})?;
+        let pairing = self.recall(tx, id)?;
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
         }
@@ -322,7 +319,7 @@ impl Pairings {
 
     /// Ends a pairing because our person says that the words differ. Returns the decline to send.
     pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, StepError> {
-        let pairing = self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?;
+        let pairing = self.recall(tx, id)?;
         if pairing.stage == PairingStage::Paired {
             // It is too late. The other side is paired or about to be, and would be left paired alone.
             return Ok(None);
@@ -333,22 +330,22 @@ impl Pairings {
             PairingStage::Open => Refusal::PairingCancelled {},
             _ => Refusal::WordsDiffer {},
         };
-        cancel(tx, id)?;
+        self.cancel(tx, id)?;
         self.abandon(tx, id, why)?;
         Ok(tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt })))
     }
 
     /// Cancels the pairing of a pending relationship. Returns the decline to send.
     pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
-        let id = self.of(relationship)?;
-        let tell = self.pairings.get(&id).and_then(|pairing| pairing.link.zip(pairing.attempt));
+        let id = self.pairings.of(relationship)?;
+        let tell = self.pairings.get(id).and_then(|pairing| pairing.link.zip(pairing.attempt));
         self.end(tx, id, Refusal::PairingCancelled {});
         tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt }))
     }
 
     /// Ends the pairing of an erased relationship.
     pub fn erased(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        if let Some(id) = self.of(relationship) {
+        if let Some(id) = self.pairings.of(relationship) {
             self.tell_late(id);
             self.end(tx, id, Refusal::PairingTimedOut {});
         }
@@ -356,7 +353,7 @@ impl Pairings {
 
     /// Queues a decline, since the other person may have confirmed and be waiting for ours.
     fn tell_late(&mut self, id: InvitationId) {
-        let under_way = self.pairings.get(&id).filter(|pairing| pairing.is_under_way());
+        let under_way = self.pairings.get(id).filter(|pairing| pairing.is_under_way());
         if let Some((link, attempt)) = under_way.and_then(|pairing| pairing.link.zip(pairing.attempt)) {
             self.late.push((link, PairRequest::Declined { attempt }));
         }
@@ -372,27 +369,22 @@ impl Pairings {
         std::mem::take(&mut self.compared)
     }
 
-    fn of(&self, relationship: RelationshipId) -> Option<InvitationId> {
-        let found = self.pairings.iter().find(|(_, pairing)| pairing.relationship == Some(relationship));
-        found.map(|(id, _)| *id)
-    }
-
     /// Whether a pairing continues over this link.
     #[must_use]
     pub(crate) fn uses_link(&self, link: Link) -> bool {
-        self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.is_under_way())
+        self.pairings.over(link).any(|(_, pairing)| pairing.is_under_way())
     }
 
     /// Whether a relationship was paired over this link.
     #[must_use]
     pub(crate) fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
-        self.pairings.values().any(|pairing| pairing.link == Some(link) && pairing.relationship == Some(relationship))
+        self.pairings.over(link).any(|(_, pairing)| pairing.relationship == Some(relationship))
     }
 
     /// Completes a pairing that both sides confirmed.
     pub fn paired(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        if let Some(id) = self.of(relationship) {
-            if let Some(pairing) = self.pairings.get_mut(&id) {
+        if let Some(id) = self.pairings.of(relationship) {
+            if let Some(pairing) = self.pairings.get_mut(id) {
                 pairing.ended = None;
             }
             self.go(tx, id, PairingStage::Paired);
@@ -401,20 +393,22 @@ impl Pairings {
 
     /// What people see of a pairing.
     pub fn view(&self, id: InvitationId) -> Result<PairingView, StepError> {
-        Ok(self.pairings.get(&id).ok_or(Refusal::NoSuchPairing {})?.view(id))
+        Ok(self.pairings.get(id).ok_or(Refusal::NoSuchPairing {})?.view(id))
     }
 
-    /// Times out pairings, and forgets old ones. Returns the next deadline on the monotonic clock.
-    pub fn tick(&mut self, tx: &mut Tx<'_>) -> Result<Option<Duration>, StoreFault> {
-        let running = tx.now.running;
-        let late: Vec<InvitationId> =
-            self.pairings.iter().filter(|(_, pairing)| pairing.deadline <= running).map(|(id, _)| *id).collect();
-        for id in late {
-            let pairing = &self.pairings[&id];
+    /// How long it is until [`Self::tick`] has something to do.
+    pub(crate) fn next_in(&self, now: Now) -> Option<Duration> {
+        let late = self.pairings.next().map(|(deadline, _)| deadline.saturating_sub(now.running));
+        late.into_iter().chain(self.shelf.forgets_at().map(|at| at.since(now.wall))).min()
+    }
+
+    /// Times out some pairings, and forgets some old pairings and invitations.
+    pub fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        for _ in 0..LATE_AT_ONCE {
+            let Some((_, id)) = self.pairings.next().filter(|(deadline, _)| *deadline <= tx.now.running) else { break };
+            let pairing = self.pairings.get(id).expect("it has a deadline");
             match pairing.stage {
-                PairingStage::Ended | PairingStage::Paired => {
-                    self.pairings.remove(&id);
-                }
+                PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
                 PairingStage::Open if pairing.role == Role::Scanner => self.end(tx, id, Refusal::InviterSilent {}),
                 PairingStage::Open if pairing.attempt.is_none() => self.end(tx, id, Refusal::PairingTimedOut {}),
                 PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
@@ -429,18 +423,7 @@ impl Pairings {
                 }
             }
         }
-        self.forget_old(tx)?;
-        Ok(self.pairings.values().map(|pairing| pairing.deadline).min())
-    }
-
-    /// Deletes invitations an hour after they expire. Until then a second use can be told from an unknown secret.
-    fn forget_old(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
-        const KEPT: Duration = Duration::from_secs(3_600);
-        for (key, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
-            if row.expires.after(KEPT) < tx.wall() {
-                tx.delete(&key);
-            }
-        }
+        self.shelf.forget_old(tx);
         Ok(())
     }
 }
@@ -455,68 +438,6 @@ impl Pace {
     }
 }
 
-impl Pairing {
-    fn new(role: Role, deadline: Duration) -> Self {
-        Self {
-            stage: PairingStage::Open,
-            role,
-            handshake: Handshake::Idle,
-            attempt: None,
-            link: None,
-            relationship: None,
-            peer: None,
-            wished_petname: None,
-            connected_as: None,
-            account: None,
-            sas: None,
-            ended: None,
-            others_tried: 0,
-            deadline,
-            watchers: Vec::new(),
-        }
-    }
-
-    fn is_under_way(&self) -> bool {
-        !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
-    }
-
-    fn view(&self, id: InvitationId) -> PairingView {
-        let emoji = |emoji: &allod_crypto::pairing::Emoji| EmojiView {
-            emoji: emoji.symbol.to_owned(),
-            name_en: emoji.english.to_owned(),
-            name_fr: emoji.french.to_owned(),
-        };
-        PairingView {
-            id,
-            stage: self.stage.clone(),
-            peer: self.peer.clone(),
-            words: self.sas.map(|sas| sas.words().map(str::to_owned).to_vec()).unwrap_or_default(),
-            emoji: self.sas.map(|sas| sas.emoji().map(emoji).to_vec()).unwrap_or_default(),
-            ended: self.ended.clone(),
-            others_tried: self.others_tried,
-            account: self.account.clone().map(|account| account.0),
-        }
-    }
-}
-
-/// What is left of a finished handshake once its secret was turned into keys.
-struct PairedRest {
-    role: Role,
-    signing: allod_crypto::SigningIdentity,
-    agreement: allod_crypto::AgreementIdentity,
-    my_bundle: Bundle,
-    their_bundle: Bundle,
-    sas: Sas,
-    transcript: [u8; 32],
-}
-
-fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
-    let Paired { rs, role, my, my_bundle, their_bundle, sas, transcript } = paired;
-    let rest =
-        PairedRest { role, signing: my.signing, agreement: my.agreement, my_bundle, their_bundle, sas, transcript };
-    (rs.schedule(), rest)
-}
-
 /// Erases a pending relationship whose time is over, even one from an earlier run. Returns whether it did.
 pub(crate) fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
     let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
@@ -528,12 +449,15 @@ pub(crate) fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -
 
 #[cfg(test)]
 mod tests {
-    use allod_crypto::pairing::Scanner;
+    use allod_crypto::pairing::{BundleSecrets, Invitation, Scanner};
 
     use super::*;
-    use crate::model::{
-        codec::Coded,
-        limits::{ADDRESSES_MAX, PETNAME_MAX_BYTES},
+    use crate::{
+        model::{
+            codec::Coded,
+            limits::{ADDRESSES_MAX, PETNAME_MAX_BYTES},
+        },
+        step::table::Table,
     };
 
     #[test]

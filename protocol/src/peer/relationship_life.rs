@@ -56,6 +56,7 @@ impl Relationship {
         crate::peer::domain::erase(tx, self.id);
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
+        tx.delete(&Key::arrival(self.id));
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::relationship(self.id));

@@ -2,6 +2,8 @@
 //!
 //! The states are `Open -> Granted | Partly | Declined | Withdrawn`. An ask that has ended never reopens.
 
+use std::time::Duration;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -15,6 +17,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{
+        arrival::{Arrival, PlannedAsk},
         case::{Case, Shelf},
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
@@ -25,7 +28,7 @@ use crate::{
         grant::{Grant, check_terms},
     },
     step::{
-        command::{AskDirection, AskState, AskView, Direction, Lending, Mode, PeerState, WatchEvent},
+        command::{AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, PeerState, WatchEvent},
         store::StoreFault,
         table::{Key, Table},
         tx::{Note, StepError, Tx},
@@ -136,38 +139,84 @@ pub fn ask(
     reason: Option<&str>,
     benefit: Option<&str>,
 ) -> Result<(Ask, u64), StepError> {
-    let all: Vec<Selector> = lending.selectors.iter().chain(optional).cloned().collect();
-    check_terms(&all, lending.until, None, tx.wall())?;
-    if lending.mode == Mode::Give {
+    let asking = Asking {
+        required: lending.selectors.clone(),
+        optional: optional.to_vec(),
+        purpose: lending.purpose.clone(),
+        reason: reason.map(str::to_owned),
+        benefit: benefit.map(str::to_owned),
+        until: lending.until,
+        lasts: None,
+        mode: lending.mode,
+        terms: lending.terms.clone(),
+    };
+    let planned = plan(tx, asking, tx.wall())?;
+    pose(tx, relationship, planned)
+}
+
+/// Checks an ask that may be sent as late as `latest`.
+pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> Result<PlannedAsk, StepError> {
+    let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } = asking;
+    let all: Vec<Selector> = required.iter().chain(&optional).cloned().collect();
+    check_terms(&all, end_of(until, lasts, latest), None, latest)?;
+    if mode == Mode::Give {
         return Err(Refusal::GiftAsked {}.into());
     }
-    Refusal::check_length("reason", reason.unwrap_or_default(), TEXT_MAX_BYTES)?;
-    Refusal::check_length("benefit", benefit.unwrap_or_default(), TEXT_MAX_BYTES)?;
+    let (reason, benefit) = (reason.unwrap_or_default(), benefit.unwrap_or_default());
+    Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
+    Refusal::check_length("benefit", &benefit, TEXT_MAX_BYTES)?;
+    if terms.is_some() && !crate::peer::about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesAccept {}.into());
+    }
+    let clauses = terms.map(|name| sets::named(tx, &name)).transpose()?.map(|set| set.clauses);
+    Ok(PlannedAsk { required, optional, purpose, reason, benefit, until, lasts, mode, clauses })
+}
+
+fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> Option<Timestamp> {
+    until.into_iter().chain(lasts.map(|lasts| now.after(lasts))).min()
+}
+
+/// Sends the ask that came with an invitation, once the peer has acknowledged our `Paired`. Until then its person can
+/// still break off, and the relationship would be erased.
+pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    let mut arrival = Arrival::of(tx, peer.id)?;
+    let Some(planned) = arrival.ask.take() else { return Ok(()) };
+    if peer.state != PeerState::Paired || log::own(tx, peer)?.acknowledged == 0 {
+        return Ok(());
+    }
+    arrival.save(tx, peer.id);
+    if planned.until.is_some_and(|until| until <= tx.wall()) {
+        return Ok(());
+    }
+    match tx.attempt(|tx| pose(tx, peer, planned)) {
+        // Failing here would block the peer's log.
+        Ok(_) | Err(StepError::Refused(_)) => Ok(()),
+        Err(stop) => Err(stop),
+    }
+}
+
+fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> Result<(Ask, u64), StepError> {
     if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
-    if lending.terms.is_some() && !crate::peer::about::is_companys(tx)? {
-        return Err(Refusal::OnlyCompaniesAccept {}.into());
-    }
-    let terms = lending.terms.as_ref().map(|name| sets::named(tx, name)).transpose()?;
     let id = AskId::random(&mut *tx.rng);
     let mut ask = Ask {
         id,
         shown: id,
         relationship: relationship.id,
         direction: AskDirection::Outgoing,
-        required: lending.selectors.clone(),
-        optional: optional.to_vec(),
-        purpose: lending.purpose.clone(),
-        reason: reason.unwrap_or_default().to_owned(),
-        benefit: benefit.unwrap_or_default().to_owned(),
-        until: lending.until,
-        mode: lending.mode,
+        required: planned.required,
+        optional: planned.optional,
+        purpose: planned.purpose,
+        reason: planned.reason,
+        benefit: planned.benefit,
+        until: end_of(planned.until, planned.lasts, tx.wall()),
+        mode: planned.mode,
         at: tx.wall(),
         state: AskState::Open,
         end_reason: String::new(),
         grant: None,
-        terms: terms.map(|set| sets::salted(tx, set.clauses)),
+        terms: planned.clauses.map(|clauses| sets::salted(tx, clauses)),
     };
     let sequence = ask.send(tx, relationship)?;
     ask.begin(tx)?;

@@ -151,6 +151,22 @@ pub struct Lending {
     pub terms: Option<String>,
 }
 
+/// An ask for whoever pairs by an invitation or a counter code.
+#[derive(Clone, Debug)]
+pub struct Asking {
+    pub required: Vec<Selector>,
+    pub optional: Vec<Selector>,
+    pub purpose: Purpose,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    pub until: Option<Timestamp>,
+    /// How long the loan is to last from the moment of asking. With `until`, the earlier end counts.
+    pub lasts: Option<Duration>,
+    pub mode: Mode,
+    /// The name of the company's own terms.
+    pub terms: Option<String>,
+}
+
 /// Why a lent value is read.
 #[derive(Clone, Debug, Default)]
 pub struct Why {
@@ -254,6 +270,14 @@ commands! {
     // Pairing.
     /// Returns the invitation's id, its text and when it expires. `account` labels the customer's account.
     Invite { lifetime: Duration, account: Option<String> } -> (InvitationId, String, Timestamp);
+    /// Like [`Invite`], with the company's own number for the customer, which is never sent, and an ask that goes out
+    /// once both sides are paired. An ask whose `until` has passed by then is not sent.
+    InviteCustomer {
+        lifetime: Duration,
+        account: Option<String>,
+        customer: Option<String>,
+        ask: Option<Box<Asking>>,
+    } -> (InvitationId, String, Timestamp);
     Accept { text: String, petname: Option<String> } -> PairingView;
     /// Looks for a known peer at the addresses of an invitation. Returns its petname and these addresses.
     Moved { text: String, peer: String } -> (String, Vec<String>);

@@ -191,6 +191,8 @@ tables! {
     HeldPurges = b'~', Tight;
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
+    /// How a relationship began: the ask that waits for the end of its pairing, and the counter code that it came by.
+    Arrivals = b'Q', Tight;
 }
 
 impl Table {
@@ -410,6 +412,7 @@ keys! {
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
+    arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
 
     // A company's feed and systems.
     feed(position: u64, person: RelationshipId) = Feed[&[0], &position.to_be_bytes(), person.as_bytes()];

@@ -449,6 +449,11 @@ impl<'a> Tx<'a> {
         self.tag(b"petname", petname)
     }
 
+    /// The blinded form of the name by which a scanner calls an invitation or a counter code.
+    pub(crate) fn invitation_tag(&self, name: &[u8; 16]) -> [u8; 16] {
+        hmac16(self.vault.index_key(), &[b"invitation", &[0], name])
+    }
+
     /// The blinded form of the reason for a read.
     pub(crate) fn reason_tag(&self, reason: &str) -> [u8; 16] {
         self.tag(b"reason", reason)

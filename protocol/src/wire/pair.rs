@@ -34,6 +34,12 @@ pub enum PairRequest {
     },
     /// The person on this side said that the words differ.
     Declined { attempt: Attempt },
+    /// `First` for an invitation that has a name, by which the inviter finds it among thousands.
+    Named {
+        name: [u8; 16],
+        #[serde(with = "serde_bytes")]
+        noise: Vec<u8>,
+    },
 }
 
 /// An answer on the pairing channel.

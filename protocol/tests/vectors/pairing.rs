@@ -140,7 +140,8 @@ impl Invited {
         let (mut home, mut pairings, mut rng) = (Home::of(Side::Inviter), Pairings::default(), TestRng::seeded(11));
         let addresses = [ADDRESS.to_owned()];
         let lifetime = Duration::from_secs(120);
-        let (_, text, _) = home.step(T0, &mut rng, |tx| pairings.invite(tx, &addresses, lifetime, None)).unwrap();
+        let (_, text, _) =
+            home.step(T0, &mut rng, |tx| pairings.invite(tx, &addresses, lifetime, Default::default())).unwrap();
         Self { home, pairings, invitation: Invitation::parse(&text).unwrap(), rng }
     }
 

@@ -7,6 +7,10 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     ops::Bound,
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
 };
 
 use allod_protocol::step::store::{Batch, Row, StoreFault, View};
@@ -63,6 +67,7 @@ pub struct SimDisk {
     wreckage: BTreeSet<(Vec<u8>, Vec<u8>)>,
     /// How many commits were kept.
     pub commits: u64,
+    rows_read: Arc<AtomicUsize>,
 }
 
 impl SimDisk {
@@ -70,6 +75,12 @@ impl SimDisk {
     #[must_use]
     pub fn new(vault: Vec<u8>) -> Self {
         Self { vault, ..Self::default() }
+    }
+
+    /// How many rows were looked up or scanned, here and in the copies of this disk.
+    #[must_use]
+    pub fn rows_read(&self) -> usize {
+        self.rows_read.load(Ordering::Relaxed)
     }
 
     /// The vault file.
@@ -176,6 +187,7 @@ impl std::fmt::Debug for SimDisk {
 
 impl View for SimDisk {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+        self.rows_read.fetch_add(1, Ordering::Relaxed);
         Ok(self.rows.get(key).cloned())
     }
 
@@ -186,7 +198,9 @@ impl View for SimDisk {
         };
         let rows = self.rows.range::<[u8], _>((start, Bound::Unbounded));
         let within = rows.take_while(|(key, _)| key.starts_with(prefix)).take(limit);
-        Ok(within.map(|(key, value)| (key.clone(), value.clone())).collect())
+        let found: Vec<Row> = within.map(|(key, value)| (key.clone(), value.clone())).collect();
+        self.rows_read.fetch_add(found.len(), Ordering::Relaxed);
+        Ok(found)
     }
 }
 

@@ -19,6 +19,7 @@ mod scenarios {
     mod going_on;
     mod hostile;
     mod importing;
+    mod inviting;
     mod keeping;
     mod lending;
     mod lines;

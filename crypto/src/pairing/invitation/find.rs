@@ -15,22 +15,29 @@ impl Invitation {
     /// [`InvitationError::TooLong`] above [`INVITATION_SEARCHED_MAX_BYTES`]. Otherwise the error of the longest piece
     /// that begins like an invitation.
     pub fn find(text: &str) -> Result<Invitation, InvitationError> {
-        if text.len() > INVITATION_SEARCHED_MAX_BYTES {
-            return Err(InvitationError::TooLong);
-        }
-        let mut nearest = (0, not_an_invitation(text.trim()));
-        for (start, _) in text.match_indices(['a', 'A']) {
-            let Some(rest) = [PREFIX, "ALLOD%3A"].iter().find_map(|prefix| after(&text[start..], prefix)) else {
-                continue;
-            };
-            match read(rest) {
-                Ok(invitation) => return Ok(invitation),
-                Err(miss) if miss.0 > nearest.0 => nearest = miss,
-                Err(_) => {}
-            }
-        }
-        Err(nearest.1)
+        find(text, Invitation::parse)
     }
+}
+
+type Parse<T> = fn(&str) -> Result<T, InvitationError>;
+
+/// Returns the first piece of a text that `parse` accepts.
+pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError> {
+    if text.len() > INVITATION_SEARCHED_MAX_BYTES {
+        return Err(InvitationError::TooLong);
+    }
+    let mut nearest = (0, not_an_invitation(text.trim()));
+    for (start, _) in text.match_indices(['a', 'A']) {
+        let Some(rest) = [PREFIX, "ALLOD%3A"].iter().find_map(|prefix| after(&text[start..], prefix)) else {
+            continue;
+        };
+        match read(rest, parse) {
+            Ok(found) => return Ok(found),
+            Err(miss) if miss.0 > nearest.0 => nearest = miss,
+            Err(_) => {}
+        }
+    }
+    Err(nearest.1)
 }
 
 /// Whether line wrapping or quoting may insert this character: white space, `>`, a soft hyphen or a zero-width space.
@@ -46,7 +53,7 @@ fn after<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
 }
 
 /// Parses what follows a prefix. An error comes with the number of characters that were consumed.
-fn read(rest: &str) -> Result<Invitation, (usize, InvitationError)> {
+fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, (usize, InvitationError)> {
     let is_base32 = |character: char| matches!(character, 'A'..='Z' | 'a'..='z' | '2'..='7');
     let end = rest.find(|character| !is_base32(character) && !is_filler(character)).unwrap_or(rest.len());
     // The buffer never grows, since reallocating would leave the secret behind.
@@ -58,8 +65,8 @@ fn read(rest: &str) -> Result<Invitation, (usize, InvitationError)> {
             return Err((INVITATION_TEXT_MAX_BYTES, InvitationError::Damaged));
         }
         taken.push_str(word);
-        match Invitation::parse(&taken) {
-            Ok(invitation) => return Ok(invitation),
+        match parse(&taken) {
+            Ok(found) => return Ok(found),
             // Its checksum is valid, so it is a better match than any other piece.
             Err(newer @ InvitationError::Newer { .. }) => return Err((usize::MAX, newer)),
             Err(other) => error = other,

@@ -230,6 +230,8 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         calls_itself: name.to_owned(),
         account: None,
         self_named: false,
+        by_code: false,
+        words: Vec::new(),
         domain: None,
         since: Timestamp::from_millis(0),
         online: true,

@@ -46,13 +46,55 @@ pub struct InviteArgs {
     pub expires: Option<String>,
     #[arg(long, value_name = "LABEL")]
     pub account: Option<String>,
+    #[arg(long, value_name = "NUMBER")]
+    pub customer: Option<String>,
+    #[command(flatten)]
+    pub request: RequestArgs,
     #[arg(long, short)]
     pub yes: bool,
 }
 
+/// The ask that goes to whoever pairs.
+#[derive(Args, Debug)]
+pub struct RequestArgs {
+    #[arg(long = "ask", value_name = "PATH", requires = "purpose")]
+    pub needed: Vec<String>,
+    #[arg(long = "optional", value_name = "PATH", requires = "purpose")]
+    pub welcome: Vec<String>,
+    #[arg(long, value_name = "PURPOSE")]
+    pub purpose: Option<String>,
+    #[arg(long, value_name = "TEXT", requires = "purpose")]
+    pub reason: Option<String>,
+    #[arg(long = "benefit", value_name = "TEXT", requires = "purpose")]
+    pub in_return: Option<String>,
+    #[arg(long = "for", value_name = "DURATION", requires = "purpose")]
+    pub lasts: Option<String>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES, requires = "purpose")]
+    pub mode: Option<String>,
+    #[arg(long = "terms", value_name = "REF", requires = "purpose")]
+    pub own_terms: Option<String>,
+}
+
+impl RequestArgs {
+    /// The member `ask` of a request, if anything is asked.
+    pub fn json(&self) -> Done<Option<serde_json::Value>> {
+        let Some(purpose) = &self.purpose else { return Ok(None) };
+        if self.needed.is_empty() && self.welcome.is_empty() {
+            return Err(CliError::usage("invite-nothing-asked", Facts::none()));
+        }
+        Ok(Some(forms::without_nulls(json!({
+            "selectors": self.needed, "optional": self.welcome, "purpose": forms::purpose(purpose)?,
+            "reason": self.reason, "benefit": self.in_return, "mode": self.mode, "terms": self.own_terms,
+            "lasts_s": forms::duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
+        }))))
+    }
+}
+
 pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
-    let request = forms::without_nulls(json!({ "account": args.account, "expires_s": expires_s }));
+    let request = forms::without_nulls(json!({
+        "account": args.account, "customer": args.customer, "ask": args.request.json()?, "expires_s": expires_s,
+    }));
     let consent = asking::consent(args.yes).required_by_node(session).await?;
     let mut for_here = is_for_here(session, consent).await?;
     if for_here && consent == Consent::Asked {

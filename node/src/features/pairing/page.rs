@@ -11,13 +11,12 @@ use axum::{
     routing,
 };
 use maud::{Markup, PreEscaped, html};
-use serde::de::IgnoredAny;
 use serde_json::json;
 
 use super::routes::{InvitedJson, MOVED_DEADLINE, PairingJson};
 use crate::{
     api::json::{PeerJson, Text},
-    client::{self, ANSWER_DEADLINE, Body, ClientError, Url},
+    client::{self, Body, ClientError, Url},
     features::node::routes::StatusJson,
     page::{
         Choice, Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path,
@@ -32,7 +31,7 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/connect", get(choose).post(read))
         .route("/connect/show", post(show))
-        .route("/connect/stop", post(stop))
+        .route("/connect/{id}/stop", post(stop))
         .route("/connect/frame", routing::post(camera))
         .route("/connect/{id}", get(stage))
         .route("/connect/{id}/code", get(shown))
@@ -42,8 +41,6 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn choose(context: PageContext, given: Sent) -> Shown {
-    // A locked node refuses this, so the passphrase is asked for before a code is scanned.
-    context.get::<IgnoredAny>(&Url::new("/v1/invitations")).await?;
     choose_page(&context, given.exact("text").trim_start_matches("web+allod:"), given.some("moved"), None).await
 }
 
@@ -236,12 +233,10 @@ async fn show(context: PageContext, sent: Sent) -> Shown {
     Ok(go(&format!("/connect/{id}/code")))
 }
 
-/// Cancels the open invitations, so that a code stops working once it is no longer shown.
-async fn stop(context: PageContext) -> Shown {
-    let url = Url::new("/v1/invitations");
-    let cancelled = context.page.client().call(hyper::Method::DELETE, &url, Body::None, ANSWER_DEADLINE).await;
-    cancelled.map_err(|error| context.trouble(&error))?;
-    locked(&context.page.kept::<Codes>().0).clear();
+/// Cancels an invitation, so that its code stops working once it is no longer shown.
+async fn stop(context: PageContext, id: String) -> Shown {
+    context.post(&Url::new("/v1/pairings").part(&id).word("confirm"), json!({ "same": false })).await?;
+    locked(&context.page.kept::<Codes>().0).retain(|code| code.id != id);
     Ok(go("/connect"))
 }
 
@@ -271,7 +266,9 @@ async fn shown(context: PageContext, id: String) -> Shown {
         details { summary { (locale.word("page-connect-as-text")) } p.opened.code { (invitation) } }
         div.actions {
             a.button href={ "/connect/" (id) "/code" } { (locale.word("page-look-again")) }
-            form method="post" action=(context.to("/connect/stop")) { button.plain { (locale.word("page-stop")) } }
+            form method="post" action=(context.to(&format!("/connect/{id}/stop"))) {
+                button.plain { (locale.word("page-stop")) }
+            }
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content))

@@ -15,18 +15,24 @@ use allod_core::{
 };
 use allod_crypto::pairing::Invitation;
 use allod_protocol::{
-    model::{address::multiaddr, id::InvitationId, limits::INVITATION_LIFETIME, refusal::Refusal},
+    model::{
+        address::multiaddr,
+        id::InvitationId,
+        limits::{INVITATION_LIFETIME, LASTS_MAX},
+        refusal::Refusal,
+    },
     peer::pairing::invitation::read_invitation,
-    step::command::{self, Answer, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
+    step::command::{self, Answer, Asking, EmojiView, InvitationView, PairingStage, PairingView, WordsAre},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::{
-    Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson,
+    Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
     errors::{ErrorBody, ErrorJson},
-    known_time, routes,
+    input::{read_mode, read_purpose, selectors},
+    known_time, read_time, routes,
 };
 
 /// How long a caller waits for `POST /v1/peers/{name}/moved`: a dial and two hellos may each run into their own limit.
@@ -45,6 +51,53 @@ pub struct InviteRequest {
     expires_s: Option<u64>,
     /// The label of the customer's account, which they see before they confirm: 128 bytes at most.
     account: Option<String>,
+    /// A company's own number for the customer, which is never sent: 128 bytes at most.
+    customer: Option<String>,
+    /// What is asked of them once both sides are paired.
+    ask: Option<PlannedAskJson>,
+}
+
+/// An ask for whoever pairs by an invitation or a counter code.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PlannedAskJson {
+    /// What is required.
+    pub selectors: Vec<String>,
+    /// What is welcome.
+    #[serde(default)]
+    pub optional: Vec<String>,
+    pub purpose: String,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    /// RFC 3339. Whoever pairs after that is not asked.
+    pub until: Option<String>,
+    /// How long the loan is to last from the moment of asking, in seconds. With `until`, the earlier end counts.
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    pub lasts_s: Option<u64>,
+    /// `follow` unless given, `once` or `reference`.
+    pub mode: Option<String>,
+    /// The name of the company's own terms.
+    pub terms: Option<String>,
+}
+
+impl PlannedAskJson {
+    /// Parses its paths, purpose, time and mode. The engine checks the rest.
+    pub fn read(self) -> Result<Box<Asking>, Failure> {
+        if self.lasts_s.is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds)) {
+            return Err(bad_parameter("lasts_s", "must be from a second to a hundred years"));
+        }
+        Ok(Box::new(Asking {
+            required: selectors(&self.selectors)?,
+            optional: selectors(&self.optional)?,
+            purpose: read_purpose(&self.purpose)?,
+            reason: self.reason,
+            benefit: self.benefit,
+            until: self.until.as_deref().map(read_time).transpose()?,
+            lasts: self.lasts_s.map(Duration::from_secs),
+            mode: read_mode(self.mode.as_deref())?,
+            terms: self.terms,
+        }))
+    }
 }
 
 /// An invitation to show.
@@ -109,6 +162,15 @@ pub struct PairingJson {
     /// The account that the inviter says this is for.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub account: Option<String>,
+    /// The relationship's id, once there are words, and unless the pairing ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub person: Option<String>,
+    /// The customer number that our invitation carried, or else its account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
+    /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_code: bool,
     /// Why it ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<ErrorBody>)]
@@ -142,6 +204,9 @@ impl From<PairingView> for PairingJson {
             emoji: pairing.emoji.into_iter().map(EmojiJson::from).collect(),
             others_tried: pairing.others_tried,
             account: pairing.account,
+            person: pairing.person.map(|person| person.long()),
+            customer: pairing.customer,
+            by_code: pairing.by_code,
             error: ended.map(|body| serde_json::to_value(body).expect("an error's JSON has string keys only")),
         }
     }
@@ -219,7 +284,9 @@ fn read_id(text: &str) -> Option<InvitationId> {
     responses((status = 200, body = InvitedJson)))]
 async fn invite(api: Api, Body(request): Body<InviteRequest>) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
-    let ((id, text, expires), _) = api.run(command::Invite { lifetime, account: request.account }).await?;
+    let ask = request.ask.map(PlannedAskJson::read).transpose()?;
+    let invite = command::InviteCustomer { lifetime, account: request.account, customer: request.customer, ask };
+    let ((id, text, expires), _) = api.run(invite).await?;
     Ok(Json(InvitedJson { id: id.long(), invitation: text, expires: known_time(expires) }))
 }
 
@@ -321,6 +388,9 @@ mod tests {
             ended: None,
             others_tried: 2,
             account: None,
+            person: None,
+            customer: None,
+            by_code: false,
         };
         assert_eq!(PairingJson::from(view).others_tried, 2);
     }

@@ -48,6 +48,8 @@ impl From<PeerView> for PeerJson {
             calls_itself: peer.calls_itself,
             account: peer.account,
             self_named: peer.self_named,
+            by_code: peer.by_code,
+            words: peer.words,
             domain: peer.domain.map(Into::into),
             since: known_time(peer.since),
             online: peer.online,

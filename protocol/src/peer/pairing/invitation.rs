@@ -4,8 +4,8 @@ use allod_crypto::pairing::{Invitation, InvitationError};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::InvitationId, refusal::Refusal, time::Timestamp},
-    step::{store::StoreFault, table::Key, tx::Tx},
+    model::{codec::Coded, id::RelationshipId, refusal::Refusal, time::Timestamp},
+    peer::arrival::PlannedAsk,
     wire::extras::Account,
 };
 
@@ -26,9 +26,22 @@ pub(super) struct InvitationRow {
     #[serde(with = "serde_bytes")]
     pub(super) secrets: Vec<u8>,
     pub(super) account: Option<Account>,
+    pub(super) customer: Option<String>,
+    /// Gone once the invitation is used or cancelled.
+    pub(super) ask: Option<Box<PlannedAsk>>,
+    /// The relationship that it led to.
+    pub(super) relationship: Option<RelationshipId>,
 }
 
 impl Coded for InvitationRow {}
+
+/// What an invitation says about whoever uses it.
+#[derive(Debug, Default)]
+pub struct Invitee {
+    pub account: Option<String>,
+    pub customer: Option<String>,
+    pub ask: Option<Box<PlannedAsk>>,
+}
 
 impl Drop for InvitationRow {
     fn drop(&mut self) {
@@ -50,16 +63,4 @@ pub fn read_invitation(text: &str) -> Result<Invitation, Refusal> {
         InvitationError::Newer { version } => Refusal::InvitationNewer { version: u64::from(version) },
         InvitationError::TooLong => Refusal::NotAnInvitation { begins: text.trim().chars().take(12).collect() },
     })
-}
-
-/// Cancels an unused invitation. Returns whether it was open.
-pub(super) fn cancel(tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
-    let key = Key::invitation(id);
-    let Some(mut row) = tx.get::<InvitationRow>(&key)?.filter(|row| row.state == InvitationState::Open) else {
-        return Ok(false);
-    };
-    row.state = InvitationState::Cancelled;
-    row.secrets.clear();
-    tx.put(&key, &row);
-    Ok(true)
 }

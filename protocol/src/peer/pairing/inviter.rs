@@ -5,28 +5,30 @@ use std::{mem::discriminant, time::Duration};
 use allod_crypto::{
     Role,
     limits::INVITATION_V1_ADDRESSES_MAX,
-    pairing::{BundleSecrets, DialAddress, Invitation, Inviter, Transport, first_message_is_genuine},
+    pairing::{BundleSecrets, DialAddress, Invitation, Inviter, Transport},
 };
 
-use super::{Handshake, Pairing, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use super::{
+    Pairings, STEP_DEADLINE,
+    invitation::{InvitationRow, InvitationState, Invitee},
+    open_profile, seal_profile, shelf,
+    state::{Handshake, Load, take_keys},
+};
 use crate::{
     model::{
         address::dial_address,
         codec::Coded,
         id::{InvitationId, Link},
-        limits::{INVITATIONS_MAX, PENDING_MAX},
+        limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{
-        domain, naming,
-        pairing::invitation::{InvitationRow, InvitationState, cancel},
-    },
+    peer::{about, chosen::normalised, domain, naming},
     step::{
         command::{InvitationView, PairingStage},
         store::StoreFault,
         table::{Key, Table},
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{StepError, Tx},
     },
     wire::{
         body::Profile,
@@ -58,17 +60,21 @@ impl Pairings {
         tx: &mut Tx<'_>,
         addresses: &[String],
         lifetime: Duration,
-        account: Option<String>,
+        Invitee { account, customer, ask }: Invitee,
     ) -> Result<(InvitationId, String, Timestamp), StepError> {
-        naming::check_account(account.as_deref().unwrap_or_default())?;
-        let account = account.map(Account);
-        self.forget_old(tx)?;
-        let known = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
-        // Used invitations are kept to notice a second attempt, but do not count towards the limit.
-        let is_open = |row: &InvitationRow| row.state == InvitationState::Open && row.expires > tx.wall();
-        let open = known.iter().filter(|(_, row)| is_open(row)).count();
-        if open >= INVITATIONS_MAX || self.under_way() >= PENDING_MAX {
-            return Err(Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 }.into());
+        let is_company = about::is_companys(tx)?;
+        if customer.is_some() && !is_company {
+            return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
+        }
+        account.iter().chain(&customer).try_for_each(|label| naming::check_account(label))?;
+        let customer = customer.as_deref().map(normalised).filter(|customer| !customer.is_empty());
+        let (most, most_begun) = if is_company {
+            (COMPANY_INVITATIONS_MAX, COMPANY_INVITATIONS_MAX)
+        } else {
+            (INVITATIONS_MAX, PENDING_MAX)
+        };
+        if self.shelf.count_open(tx.wall()) >= most || self.pairings.count(Load::Inviting) >= most_begun {
+            return Err(Refusal::TooManyOpen { most: most as u64 }.into());
         }
         let chosen = to_name(addresses);
         if chosen.is_empty() {
@@ -77,18 +83,21 @@ impl Pairings {
         let secrets = BundleSecrets::generate(&mut *tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::new(secrets.bundle().hash(), chosen, expires_s, &mut *tx.rng)
+        let invitation = Invitation::named(secrets.bundle().hash(), chosen, expires_s, &mut *tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
-        let id = InvitationId::random(&mut *tx.rng);
+        let id = tx.invitation_tag(&invitation.name().expect("it was made with one")).into();
         let row = InvitationRow {
             state: InvitationState::Open,
             expires,
             raw: invitation.to_bytes().to_vec(),
             secrets: secrets.to_bytes().to_vec(),
-            account,
+            account: account.map(Account),
+            customer,
+            ask,
+            relationship: None,
         };
         tx.put(&Key::invitation(id), &row);
-        self.pairings.insert(id, Pairing::new(Role::Inviter, tx.now.running + lifetime));
+        self.shelf.add(id, expires);
         Ok((id, invitation.to_text().to_string(), expires))
     }
 
@@ -101,10 +110,11 @@ impl Pairings {
         profile: &Profile,
     ) -> Result<Option<PairAnswer>, StepError> {
         match request {
-            PairRequest::First { noise } => self.first(tx, link, &noise),
+            PairRequest::First { noise } => self.first(tx, link, None, &noise),
+            PairRequest::Named { name, noise } => self.first(tx, link, Some(name), &noise),
             PairRequest::Third { attempt, noise } => {
                 let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
-                let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
+                let pairing = self.pairings.get_mut(id).expect("found by its attempt");
                 let Handshake::InviterAwaitsThird(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
                     return self.broken(tx, id);
@@ -120,7 +130,7 @@ impl Pairings {
             }
             PairRequest::Fifth { attempt, noise, profile: theirs } => {
                 let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
-                let pairing = self.pairings.get_mut(&id).expect("found by its attempt");
+                let pairing = self.pairings.get_mut(id).expect("found by its attempt");
                 let Handshake::InviterAwaitsFifth(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
                     return self.broken(tx, id);
@@ -139,7 +149,7 @@ impl Pairings {
             }
             PairRequest::Declined { attempt } => {
                 if let Some(id) = self.attempt(link, attempt) {
-                    let pairing = &self.pairings[&id];
+                    let pairing = self.pairings.get(id).expect("found by its attempt");
                     // Its clock may be a moment ahead of ours.
                     let late = pairing.deadline <= tx.now.running + 2 * STEP_DEADLINE;
                     let is_over = pairing.stage == PairingStage::Waiting && late;
@@ -157,9 +167,7 @@ impl Pairings {
     }
 
     pub(super) fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
-        let found =
-            self.pairings.iter().find(|(_, pairing)| pairing.attempt == Some(attempt) && pairing.link == Some(link));
-        found.map(|(id, _)| *id)
+        self.pairings.over(link).find(|(_, pairing)| pairing.attempt == Some(attempt)).map(|(id, _)| id)
     }
 
     /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw
@@ -170,56 +178,75 @@ impl Pairings {
     }
 
     /// Handles the first message. This is the only place where an invitation is marked used.
-    fn first(&mut self, tx: &mut Tx<'_>, link: Link, noise: &[u8]) -> Result<Option<PairAnswer>, StepError> {
+    fn first(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        name: Option<[u8; 16]>,
+        noise: &[u8],
+    ) -> Result<Option<PairAnswer>, StepError> {
         let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
         if !pace.allows(tx.now.running) {
             return Ok(None);
         }
-        for (key, mut row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
-            let Ok(invitation) = Invitation::from_bytes(&row.raw) else { continue };
-            if !first_message_is_genuine(&invitation, noise) {
-                continue;
-            }
-            let id = InvitationId::from_bytes(key.sixteen(0));
-            if row.state == InvitationState::Cancelled {
-                return Ok(Some(PairAnswer::Expired));
-            }
-            if row.state != InvitationState::Open {
-                if let Some(pairing) = self.pairings.get_mut(&id) {
-                    pairing.others_tried += 1;
-                }
-                return Ok(Some(PairAnswer::Used));
-            }
-            if row.expires <= tx.wall() {
-                return Ok(Some(PairAnswer::Expired));
-            }
-            let secrets = BundleSecrets::from_bytes(&row.secrets);
-            row.state = InvitationState::Used;
-            row.secrets.clear();
-            tx.put(&key, &row);
-            let mut attempt = [0; 16];
-            tx.rng.fill_bytes(&mut attempt);
-            let deadline = tx.now.running + STEP_DEADLINE;
-            let pairing = self.pairings.entry(id).or_insert_with(|| Pairing::new(Role::Inviter, deadline));
-            pairing.attempt = Some(attempt);
-            pairing.link = Some(link);
-            pairing.deadline = deadline;
-            pairing.account.clone_from(&row.account);
-            let begun = secrets
-                .map_err(|_| Misbehaviour::Malformed)
-                .and_then(|secrets| {
-                    Inviter::begin(&invitation, secrets, &mut *tx.rng).map_err(|_| Misbehaviour::Forged)
-                })
-                .and_then(|inviter| inviter.on_first(noise).map_err(|_| Misbehaviour::Forged));
-            return match begun {
-                Ok((state, noise)) => {
-                    pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
-                    Ok(Some(PairAnswer::Second { attempt, noise }))
-                }
-                Err(_) => self.broken(tx, id),
-            };
+        let found = match name {
+            Some(name) => shelf::fits(tx, tx.invitation_tag(&name).into(), noise)?,
+            None => self.shelf.search(tx, noise)?,
+        };
+        let Some((id, mut row, invitation)) = found else { return Ok(None) };
+        if row.state == InvitationState::Used {
+            self.recall(tx, id)?.others_tried += 1;
+            return Ok(Some(PairAnswer::Used));
         }
-        Ok(None)
+        if row.state == InvitationState::Cancelled || row.expires <= tx.wall() {
+            return Ok(Some(PairAnswer::Expired));
+        }
+        self.recall(tx, id)?.ask = row.ask.take();
+        let secrets = BundleSecrets::from_bytes(&row.secrets);
+        row.state = InvitationState::Used;
+        row.secrets.clear();
+        tx.put(&Key::invitation(id), &row);
+        self.shelf.spend(id, row.expires);
+        let Ok(secrets) = secrets else { return self.broken(tx, id) };
+        self.second(tx, (id, link), &invitation, secrets, noise)
+    }
+
+    /// Begins the attempt of a genuine first message, and answers it.
+    fn second(
+        &mut self,
+        tx: &mut Tx<'_>,
+        (id, link): (InvitationId, Link),
+        invitation: &Invitation,
+        secrets: BundleSecrets,
+        noise: &[u8],
+    ) -> Result<Option<PairAnswer>, StepError> {
+        let mut attempt = [0; 16];
+        tx.rng.fill_bytes(&mut attempt);
+        let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
+        pairing.attempt = Some(attempt);
+        pairing.link = Some(link);
+        pairing.deadline = tx.now.running + STEP_DEADLINE;
+        match Inviter::begin(invitation, secrets, &mut *tx.rng).and_then(|inviter| inviter.on_first(noise)) {
+            Ok((state, noise)) => {
+                pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
+                Ok(Some(PairAnswer::Second { attempt, noise }))
+            }
+            Err(_) => self.broken(tx, id),
+        }
+    }
+
+    /// Cancels an unused invitation. Returns whether it was open.
+    pub(super) fn cancel(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
+        let key = Key::invitation(id);
+        let Some(mut row) = tx.get::<InvitationRow>(&key)?.filter(|row| row.state == InvitationState::Open) else {
+            return Ok(false);
+        };
+        row.state = InvitationState::Cancelled;
+        row.secrets.clear();
+        row.ask = None;
+        tx.put(&key, &row);
+        self.shelf.spend(id, row.expires);
+        Ok(true)
     }
 
     /// All invitations that are known.
@@ -244,7 +271,7 @@ impl Pairings {
     pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         for (key, _) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
             let id = InvitationId::from_bytes(key.sixteen(0));
-            if cancel(tx, id)? {
+            if self.cancel(tx, id)? {
                 self.end(tx, id, Refusal::PairingCancelled {});
             }
         }

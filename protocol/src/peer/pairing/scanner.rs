@@ -5,7 +5,12 @@ use allod_crypto::{
     pairing::{BundleSecrets, Scanner},
 };
 
-use super::{Handshake, Pairing, Pairings, STEP_DEADLINE, open_profile, seal_profile, take_keys};
+use super::{
+    Pairings, STEP_DEADLINE,
+    invitation::read_invitation,
+    open_profile, seal_profile,
+    state::{Handshake, Load, Pairing, take_keys},
+};
 use crate::{
     model::{
         address::multiaddr,
@@ -14,13 +19,10 @@ use crate::{
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::{
-        domain,
-        pairing::invitation::{InvitationRow, read_invitation},
-    },
+    peer::domain,
     step::{
         store::StoreFault,
-        table::{Key, Table},
+        table::Key,
         tx::{StepError, Tx},
     },
     wire::{
@@ -46,19 +48,17 @@ impl Pairings {
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
     ) -> Result<(InvitationId, Vec<String>), StepError> {
-        self.forget_old(tx)?;
         let invitation = read_invitation(text)?;
         let now_s = tx.wall().as_millis() / 1_000;
-        let raw = invitation.to_bytes();
-        for (_, row) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
-            if row.raw == *raw {
-                return Err(Refusal::InvitationOwn {}.into());
-            }
+        if let Some(name) = invitation.name()
+            && tx.has(&Key::invitation(tx.invitation_tag(&name).into()))?
+        {
+            return Err(Refusal::InvitationOwn {}.into());
         }
         if invitation.expires_unix_s() <= now_s {
             return Err(Refusal::InvitationExpired { seconds: now_s - invitation.expires_unix_s() }.into());
         }
-        if self.under_way() >= PENDING_MAX {
+        if self.pairings.count(Load::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
         }
         let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
@@ -78,7 +78,7 @@ impl Pairings {
 
     /// Returns the first message, once the inviter's node is connected.
     pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, StepError> {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
+        let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials { secrets, invitation } => {
                 pairing.link = Some(link);
@@ -86,7 +86,11 @@ impl Pairings {
                 match Scanner::start(&invitation, *secrets, &mut *tx.rng) {
                     Ok((state, noise)) => {
                         pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
-                        Ok(Some((link, PairRequest::First { noise })))
+                        let request = match invitation.name() {
+                            Some(name) => PairRequest::Named { name, noise },
+                            None => PairRequest::First { noise },
+                        };
+                        Ok(Some((link, request)))
                     }
                     Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
@@ -106,7 +110,7 @@ impl Pairings {
         answer: PairAnswer,
         profile: &Profile,
     ) -> Result<Next, StepError> {
-        let Some(pairing) = self.pairings.get_mut(&id) else { return Ok(None) };
+        let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
         let Some(link) = pairing.link else { return Ok(None) };
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {

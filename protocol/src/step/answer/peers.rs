@@ -80,6 +80,12 @@ pub struct PairingView {
     pub others_tried: u64,
     /// The account that the inviter says this pairing is for.
     pub account: Option<String>,
+    /// The relationship's id, from `Comparing` on, and unless the pairing ended.
+    pub person: Option<RelationshipId>,
+    /// The customer number that our invitation carried, or else its account.
+    pub customer: Option<String>,
+    /// It began with a counter code, so nobody on the other side compares the words now.
+    pub by_code: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -121,6 +127,10 @@ pub struct PeerView {
     pub account: Option<String>,
     /// This is a company's node, and the company is not known to have chosen the petname.
     pub self_named: bool,
+    /// It began with a counter code, so nobody compared the words then.
+    pub by_code: bool,
+    /// The six words of a pairing by a counter code, for comparing later. Empty for any other.
+    pub words: Vec<String>,
     pub domain: Option<DomainView>,
     pub since: Timestamp,
     pub online: bool,

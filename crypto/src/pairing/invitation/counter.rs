@@ -1,0 +1,90 @@
+//! Encodes and parses counter codes, which a company prints once for all its customers (docs/PROTOCOL.md §5.1).
+//!
+//! ```text
+//! text = "ALLOD:" ‖ Base32(raw)
+//! raw  = 3:u8 ‖ verify key:32 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
+//! ```
+//!
+//! A code holds no secret. It looks like an invitation of version 3, so an older program asks for an update.
+
+use data_encoding::BASE32_NOPAD;
+
+use super::{
+    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, PREFIX, RAW_MAX_BYTES, beginning, checksum, find,
+    parse, ways,
+};
+use crate::{identity::VerifyKey, key::sha256, limits::INVITATION_WAYS_MAX, reader::Reader};
+
+const VERSION: u8 = 3;
+
+/// A company's addresses, and the key that signs the invitations that are fetched from there.
+#[derive(Clone, PartialEq, Eq)]
+pub struct CounterCode {
+    /// The original bytes, including unknown ways, because its name binds all of them.
+    raw: Vec<u8>,
+    key: VerifyKey,
+    addresses: Vec<DialAddress>,
+}
+
+impl CounterCode {
+    /// Creates the code of a key.
+    ///
+    /// # Errors
+    /// [`AddressError`] if an address is invalid, or there are too many.
+    pub fn new(key: VerifyKey, addresses: Vec<DialAddress>) -> Result<CounterCode, AddressError> {
+        let count = u8::try_from(addresses.len()).map_err(|_| AddressError::TooMany)?;
+        let mut raw = [&[VERSION][..], key.as_bytes(), &[count], &ways(&addresses, VERSION)?].concat();
+        if addresses.len() > INVITATION_WAYS_MAX || raw.len() + CHECKSUM_BYTES > RAW_MAX_BYTES {
+            return Err(AddressError::TooMany);
+        }
+        raw.extend(checksum(&raw));
+        Ok(CounterCode { raw, key, addresses })
+    }
+
+    /// Returns the first complete code in a text, by the rules of [`super::Invitation::find`].
+    pub fn find(text: &str) -> Result<CounterCode, InvitationError> {
+        find::find(text, |piece| parse(piece, CounterCode::from_bytes))
+    }
+
+    /// Parses the raw bytes. Any other version, and a key that can't be used, are [`InvitationError::Damaged`].
+    pub fn from_bytes(raw: &[u8]) -> Result<CounterCode, InvitationError> {
+        if raw.len() > RAW_MAX_BYTES {
+            return Err(InvitationError::TooLong);
+        }
+        let mut reader = Reader { rest: raw, error: InvitationError::CutShort };
+        if reader.u8()? != VERSION {
+            return Err(InvitationError::Damaged);
+        }
+        let key = VerifyKey::from_bytes(reader.array()?);
+        let addresses = reader.ways_to_end(raw, VERSION, INVITATION_WAYS_MAX)?;
+        if !key.is_usable() {
+            return Err(InvitationError::Damaged);
+        }
+        Ok(CounterCode { raw: raw.to_vec(), key, addresses })
+    }
+
+    /// The raw bytes.
+    pub fn as_bytes(&self) -> &[u8] {
+        &self.raw
+    }
+
+    /// The text form, which is also the content of the QR code.
+    pub fn to_text(&self) -> String {
+        format!("{PREFIX}{}", BASE32_NOPAD.encode(&self.raw))
+    }
+
+    /// What its company finds it by. A code with the same key and other addresses has another name.
+    pub fn name(&self) -> [u8; 16] {
+        beginning(&sha256(&[b"allod/code/name/1", &self.raw]))
+    }
+
+    pub fn key(&self) -> &VerifyKey {
+        &self.key
+    }
+
+    pub fn addresses(&self) -> &[DialAddress] {
+        &self.addresses
+    }
+}
+
+opaque_debug!(CounterCode);

@@ -1,0 +1,87 @@
+//! The commands that invite, accept an invitation, and confirm a pairing.
+
+use crate::{
+    engine::Live,
+    model::{id::InvitationId, limits::INVITATION_LIFETIME_MAX, refusal::Refusal},
+    peer::{pairing::invitation::Invitee, relationship::Relationship},
+    sharing::ask,
+    step::{
+        command::{self, AnyOutput, Command, InviteCustomer, PairingStage, PeerState, Ticket, WordsAre},
+        effect::Effect,
+        tx::{StepError, Tx},
+    },
+};
+
+impl Live {
+    pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: InviteCustomer) -> Result<AnyOutput, StepError> {
+        let InviteCustomer { lifetime, account, customer, ask } = invite;
+        if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
+            return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
+        }
+        let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime))).transpose()?.map(Box::new);
+        let invitee = Invitee { account, customer, ask };
+        Ok(InviteCustomer::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
+    }
+
+    pub(super) fn accept(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        text: &str,
+        petname: Option<String>,
+    ) -> Result<(), StepError> {
+        if let Some(name) = petname.as_ref().filter(|name| !crate::peer::petname::is_petname(name)) {
+            return Err(Refusal::BadPetname { name: name.clone() }.into());
+        }
+        let sessions = &self.sessions;
+        let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
+            for id in sessions.relationships() {
+                let known = Relationship::load(tx, id)?;
+                // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom
+                // we know.
+                if known.state == PeerState::Paired
+                    && addresses.iter().all(|address| known.their_profile.addresses.contains(address))
+                {
+                    return Ok(Some(known.petname));
+                }
+            }
+            Ok(None)
+        };
+        let (id, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
+        let outbound_id = self.outbound_id();
+        self.pairings.on_outbound(outbound_id, id);
+        tx.effect(Effect::Dial { outbound_id, addresses });
+        self.pairings.watch(tx, id, PairingStage::Open, ticket)
+    }
+
+    pub(super) fn confirm(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        id: InvitationId,
+        words: WordsAre,
+    ) -> Result<(), StepError> {
+        match words {
+            WordsAre::TheSame => {
+                if let Some((relationship, link)) = self.pairings.confirmed(tx, id)? {
+                    let relationship = Relationship::load(tx, relationship)?;
+                    let peer = relationship.id;
+                    self.confirm_here(tx, relationship)?;
+                    self.tell_those_who_wait(tx)?;
+                    let greet = !self.sessions.is_live(peer) && !self.sessions.is_greeting(peer);
+                    if let Some(link) = link.filter(|link| greet && self.links.contains(link)) {
+                        let relationship = Relationship::load(tx, peer)?;
+                        self.hello(tx, &relationship, link)?;
+                    }
+                }
+            }
+            WordsAre::Different => {
+                if let Some((link, request)) = self.pairings.differs(tx, id)? {
+                    self.decline_pairing(tx, link, &request);
+                }
+            }
+        }
+        tx.reply(ticket, Ok(command::Confirm::output(self.pairings.view(id)?)));
+        Ok(())
+    }
+}

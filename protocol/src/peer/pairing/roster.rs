@@ -1,0 +1,97 @@
+//! The pairings in memory, with indexes, so that no question about them costs more when there are thousands.
+//!
+//! At most one pairing is lent out for changing. It is in no index until the next one is lent, and each question looks
+//! at it separately. So whoever changes a pairing cannot forget an index.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use super::state::{Load, Pairing};
+use crate::model::id::{InvitationId, Link, RelationshipId};
+
+/// All pairings of this run, until ten minutes after their end.
+#[derive(Default)]
+pub(super) struct Roster {
+    all: BTreeMap<InvitationId, Pairing>,
+    lent: Option<InvitationId>,
+    deadlines: BTreeSet<(Duration, InvitationId)>,
+    links: BTreeSet<(Link, InvitationId)>,
+    relationships: BTreeMap<RelationshipId, InvitationId>,
+    loads: BTreeMap<Load, usize>,
+}
+
+impl Roster {
+    pub(super) fn insert(&mut self, id: InvitationId, pairing: Pairing) -> &mut Pairing {
+        self.lend(id);
+        self.all.entry(id).insert_entry(pairing).into_mut()
+    }
+
+    pub(super) fn get_mut(&mut self, id: InvitationId) -> Option<&mut Pairing> {
+        self.lend(id);
+        self.all.get_mut(&id)
+    }
+
+    pub(super) fn remove(&mut self, id: InvitationId) {
+        self.lend(id);
+        self.all.remove(&id);
+    }
+
+    /// Puts the lent pairing back into the indexes, and takes this one out.
+    fn lend(&mut self, id: InvitationId) {
+        if let Some(former) = self.lent.replace(id)
+            && let Some(pairing) = self.all.get(&former)
+        {
+            self.deadlines.insert((pairing.deadline, former));
+            self.links.extend(pairing.link.map(|link| (link, former)));
+            self.relationships.extend(pairing.relationship.map(|relationship| (relationship, former)));
+            *self.loads.entry(pairing.load()).or_default() += 1;
+        }
+        let Some(pairing) = self.all.get(&id) else { return };
+        self.deadlines.remove(&(pairing.deadline, id));
+        if let Some(link) = pairing.link {
+            self.links.remove(&(link, id));
+        }
+        if let Some(relationship) = pairing.relationship {
+            self.relationships.remove(&relationship);
+        }
+        *self.loads.entry(pairing.load()).or_default() -= 1;
+    }
+
+    pub(super) fn get(&self, id: InvitationId) -> Option<&Pairing> {
+        self.all.get(&id)
+    }
+
+    fn entry(&self, id: InvitationId) -> Option<(InvitationId, &Pairing)> {
+        Some((id, self.all.get(&id)?))
+    }
+
+    fn lent(&self) -> Option<(InvitationId, &Pairing)> {
+        self.entry(self.lent?)
+    }
+
+    /// The pairings that run or ran over a link.
+    pub(super) fn over(&self, link: Link) -> impl Iterator<Item = (InvitationId, &Pairing)> {
+        let range = (link, InvitationId::from_bytes([0; 16]))..=(link, InvitationId::from_bytes([0xff; 16]));
+        let lent = self.lent().filter(|(_, pairing)| pairing.link == Some(link));
+        self.links.range(range).filter_map(|(_, id)| self.entry(*id)).chain(lent)
+    }
+
+    /// The pairing that made a relationship.
+    pub(super) fn of(&self, relationship: RelationshipId) -> Option<InvitationId> {
+        let lent = self.lent().filter(|(_, pairing)| pairing.relationship == Some(relationship));
+        lent.map(|(id, _)| id).or_else(|| self.relationships.get(&relationship).copied())
+    }
+
+    /// The earliest deadline, and whose it is.
+    pub(super) fn next(&self) -> Option<(Duration, InvitationId)> {
+        let lent = self.lent().map(|(id, pairing)| (pairing.deadline, id));
+        self.deadlines.first().copied().into_iter().chain(lent).min()
+    }
+
+    pub(super) fn count(&self, load: Load) -> usize {
+        let is_lent = self.lent().is_some_and(|(_, pairing)| pairing.load() == load);
+        self.loads.get(&load).copied().unwrap_or_default() + usize::from(is_lent)
+    }
+}

@@ -1,0 +1,130 @@
+//! An index in memory of the stored invitations, so that no step has to read them all.
+//!
+//! It holds no secret. A scanner that names its invitation needs only the store. The first message of an older scanner
+//! names nothing, and has to be tried against one invitation after another: the newest always, the rest within a
+//! budget.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use allod_crypto::pairing::{Invitation, first_message_is_genuine};
+
+use super::{
+    allowance::{Allowance, Rate},
+    invitation::{InvitationRow, InvitationState},
+};
+use crate::{
+    model::{id::InvitationId, limits::STEP_WRITES_MAX, time::Timestamp},
+    step::{
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// How long an invitation is kept after it expires. Until then a second use can be told from an unknown secret.
+const KEPT: Duration = Duration::from_secs(3_600);
+/// The newest invitations, against which every first message without a name is tried.
+const ALWAYS_TRIED: usize = 64;
+/// Further trials. The burst is enough to search all open invitations of a company twice.
+const TRIALS: Rate = Rate { burst: 20_000, every: Duration::from_millis(1) };
+
+/// The invitations that the store holds.
+#[derive(Default)]
+pub(super) struct Shelf {
+    /// By the order in which they were made.
+    made: BTreeMap<u64, InvitationId>,
+    /// Their places in that order, by expiry.
+    ends: BTreeSet<(Timestamp, u64)>,
+    /// Those that nobody used or cancelled, by expiry.
+    open: BTreeSet<(Timestamp, InvitationId)>,
+    trials: Allowance,
+}
+
+impl Shelf {
+    /// Reads the invitations of an earlier run.
+    pub(super) fn load(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        let (mut found, mut after) = (Vec::new(), None);
+        loop {
+            let mut page = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
+            let is_open = |row: &InvitationRow| row.state == InvitationState::Open;
+            found.extend(page.iter().map(|(key, row)| (row.expires, key.sixteen(0), is_open(row))));
+            let Some((last, _)) = page.pop() else { break };
+            after = Some(last);
+        }
+        found.sort_unstable();
+        let mut shelf = Self::default();
+        for (expires, id, is_open) in found {
+            shelf.add(id.into(), expires);
+            if !is_open {
+                shelf.spend(id.into(), expires);
+            }
+        }
+        Ok(shelf)
+    }
+
+    pub(super) fn add(&mut self, id: InvitationId, expires: Timestamp) {
+        let place = self.made.last_key_value().map_or(0, |(last, _)| last + 1);
+        self.made.insert(place, id);
+        self.ends.insert((expires, place));
+        self.open.insert((expires, id));
+    }
+
+    /// Notes that an invitation was used or cancelled.
+    pub(super) fn spend(&mut self, id: InvitationId, expires: Timestamp) {
+        self.open.remove(&(expires, id));
+    }
+
+    /// How many invitations can still be used.
+    pub(super) fn count_open(&mut self, now: Timestamp) -> usize {
+        while self.open.first().is_some_and(|(expires, _)| *expires <= now) {
+            self.open.pop_first();
+        }
+        self.open.len()
+    }
+
+    /// When the next invitation is to be deleted.
+    pub(super) fn forgets_at(&self) -> Option<Timestamp> {
+        self.ends.first().map(|(expires, _)| expires.after(KEPT))
+    }
+
+    /// Deletes some of the invitations whose time is over.
+    pub(super) fn forget_old(&mut self, tx: &mut Tx<'_>) {
+        for _ in 0..STEP_WRITES_MAX / 4 {
+            if self.forgets_at().is_none_or(|at| at > tx.wall()) {
+                break;
+            }
+            if let Some((expires, place)) = self.ends.pop_first()
+                && let Some(id) = self.made.remove(&place)
+            {
+                self.spend(id, expires);
+                tx.delete(&Key::invitation(id));
+            }
+        }
+    }
+
+    /// Searches for the invitation of a first message that names none, newest first.
+    pub(super) fn search(&mut self, tx: &Tx<'_>, noise: &[u8]) -> Result<Option<Found>, StoreFault> {
+        for (tried, id) in self.made.values().rev().enumerate() {
+            if tried >= ALWAYS_TRIED && !self.trials.take(TRIALS, tx.now.running) {
+                break;
+            }
+            if let Some(found) = fits(tx, *id, noise)? {
+                return Ok(Some(found));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// The invitation that a genuine first message belongs to.
+pub(super) type Found = (InvitationId, InvitationRow, Invitation);
+
+/// Returns an invitation if the first message was made by somebody who holds it.
+pub(super) fn fits(tx: &Tx<'_>, id: InvitationId, noise: &[u8]) -> Result<Option<Found>, StoreFault> {
+    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok(None) };
+    let invitation = Invitation::from_bytes(&row.raw).ok().filter(|one| first_message_is_genuine(one, noise));
+    Ok(invitation.map(|invitation| (id, row, invitation)))
+}

@@ -1,0 +1,153 @@
+//! One pairing in memory: its stage, its handshake, and what people see of it.
+
+use std::time::Duration;
+
+use allod_crypto::{
+    KeySchedule, Role,
+    pairing::{
+        Bundle, BundleSecrets, Emoji, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
+        ScannerAwaitsFourth, ScannerAwaitsSecond,
+    },
+};
+
+use crate::{
+    model::{
+        id::{InvitationId, Link, RelationshipId},
+        refusal::Refusal,
+    },
+    peer::arrival::PlannedAsk,
+    step::command::{EmojiView, PairingStage, PairingView, Ticket},
+    wire::{extras::Account, pair::Attempt},
+};
+
+/// The state of a handshake.
+pub(super) enum Handshake {
+    InviterAwaitsThird(Box<InviterAwaitsThird>),
+    InviterAwaitsFifth(Box<InviterAwaitsFifth>),
+    ScannerDials {
+        secrets: Box<BundleSecrets>,
+        invitation: Box<Invitation>,
+    },
+    ScannerAwaitsSecond(Box<ScannerAwaitsSecond>),
+    ScannerAwaitsFourth(Box<ScannerAwaitsFourth>),
+    ScannerAwaitsDone {
+        keys: Box<KeySchedule>,
+        rest: Box<PairedRest>,
+    },
+    /// The handshake has not begun, or is over.
+    Idle,
+}
+
+pub(super) struct Pairing {
+    pub(super) stage: PairingStage,
+    pub(super) role: Role,
+    pub(super) handshake: Handshake,
+    pub(super) attempt: Option<Attempt>,
+    pub(super) link: Option<Link>,
+    pub(super) relationship: Option<RelationshipId>,
+    pub(super) peer: Option<String>,
+    pub(super) wished_petname: Option<String>,
+    /// Our name for the inviter, if we are already connected with it.
+    pub(super) connected_as: Option<String>,
+    pub(super) account: Option<Account>,
+    pub(super) customer: Option<String>,
+    /// Our invitation's ask, until the relationship's row holds it.
+    pub(super) ask: Option<Box<PlannedAsk>>,
+    /// The name of the counter code with which it began.
+    pub(super) code: Option<[u8; 16]>,
+    pub(super) sas: Option<Sas>,
+    pub(super) ended: Option<Refusal>,
+    pub(super) others_tried: u64,
+    /// When it ends by itself, on the monotonic clock.
+    pub(super) deadline: Duration,
+    pub(super) watchers: Vec<(Ticket, PairingStage)>,
+}
+
+/// The limit towards which a pairing counts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Load {
+    /// We scanned.
+    Scanning,
+    /// Somebody used an invitation that our side made.
+    Inviting,
+    /// It is over, has not begun, or was admitted at the pace of the counter.
+    Free,
+}
+
+impl Pairing {
+    pub(super) fn new(role: Role, deadline: Duration) -> Self {
+        Self {
+            stage: PairingStage::Open,
+            role,
+            handshake: Handshake::Idle,
+            attempt: None,
+            link: None,
+            relationship: None,
+            peer: None,
+            wished_petname: None,
+            connected_as: None,
+            account: None,
+            customer: None,
+            ask: None,
+            code: None,
+            sas: None,
+            ended: None,
+            others_tried: 0,
+            deadline,
+            watchers: Vec::new(),
+        }
+    }
+
+    pub(super) fn is_under_way(&self) -> bool {
+        !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
+    }
+
+    pub(super) fn load(&self) -> Load {
+        match self.role {
+            _ if !self.is_under_way() => Load::Free,
+            Role::Scanner => Load::Scanning,
+            Role::Inviter if self.attempt.is_some() && self.code.is_none() => Load::Inviting,
+            Role::Inviter => Load::Free,
+        }
+    }
+
+    pub(super) fn view(&self, id: InvitationId) -> PairingView {
+        let emoji = |emoji: &Emoji| EmojiView {
+            emoji: emoji.symbol.to_owned(),
+            name_en: emoji.english.to_owned(),
+            name_fr: emoji.french.to_owned(),
+        };
+        let account = self.account.clone().map(|account| account.0);
+        PairingView {
+            id,
+            stage: self.stage.clone(),
+            peer: self.peer.clone(),
+            words: self.sas.map(|sas| sas.words().map(str::to_owned).to_vec()).unwrap_or_default(),
+            emoji: self.sas.map(|sas| sas.emoji().map(emoji).to_vec()).unwrap_or_default(),
+            ended: self.ended.clone(),
+            others_tried: self.others_tried,
+            person: self.relationship.filter(|_| self.stage != PairingStage::Ended),
+            customer: self.customer.clone().or_else(|| account.clone().filter(|_| self.role == Role::Inviter)),
+            account,
+            by_code: self.code.is_some(),
+        }
+    }
+}
+
+/// What is left of a finished handshake once its secret was turned into keys.
+pub(super) struct PairedRest {
+    pub(super) role: Role,
+    pub(super) signing: allod_crypto::SigningIdentity,
+    pub(super) agreement: allod_crypto::AgreementIdentity,
+    pub(super) my_bundle: Bundle,
+    pub(super) their_bundle: Bundle,
+    pub(super) sas: Sas,
+    pub(super) transcript: [u8; 32],
+}
+
+pub(super) fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
+    let Paired { rs, role, my, my_bundle, their_bundle, sas, transcript } = paired;
+    let rest =
+        PairedRest { role, signing: my.signing, agreement: my.agreement, my_bundle, their_bundle, sas, transcript };
+    (rs.schedule(), rest)
+}
