@@ -55,6 +55,7 @@ pub fn router(node: Arc<Node>, page: Page) -> Router {
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
     tokio::spawn(features::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
+    tokio::spawn(features::mirror::routes::start(api.clone()));
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     crate::api::gate::around(router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api), node)
@@ -123,6 +124,9 @@ mod contract {
             "get /v1/breaches",
             "post /v1/breaches",
             "post /v1/breaches/{id}/done",
+            "get /v1/mirror",
+            "post /v1/mirror",
+            "post /v1/mirror/remove",
             "get /v1/domain",
             "post /v1/domain",
             "post /v1/domain/remove",

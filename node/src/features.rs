@@ -17,6 +17,7 @@ pub mod grants;
 pub mod imports;
 pub mod insights;
 pub mod log;
+pub mod mirror;
 pub mod node;
 pub mod pairing;
 pub mod peers;
@@ -111,6 +112,7 @@ features! {
     terms + page,
     rights + page,
     agents + page,
+    mirror,
     log,
     events,
     backup,

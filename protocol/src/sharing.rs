@@ -19,6 +19,7 @@ pub(crate) mod grant_history;
 pub(crate) mod holding;
 pub mod lending;
 pub(crate) mod live_read;
+pub mod mirror;
 pub mod reading;
 pub(crate) mod reassign;
 pub(crate) mod revocation;

@@ -15,6 +15,7 @@ pub mod import;
 pub mod machine;
 pub mod measure;
 pub mod memory;
+pub mod mirror;
 pub mod node;
 pub mod page;
 pub mod pair;

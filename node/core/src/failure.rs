@@ -161,6 +161,14 @@ allod_protocol::refusals! {
     /// The file is neither of the two public lists.
     NotAList { from: Text } = "node-not-a-list", Invalid;
 
+    // The mirror.
+    /// `fault` is `shape`, `options`, `sslmode` or `roots`.
+    MirrorBadUrl { fault: Text } = "node-mirror-bad-url", Usage;
+    /// `fault` is a word of the mirror's faults. `sqlstate` is the server's code, or empty.
+    MirrorFailed { fault: Text, sqlstate: Text } = "node-mirror-failed", Unreachable;
+    /// The database that the mirror would leave could not be emptied.
+    MirrorNotEmptied { fault: Text, sqlstate: Text } = "node-mirror-not-emptied", Conflict;
+
     // Backups.
     BackupUnderWay { } = "node-backup-under-way", Conflict;
     BackupNoRoom { home: Text } = "node-backup-no-room", Failed;

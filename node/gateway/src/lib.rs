@@ -1,1 +1,3 @@
-//! x
+//! The parts of a company's gateway that speak to other programs.
+
+pub mod mirror;

@@ -46,6 +46,11 @@ impl Purpose {
         TERMS.iter().map(|(term, _)| *term)
     }
 
+    /// Each of these terms with its first short word.
+    pub fn words() -> impl Iterator<Item = (&'static str, &'static str)> {
+        TERMS.iter().map(|(term, words)| (*term, words[0]))
+    }
+
     /// Parses a term or one of its short words. Case, accents, hyphens and the prefix `dpv:` are ignored.
     ///
     /// # Errors

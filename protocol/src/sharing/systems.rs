@@ -105,6 +105,11 @@ fn key(tx: &Tx<'_>, name: &str) -> Key {
     Key::system(tx.petname_tag(name))
 }
 
+/// Only the tasks of `mirror` add the mirror, confirm for it and remove it.
+fn not_the_mirror(name: &str) -> Result<(), Refusal> {
+    if name == MIRROR { Err(Refusal::MirrorIsBuiltIn {}) } else { Ok(()) }
+}
+
 /// A confirmation that waits.
 #[derive(Debug, Serialize, Deserialize)]
 struct HeldPurge {
@@ -189,6 +194,13 @@ impl Task for AddSystem {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        not_the_mirror(&self.name)?;
+        self.add(tx)
+    }
+}
+
+impl AddSystem {
+    pub(super) fn add(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let Self { name, answers_rights, webhook } = self;
         Head::of(tx)?;
         let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
@@ -225,6 +237,13 @@ impl Task for RemoveSystem {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        not_the_mirror(&self.0)?;
+        self.remove(tx)
+    }
+}
+
+impl RemoveSystem {
+    pub(super) fn remove(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         System::named(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
@@ -248,6 +267,13 @@ impl Task for Done {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        not_the_mirror(&self.system)?;
+        self.confirm(tx)
+    }
+}
+
+impl Done {
+    pub(super) fn confirm(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let before = System::named(tx, &self.system)?;
         if !Head::of(tx)?.knows(self.cursor) {
             return Err(Refusal::OldCursor {}.into());

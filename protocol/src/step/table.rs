@@ -193,6 +193,8 @@ tables! {
     SystemParts = b'%', Padded;
     /// How a relationship began: the ask that waits for the end of its pairing, and the counter code that it came by.
     Arrivals = b'Q', Tight;
+    /// The URL of a company's mirror, and how far it has come.
+    Mirror = b')', Padded;
 }
 
 impl Table {

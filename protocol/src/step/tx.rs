@@ -459,6 +459,11 @@ impl<'a> Tx<'a> {
         self.tag(b"reason", reason)
     }
 
+    /// This home's name in its company's mirror.
+    pub(crate) fn writer_tag(&self) -> [u8; 16] {
+        self.tag(b"mirror", "")
+    }
+
     /// A keyed digest of a value, for comparing only.
     #[must_use]
     pub(crate) fn value_tag(&self, value: &Value) -> [u8; 8] {

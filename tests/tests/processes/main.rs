@@ -32,6 +32,7 @@ mod insights;
 mod ledger;
 mod lending;
 mod letters;
+mod mirror;
 mod page;
 mod reach;
 mod readers;

@@ -39,7 +39,7 @@ impl Changes {
     /// Records a commit. Call this before any reply or event about the commit is sent.
     pub fn note(&self, batch: &Batch) {
         if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Feed | Table::Systems))) {
-            self.1.send_replace(());
+            self.wake_feed();
         }
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
@@ -61,10 +61,14 @@ impl Changes {
         }
     }
 
-    /// Wakes its holder after each commit that moves a company's feed or changes one of its systems. Take it before
-    /// reading the feed, so that no change is missed in between.
+    /// Wakes its holder after each commit that moves a company's feed or changes one of its systems, and when the
+    /// node is locked or unlocked. Take it before reading the feed, so that no change is missed in between.
     pub fn feed(&self) -> watch::Receiver<()> {
         self.1.subscribe()
+    }
+
+    pub(super) fn wake_feed(&self) {
+        self.1.send_replace(());
     }
 
     fn add(&self, id: RelationshipId) {

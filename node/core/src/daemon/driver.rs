@@ -405,6 +405,7 @@ impl Running {
             }
             Order::Unlock { open, done } => {
                 let opened = if self.machine.is_none() { self.open(open) } else { Ok(()) };
+                self.driver.event_buffer.changes.wake_feed();
                 return tell(done, opened.map(Ok));
             }
             Order::Protect { passphrase, done } => return tell(done, self.protect(passphrase.as_ref())),
@@ -433,6 +434,7 @@ impl Running {
         // The recent events name fields and peers, which a locked node must not reveal.
         self.driver.event_buffer.clear();
         self.driver.event_buffer.changes.forget_records();
+        self.driver.event_buffer.changes.wake_feed();
         Ok(())
     }
 

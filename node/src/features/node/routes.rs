@@ -336,7 +336,8 @@ impl From<Check> for CheckJson {
 /// Looks at home, vault, store, logs, clock and network. Reads the whole store: it takes a while where there is much.
 #[utoipa::path(get, path = "/v1/doctor", responses((status = 200, body = DoctorJson)))]
 async fn examine(api: Api) -> Reply<DoctorJson> {
-    let checks = doctor::examine(api.node()).await;
+    let mut checks = doctor::examine(api.node()).await;
+    checks.extend(crate::features::mirror::routes::examine(&api).await);
     Ok(Json(DoctorJson { checks: checks.into_iter().map(CheckJson::from).collect() }))
 }
 

@@ -52,7 +52,7 @@ fn an_answer_waits_for_each_system_and_carries_their_records_to_the_asker_alone(
     let (mut world, alice, shop) = with_an_order(3_001);
     let bob = world.person_behind_nat("bob");
     world.pair(bob, shop);
-    for (name, answers_rights) in [("crm", true), ("erp", true), ("mirror", false)] {
+    for (name, answers_rights) in [("crm", true), ("erp", true), ("archive", false)] {
         add(&mut world, shop, name, answers_rights);
     }
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
@@ -62,7 +62,7 @@ fn an_answer_waits_for_each_system_and_carries_their_records_to_the_asker_alone(
     let bobs = Some(world.relationship_with(shop, bob).unwrap().long());
     let of_another = world.outcome(shop, PutPart { person: bobs, ..part("crm", id, &[("order/1", "#bob's")]) });
     assert!(matches!(of_another, Err(Refusal::NoSuchCase { .. })));
-    assert!(matches!(world.outcome(shop, part("mirror", id, &[])), Err(Refusal::OwesNoPart { .. })));
+    assert!(matches!(world.outcome(shop, part("archive", id, &[])), Err(Refusal::OwesNoPart { .. })));
     let early = world.outcome(shop, PutPart { page: 2, ..part("crm", id, &[]) });
     assert_eq!(early, Err(Refusal::PartPageOutOfOrder { page: 2, next: 1 }));
     let twice = world.outcome(shop, part("crm", id, &[("order/1", "a"), ("order/1", "b")]));

@@ -1,0 +1,214 @@
+//! The mirror, which keeps what customers lend in a company's own PostgreSQL database.
+//!
+//! It is a system like any other: it follows the feed, makes each person's rows equal to what they lend, and confirms
+//! that after the database has committed. Until then nobody is told that their copies were dropped. [`Mirror`] starts
+//! and stops the worker, and changes its settings while it stands still.
+
+mod database;
+mod fault;
+mod reader;
+mod rows;
+mod schema;
+mod target;
+mod worker;
+
+use std::{sync::Arc, time::Duration};
+
+use allod_core::{
+    config::KindWord,
+    daemon::Node,
+    failure::{Failure, NodeRefusal},
+};
+use allod_protocol::{
+    model::refusal::Refusal,
+    sharing::{
+        mirror::{DatabaseUrl, ReadMirror, RemoveMirror, SetMirror},
+        systems::{ListSystems, MIRROR},
+    },
+};
+use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
+
+pub use self::fault::Fault;
+use self::{database::Database, target::Target, worker::Health};
+
+/// How long [`Mirror::check`] waits for the database.
+const CHECK_WITHIN: Duration = Duration::from_secs(5);
+
+/// One node's mirror, whether it is set or not.
+#[derive(Default)]
+pub struct Mirror {
+    /// The worker. Whoever changes the settings holds the lock.
+    worker: Mutex<Option<JoinHandle<()>>>,
+    health: Arc<Health>,
+}
+
+/// How the mirror is doing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum State {
+    /// It has not yet reached the end of the feed since it was set, or since either side was restored.
+    Filling,
+    Current,
+    Behind,
+    Down(Fault),
+}
+
+impl State {
+    /// `filling`, `current`, `behind` or `down`.
+    #[must_use]
+    pub const fn as_str(&self) -> &'static str {
+        match self {
+            Self::Filling => "filling",
+            Self::Current => "current",
+            Self::Behind => "behind",
+            Self::Down(_) => "down",
+        }
+    }
+}
+
+/// The mirror's state and figures.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Status {
+    pub state: State,
+    /// The people whose rows may be out of date. Counting stops at 100,000.
+    pub due: u64,
+    /// How many people were passed over because the database would not change their rows. They are tried again.
+    pub locked: u64,
+    /// How long ago the person changed who has waited longest.
+    pub lag: Duration,
+    /// Hosts, ports and name of the database, without user or password.
+    pub database: String,
+}
+
+impl Mirror {
+    /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set.
+    pub async fn start(&self, node: &Arc<Node>) {
+        if node.settings().kind == KindWord::Vendor {
+            self.worker.lock().await.get_or_insert_with(|| self.spawn(node));
+        }
+    }
+
+    /// Creates the schema in this database, and fills it from now on. Another database is emptied first.
+    ///
+    /// Returns whether copies may be left in that other one. The caller must let this run to its end.
+    ///
+    /// # Errors
+    /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied and `are_gone`
+    /// does not declare its copies gone. Nothing has changed then.
+    pub async fn set(&self, node: &Arc<Node>, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
+        let mut worker = self.worker.lock().await;
+        let (before, _) = node.engine().run(ReadMirror).await?;
+        let target = Target::parse(&url)?;
+        let mut database = Database::connect(&target, &before.node).await?;
+        database.try_out().await?;
+        let is_same = |old: &DatabaseUrl| Target::parse(old).is_ok_and(|old| old.place() == target.place());
+        let other = before.url.filter(|old| !is_same(old));
+        let setting = async {
+            let may_be_left = match &other {
+                Some(old) => leave(old, &before.node, are_gone).await?,
+                None => false,
+            };
+            database.create().await?;
+            node.engine().run(SetMirror(url)).await?;
+            Ok(may_be_left)
+        };
+        self.paused(node, &mut worker, setting).await
+    }
+
+    /// Empties the database of this node's rows, and removes the mirror.
+    ///
+    /// Returns whether copies may be left there. The caller must let this run to its end.
+    ///
+    /// # Errors
+    /// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
+    pub async fn remove(&self, node: &Arc<Node>, are_gone: bool) -> Result<bool, Failure> {
+        let mut worker = self.worker.lock().await;
+        let (before, _) = node.engine().run(ReadMirror).await?;
+        let url = before.url.ok_or(Refusal::NoMirror {})?;
+        let removing = async {
+            let may_be_left = leave(&url, &before.node, are_gone).await?;
+            node.engine().run(RemoveMirror).await?;
+            Ok(may_be_left)
+        };
+        self.paused(node, &mut worker, removing).await
+    }
+
+    /// The state as the worker last saw it, or `None` if there is no mirror. It does not call the database.
+    ///
+    /// # Errors
+    /// If the node is locked or belongs to a person.
+    pub async fn status(&self, node: &Node) -> Result<Option<Status>, Failure> {
+        let (mirror, _) = node.engine().run(ReadMirror).await?;
+        let Some(url) = &mirror.url else { return Ok(None) };
+        let (systems, _) = node.engine().run(ListSystems).await?;
+        let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
+        let (due, locked) = (system.behind, system.system.except.len() as u64);
+        let state = match self.health.fault.borrow().clone() {
+            Some(fault) => State::Down(fault),
+            None if !mirror.progress.is_some_and(|progress| progress.is_filled) => State::Filling,
+            None if due + locked > 0 => State::Behind,
+            None => State::Current,
+        };
+        let lag = system.oldest.map_or(Duration::ZERO, |oldest| node.clock().now().wall.since(oldest));
+        let database = Target::parse(url).map(|target| target.place()).unwrap_or_default();
+        Ok(Some(Status { state, due: due.max(locked), locked, lag, database }))
+    }
+
+    /// Like [`Mirror::status`], but has the worker look at the database first, and waits up to five seconds for that.
+    ///
+    /// # Errors
+    /// If the node is locked or belongs to a person.
+    pub async fn check(&self, node: &Node) -> Result<Option<Status>, Failure> {
+        let Some(before) = self.status(node).await? else { return Ok(None) };
+        let mut looked = self.health.fault.subscribe();
+        self.health.asked.notify_one();
+        let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
+        let mut status = self.status(node).await?;
+        // A worker that has work may only be busy with it.
+        if is_silent
+            && before.state == State::Current
+            && let Some(status) = &mut status
+        {
+            status.state = State::Down(Fault::Silent);
+        }
+        Ok(status)
+    }
+
+    /// Does work that the worker must not race with, and starts the worker anew whatever comes of it.
+    async fn paused<T>(
+        &self,
+        node: &Arc<Node>,
+        worker: &mut Option<JoinHandle<()>>,
+        work: impl Future<Output = Result<T, Failure>>,
+    ) -> Result<T, Failure> {
+        if let Some(running) = worker.take() {
+            running.abort();
+            let _ = running.await;
+        }
+        let outcome = work.await;
+        if outcome.is_ok() {
+            self.health.forget();
+        }
+        *worker = Some(self.spawn(node));
+        outcome
+    }
+
+    fn spawn(&self, node: &Arc<Node>) -> JoinHandle<()> {
+        tokio::spawn(worker::run(Arc::clone(node), Arc::clone(&self.health)))
+    }
+}
+
+/// Empties a database that the mirror leaves. Returns whether copies may be left in it.
+async fn leave(url: &DatabaseUrl, node: &str, are_gone: bool) -> Result<bool, Failure> {
+    let Ok(target) = Target::parse(url) else {
+        return if are_gone { Ok(true) } else { Err(not_emptied(&Fault::Lost)) };
+    };
+    match async { Database::connect(&target, node).await?.empty().await }.await {
+        Ok(()) => Ok(false),
+        Err(_) if are_gone => Ok(true),
+        Err(fault) => Err(not_emptied(&fault)),
+    }
+}
+
+fn not_emptied(fault: &Fault) -> Failure {
+    NodeRefusal::MirrorNotEmptied { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
+}

@@ -1,0 +1,294 @@
+//! One connection to the mirror's database, and all statements that go over it.
+//!
+//! Each change of rows is one transaction that first moves the fence, this node's position in `allod.writer`. So a
+//! database with the expected position has every change. Values are always parameters. Nothing is set or prepared for
+//! longer than a transaction, so a pooler may stand in between.
+
+use std::{
+    future::poll_fn,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    time::Duration,
+};
+
+use tokio::{sync::watch, task::JoinHandle, time::timeout};
+use tokio_postgres::{
+    AsyncMessage, Client, IsolationLevel, Transaction,
+    types::{ToSql, Type},
+};
+use tokio_postgres_rustls::MakeRustlsConnect;
+
+use super::{fault::Fault, rows::Person, schema, target::Target};
+
+/// The time after which a database counts as hung. The server ends a slow statement sooner, and says so.
+const ANSWER_WITHIN: Duration = Duration::from_secs(30);
+/// People whom one statement removes when a database is emptied. That takes about a second.
+const EMPTIED_AT_ONCE: i64 = 10_000;
+
+/// The settings of each transaction. A commit must be durable, and a frozen node must not keep its locks. Before the
+/// tables have statistics, the planner would read them whole for each batch.
+const SETTINGS: &str = "
+    SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') <> 'remote_apply';
+    SET LOCAL statement_timeout = '20s';
+    SET LOCAL idle_in_transaction_session_timeout = '30s';
+    SET LOCAL lock_timeout = '3s';
+    SET LOCAL enable_seqscan = off;
+    SET LOCAL jit = off";
+/// A locked table stops everybody, so it is waited for first. After that, a lock can only be on somebody's row.
+const BEFORE_ROWS: &str = "LOCK TABLE allod.held, allod.lent IN ROW EXCLUSIVE MODE; SET LOCAL lock_timeout = '100ms'";
+
+const FENCE: &str = "UPDATE allod.writer SET position = position + 1, at = now() WHERE node = $1 AND position = $2";
+const TAKE_OVER: &str = "
+    INSERT INTO allod.writer AS w VALUES ($1, $2, now())
+    ON CONFLICT (node) DO UPDATE SET position = excluded.position, at = excluded.at WHERE w.position < $2";
+/// `NOT IN` would take quadratic time for somebody who lends more keys than fit into the server's working memory.
+const DROP_RECORDS: &str = "
+    DELETE FROM allod.lent l USING (
+        SELECT person, grant_id, kind, record FROM allod.lent WHERE person = ANY($1)
+        EXCEPT SELECT * FROM unnest($2, $3, $4, $5)) x
+    WHERE (l.person, l.grant_id, l.kind, l.record) = (x.person, x.grant_id, x.kind, x.record)";
+const DROP_LOANS: &str = "
+    DELETE FROM allod.held h USING (
+        SELECT person, grant_id FROM allod.held WHERE person = ANY($1) EXCEPT SELECT * FROM unnest($2, $3)) x
+    WHERE (h.person, h.grant_id) = (x.person, x.grant_id)";
+const PUT_LOANS: &str = "
+    INSERT INTO allod.held AS h (node, person, grant_id, customer, purpose, ends, readable_until, is_cut)
+    SELECT $1, * FROM unnest($2, $3, $4, $5, $6, $7, $8)
+    ON CONFLICT (person, grant_id) DO UPDATE SET node = excluded.node, customer = excluded.customer,
+        purpose = excluded.purpose, ends = excluded.ends, readable_until = excluded.readable_until,
+        is_cut = excluded.is_cut
+    WHERE (h.node, h.customer, h.purpose, h.ends, h.readable_until, h.is_cut) IS DISTINCT FROM
+        (excluded.node, excluded.customer, excluded.purpose, excluded.ends, excluded.readable_until, excluded.is_cut)";
+const PUT_RECORDS: &str = "
+    INSERT INTO allod.lent AS l (person, grant_id, kind, record, fields, changed_at)
+    SELECT p, g, k, r, f::jsonb, now() FROM unnest($1, $2, $3, $4, $5) x(p, g, k, r, f)
+    ON CONFLICT (person, grant_id, kind, record) DO UPDATE
+    SET fields = excluded.fields, changed_at = excluded.changed_at WHERE l.fields <> excluded.fields";
+const PEOPLE: &str = "SELECT DISTINCT person FROM allod.held WHERE node = $1 AND person > $2 ORDER BY person LIMIT $3";
+const PARTS: &str = "
+    SELECT relname::text FROM pg_namespace n LEFT JOIN pg_class c ON c.relnamespace = n.oid WHERE nspname = 'allod'";
+
+/// What came of writing some people's rows.
+pub(super) enum Written {
+    Committed,
+    /// Nothing was written because of some of these people, and the connection is still good.
+    Refused(Fault),
+}
+
+/// An open connection, which is closed on drop.
+pub(super) struct Database {
+    client: Client,
+    node: String,
+    connection: JoinHandle<()>,
+    /// Carries no value, and disconnects when the connection ends.
+    open: watch::Receiver<()>,
+    is_unreplicated: Arc<AtomicBool>,
+}
+
+impl Database {
+    /// Connects on behalf of the node with this name.
+    pub(super) async fn connect(target: &Target, node: &str) -> Result<Self, Fault> {
+        let connecting = target.config.connect(MakeRustlsConnect::new(target.tls()?));
+        let (client, mut connection) =
+            timeout(target.connect_within(), connecting).await.map_err(|_| Fault::Silent)??;
+        if connection.parameter("server_encoding") != Some("UTF8") {
+            return Err(Fault::Encoding);
+        }
+        let ((is_open, open), is_unreplicated) = (watch::channel(()), Arc::new(AtomicBool::new(false)));
+        let warned = Arc::clone(&is_unreplicated);
+        let connection = tokio::spawn(async move {
+            let _is_open = is_open;
+            while let Some(Ok(message)) = poll_fn(|context| connection.poll_message(context)).await {
+                // A commit that is cancelled while it waits for its replica succeeds, with only this warning.
+                if matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN")) {
+                    warned.store(true, Ordering::SeqCst);
+                }
+            }
+        });
+        Ok(Self { client, node: node.to_owned(), connection, open, is_unreplicated })
+    }
+
+    /// Returns when the connection has ended.
+    pub(super) async fn closed(&mut self) {
+        let _ = self.open.changed().await;
+    }
+
+    /// Creates the schema and runs every kind of statement, and then takes all of that back.
+    pub(super) async fn try_out(&mut self) -> Result<(), Fault> {
+        let tx = begin(&mut self.client).await?;
+        create(&tx).await?;
+        execute(&tx, TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)]).await?;
+        make_equal(&tx, &self.node, &[]).await?;
+        answer(tx.rollback()).await
+    }
+
+    /// Creates what is missing of the schema. What is there stays as it is, with the rights that were granted on it.
+    pub(super) async fn create(&mut self) -> Result<(), Fault> {
+        let tx = begin(&mut self.client).await?;
+        create(&tx).await?;
+        commit(tx, &self.is_unreplicated).await
+    }
+
+    /// The fence. It is `None` if this node has no row, or if one of the tables is gone.
+    pub(super) async fn position(&mut self) -> Result<Option<i64>, Fault> {
+        let tx = begin(&mut self.client).await?;
+        let found = parts(&tx).await?.unwrap_or_default();
+        let mut position = None;
+        if ["writer", "held", "lent"].iter().all(|table| found.iter().any(|name| name == table)) {
+            let query = "SELECT position FROM allod.writer WHERE node = $1";
+            let rows = answer(tx.query_typed(query, &[(&self.node, Type::TEXT)])).await?;
+            position = rows.first().map(|row| row.try_get(0)).transpose()?;
+        }
+        answer(tx.rollback()).await?;
+        Ok(position)
+    }
+
+    /// Moves the fence forward to this position, which shuts out every earlier writer of this node's rows.
+    pub(super) async fn take_over(&mut self, position: i64) -> Result<(), Fault> {
+        let tx = begin(&mut self.client).await?;
+        create(&tx).await?;
+        if execute(&tx, TAKE_OVER, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
+            return Err(Fault::Fenced);
+        }
+        commit(tx, &self.is_unreplicated).await
+    }
+
+    /// The people of this node who have rows, in the database's order.
+    pub(super) async fn people_after(&mut self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
+        let tx = begin(&mut self.client).await?;
+        let people = people_after(&tx, &self.node, after, limit).await?;
+        answer(tx.rollback()).await?;
+        Ok(people)
+    }
+
+    /// Moves the fence on by one from `position`, and makes these people's rows equal to what they lend.
+    pub(super) async fn write(&mut self, position: i64, people: &[Person]) -> Result<Written, Fault> {
+        let tx = begin(&mut self.client).await?;
+        if execute(&tx, FENCE, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
+            return Err(Fault::Fenced);
+        }
+        answer(tx.batch_execute(BEFORE_ROWS)).await?;
+        let written = if people.is_empty() { Ok(()) } else { make_equal(&tx, &self.node, people).await };
+        // A company's own constraint may be deferred, and then fails the commit.
+        let outcome = match written {
+            Ok(()) => commit(tx, &self.is_unreplicated).await,
+            Err(Fault::Silent) => Err(Fault::Silent),
+            Err(fault) => answer(tx.rollback()).await.and(Err(fault)),
+        };
+        match outcome {
+            Ok(()) => Ok(Written::Committed),
+            Err(fault) if fault.is_contention() || fault.is_about_rows() => Ok(Written::Refused(fault)),
+            Err(fault) => Err(fault),
+        }
+    }
+
+    /// Removes all rows of this node, or none. The schema stays, since other nodes may share it.
+    pub(super) async fn empty(&mut self) -> Result<(), Fault> {
+        let tx = begin(&mut self.client).await?;
+        let found = parts(&tx).await?.unwrap_or_default();
+        let has = |table: &str| found.iter().any(|name| name == table);
+        if has("writer") {
+            // This waits for a write that is still on its way, and shuts out later ones.
+            execute(&tx, "DELETE FROM allod.writer WHERE node = $1", &[(&self.node, Type::TEXT)]).await?;
+        }
+        if has("held") || has("lent") {
+            let mut after = String::new();
+            loop {
+                let people = people_after(&tx, &self.node, &after, EMPTIED_AT_ONCE).await?;
+                let Some(last) = people.last() else { break };
+                for table in ["lent", "held"] {
+                    let statement = format!("DELETE FROM allod.{table} WHERE person = ANY($1)");
+                    execute(&tx, &statement, &[(&people, Type::TEXT_ARRAY)]).await?;
+                }
+                after.clone_from(last);
+            }
+        }
+        commit(tx, &self.is_unreplicated).await
+    }
+}
+
+impl Drop for Database {
+    fn drop(&mut self) {
+        self.connection.abort();
+    }
+}
+
+async fn answer<T>(call: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Fault> {
+    Ok(timeout(ANSWER_WITHIN, call).await.map_err(|_| Fault::Silent)??)
+}
+
+async fn begin(client: &mut Client) -> Result<Transaction<'_>, Fault> {
+    let tx = answer(client.build_transaction().isolation_level(IsolationLevel::ReadCommitted).start()).await?;
+    answer(tx.batch_execute(SETTINGS)).await?;
+    Ok(tx)
+}
+
+async fn commit(tx: Transaction<'_>, is_unreplicated: &AtomicBool) -> Result<(), Fault> {
+    answer(tx.commit()).await?;
+    if is_unreplicated.load(Ordering::SeqCst) { Err(Fault::Unreplicated) } else { Ok(()) }
+}
+
+async fn execute(tx: &Transaction<'_>, statement: &str, values: &[(&(dyn ToSql + Sync), Type)]) -> Result<u64, Fault> {
+    answer(tx.execute_typed(statement, values)).await
+}
+
+/// The names of the tables, indexes and views in the schema, or `None` if there is no schema.
+async fn parts(tx: &Transaction<'_>) -> Result<Option<Vec<String>>, Fault> {
+    let rows = answer(tx.query_typed(PARTS, &[])).await?;
+    Ok((!rows.is_empty()).then(|| rows.iter().filter_map(|row| row.try_get(0).ok()).collect()))
+}
+
+async fn create(tx: &Transaction<'_>) -> Result<(), Fault> {
+    let found = parts(tx).await?;
+    let mut statements = Vec::from_iter(found.is_none().then(|| "CREATE SCHEMA allod".to_owned()));
+    let found = found.unwrap_or_default();
+    statements.extend(schema::parts().into_iter().filter(|(name, _)| !found.contains(name)).map(|(_, sql)| sql));
+    if statements.is_empty() { Ok(()) } else { answer(tx.batch_execute(&statements.join(";\n"))).await }
+}
+
+async fn people_after(tx: &Transaction<'_>, node: &str, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
+    let rows =
+        answer(tx.query_typed(PEOPLE, &[(&node, Type::TEXT), (&after, Type::TEXT), (&limit, Type::INT8)])).await?;
+    Ok(rows.iter().map(|row| row.try_get(0)).collect::<Result<_, _>>()?)
+}
+
+/// Removes the rows that these people no longer lend, and writes those that are new or have changed.
+async fn make_equal(tx: &Transaction<'_>, node: &str, people: &[Person]) -> Result<(), Fault> {
+    fn column<'a, Row, T>(rows: &'a [Row], cell: impl Fn(&'a Row) -> T) -> Vec<T> {
+        rows.iter().map(cell).collect()
+    }
+    fn texts(column: &(dyn ToSql + Sync)) -> (&(dyn ToSql + Sync), Type) {
+        (column, Type::TEXT_ARRAY)
+    }
+    let ids = column(people, |person| person.id.long());
+    let (mut loans, mut records) = (Vec::new(), Vec::new());
+    for (id, person) in ids.iter().zip(people) {
+        for loan in &person.loans {
+            loans.push((id, person, loan));
+            records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
+        }
+    }
+    let (lenders, grants) = (column(&loans, |row| row.0), column(&loans, |row| &row.2.grant));
+    let (owners, under) = (column(&records, |row| row.0), column(&records, |row| row.1));
+    let (kinds, names) = (column(&records, |row| &row.2.kind), column(&records, |row| &row.2.id));
+    execute(tx, DROP_RECORDS, &[texts(&ids), texts(&owners), texts(&under), texts(&kinds), texts(&names)]).await?;
+    execute(tx, DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)]).await?;
+    let (customers, purposes) = (column(&loans, |row| &row.1.customer), column(&loans, |row| &row.2.purpose));
+    let (ends, untils) = (column(&loans, |row| row.2.ends), column(&loans, |row| row.2.readable_until));
+    let (are_cut, fields) = (column(&loans, |row| row.1.is_cut), column(&records, |row| &row.2.fields));
+    let held: [(&(dyn ToSql + Sync), Type); 8] = [
+        (&node, Type::TEXT),
+        texts(&lenders),
+        texts(&grants),
+        texts(&customers),
+        texts(&purposes),
+        (&ends, Type::TIMESTAMPTZ_ARRAY),
+        (&untils, Type::TIMESTAMPTZ_ARRAY),
+        (&are_cut, Type::BOOL_ARRAY),
+    ];
+    execute(tx, PUT_LOANS, &held).await?;
+    execute(tx, PUT_RECORDS, &[texts(&owners), texts(&under), texts(&kinds), texts(&names), texts(&fields)]).await?;
+    Ok(())
+}

@@ -1,0 +1,112 @@
+//! Why the mirror's database could not be written to.
+//!
+//! A fault keeps nothing of the server's own message, which can quote a lent value or a part of the URL.
+
+use std::{error::Error as _, io};
+
+use allod_core::failure::{Failure, NodeRefusal};
+
+/// Why the database could not be written to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fault {
+    /// No connection could be made, or it broke.
+    Lost,
+    /// It did not answer in time.
+    Silent,
+    /// It offers no TLS.
+    Unencrypted,
+    /// Its certificate is not signed by a trusted root, has run out, or is for another host.
+    Certificate,
+    /// The root certificates could not be read.
+    Roots,
+    /// Its encoding is not UTF-8, so it can't hold every value.
+    Encoding,
+    /// The login failed on our side, for example because the URL has no password.
+    Login,
+    /// The fence is not where this connection left it.
+    Fenced,
+    /// Another copy of this home has taken over.
+    Replaced,
+    /// A commit ended before the synchronous replica had it.
+    Unreplicated,
+    /// More people have locked rows than a system may leave out.
+    Locks,
+    /// It refused a statement with this SQLSTATE.
+    Refused(String),
+}
+
+impl Fault {
+    /// The word by which the messages choose their sentence.
+    #[must_use]
+    pub fn word(&self) -> &'static str {
+        match self {
+            Self::Lost => "lost",
+            Self::Silent => "silent",
+            Self::Unencrypted => "unencrypted",
+            Self::Certificate => "certificate",
+            Self::Roots => "roots",
+            Self::Encoding => "encoding",
+            Self::Login => "login",
+            Self::Fenced => "fenced",
+            Self::Replaced => "replaced",
+            Self::Unreplicated => "unreplicated",
+            Self::Locks => "locks",
+            Self::Refused(sqlstate) => match sqlstate.as_str() {
+                "28000" | "28P01" => "login",
+                "3D000" => "unknown",
+                "3F000" | "42P01" => "fenced",
+                "42501" => "rights",
+                "25006" => "readonly",
+                "55P03" => "locks",
+                "57014" => "silent",
+                "57P01" | "57P02" | "57P03" => "lost",
+                _ => "refused",
+            },
+        }
+    }
+
+    /// The server's five-letter error code, or an empty text.
+    #[must_use]
+    pub fn sqlstate(&self) -> &str {
+        if let Self::Refused(sqlstate) = self { sqlstate } else { "" }
+    }
+
+    /// Whether somebody else's transaction was in the way, so that the same statement may work later.
+    pub(super) fn is_contention(&self) -> bool {
+        matches!(self.sqlstate(), "55P03" | "40P01" | "40001")
+    }
+
+    /// Whether it is about certain rows: their values, a limit, or a company's own constraint or trigger.
+    pub(super) fn is_about_rows(&self) -> bool {
+        ["09", "21", "22", "23", "27", "2F", "38", "39", "54", "P0"]
+            .iter()
+            .any(|class| self.sqlstate().starts_with(class))
+    }
+}
+
+impl From<tokio_postgres::Error> for Fault {
+    fn from(error: tokio_postgres::Error) -> Self {
+        if let Some(code) = error.code() {
+            return Self::Refused(code.code().chars().filter(char::is_ascii_alphanumeric).take(5).collect());
+        }
+        let io = error.source().and_then(|source| source.downcast_ref::<io::Error>());
+        match io.and_then(io::Error::get_ref).and_then(|inner| inner.downcast_ref::<rustls::Error>()) {
+            Some(rustls::Error::InvalidCertificate(_)) => return Self::Certificate,
+            Some(_) => return Self::Unencrypted,
+            None => {}
+        }
+        // The client tells its kinds of error apart only by their text.
+        match (io.map(io::Error::kind), error.to_string().as_str()) {
+            (Some(io::ErrorKind::TimedOut), _) => Self::Silent,
+            (None, "error performing TLS handshake") => Self::Unencrypted,
+            (_, "authentication error" | "invalid configuration") => Self::Login,
+            _ => Self::Lost,
+        }
+    }
+}
+
+impl From<Fault> for Failure {
+    fn from(fault: Fault) -> Self {
+        NodeRefusal::MirrorFailed { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
+    }
+}

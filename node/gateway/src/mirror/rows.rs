@@ -1,0 +1,106 @@
+//! What one person lends, as rows that PostgreSQL accepts whatever the person chose.
+
+use std::time::{Duration, SystemTime};
+
+use allod_formats::json::to_json;
+use allod_protocol::{
+    model::{id::RelationshipId, time::Timestamp},
+    step::command::PersonView,
+};
+use serde_json::Value as Json;
+
+/// The last second of the year 9999, which stands for "no limit". Programs that read the mirror know no later time.
+const LATEST: Duration = Duration::from_secs(253_402_300_799);
+
+/// All rows of one person. Without loans, the person has none.
+#[derive(Clone)]
+pub(super) struct Person {
+    pub(super) id: RelationshipId,
+    pub(super) customer: Option<String>,
+    /// Whether values are left out.
+    pub(super) is_cut: bool,
+    pub(super) loans: Vec<Loan>,
+}
+
+/// A row of `held`, with its rows of `lent`.
+#[derive(Clone)]
+pub(super) struct Loan {
+    pub(super) grant: String,
+    pub(super) purpose: String,
+    pub(super) ends: Option<SystemTime>,
+    pub(super) readable_until: SystemTime,
+    pub(super) records: Vec<Record>,
+}
+
+/// A row of `lent`.
+#[derive(Clone)]
+pub(super) struct Record {
+    pub(super) kind: String,
+    pub(super) id: String,
+    /// A JSON object.
+    pub(super) fields: String,
+}
+
+impl Person {
+    /// Somebody of whom nothing may be kept.
+    pub(super) const fn absent(id: RelationshipId) -> Self {
+        Self { id, customer: None, is_cut: false, loans: Vec::new() }
+    }
+
+    /// The same loans, without any value.
+    pub(super) fn without_values(&self) -> Self {
+        let bare =
+            |loan: &Loan| Loan { grant: loan.grant.clone(), purpose: loan.purpose.clone(), records: vec![], ..*loan };
+        Self {
+            id: self.id,
+            customer: self.customer.clone(),
+            is_cut: true,
+            loans: self.loans.iter().map(bare).collect(),
+        }
+    }
+
+    /// Roughly what the rows weigh.
+    pub(super) fn size_bytes(&self) -> usize {
+        const ROW_BYTES: usize = 128;
+        let records = self.loans.iter().flat_map(|loan| &loan.records);
+        self.loans.len() * ROW_BYTES + records.map(|record| ROW_BYTES + record.fields.len()).sum::<usize>()
+    }
+}
+
+impl From<PersonView> for Person {
+    fn from(view: PersonView) -> Self {
+        let loans = view.loans.into_iter().map(|loan| {
+            let records = loan.records.into_iter().map(|(path, fields)| {
+                let fields = fields.into_iter().map(|(name, value)| (name.into(), without_nul(to_json(&value))));
+                let fields = Json::Object(fields.collect()).to_string();
+                Record { kind: path.kind.into(), id: text(path.id.to_string()), fields }
+            });
+            Loan {
+                grant: loan.grant,
+                purpose: text(loan.purpose.to_string()),
+                ends: loan.ends.map(time),
+                readable_until: time(loan.readable_until.unwrap_or(Timestamp::NEVER)),
+                records: records.collect(),
+            }
+        });
+        Self { id: view.id, customer: view.customer.map(text), is_cut: view.is_cut, loans: loans.collect() }
+    }
+}
+
+fn time(time: Timestamp) -> SystemTime {
+    SystemTime::UNIX_EPOCH + Duration::from_millis(time.as_millis()).min(LATEST)
+}
+
+/// PostgreSQL can't hold the character NUL, so the replacement character stands for it.
+fn text(text: String) -> String {
+    if text.contains('\0') { text.replace('\0', "\u{fffd}") } else { text }
+}
+
+fn without_nul(json: Json) -> Json {
+    match json {
+        Json::String(string) => Json::String(text(string)),
+        Json::Array(items) => items.into_iter().map(without_nul).collect(),
+        Json::Object(pairs) => pairs.into_iter().map(|(name, member)| (text(name), without_nul(member))).collect(),
+        other => other,
+    }
+}

@@ -1,0 +1,66 @@
+//! The tables and views of the schema `allod`.
+//!
+//! Only built-in names enter these statements, and nothing that a customer chose. No view casts a value, since one
+//! customer's value of another type would then break the view for everybody.
+
+use allod_protocol::model::{purpose::Purpose, schema::Schema, value::Type};
+
+const WARNING: &str =
+    "Lent, not owned: each row for its purpose only, until it ends or is taken back. Read it, do not copy it.";
+
+const TABLES: [(&str, &str); 5] = [
+    ("writer", "CREATE TABLE allod.writer (node text PRIMARY KEY, position bigint NOT NULL, at timestamptz NOT NULL)"),
+    (
+        "held",
+        "CREATE TABLE allod.held (
+            person text, grant_id text, node text NOT NULL, customer text, purpose text NOT NULL, ends timestamptz,
+            readable_until timestamptz NOT NULL, is_cut boolean NOT NULL, PRIMARY KEY (person, grant_id))",
+    ),
+    ("held_customer", "CREATE INDEX held_customer ON allod.held (customer)"),
+    (
+        "lent",
+        "CREATE TABLE allod.lent (
+            person text, grant_id text, kind text, record text, fields jsonb NOT NULL, changed_at timestamptz NOT NULL,
+            PRIMARY KEY (person, grant_id, kind, record),
+            FOREIGN KEY (person, grant_id) REFERENCES allod.held (person, grant_id) ON DELETE CASCADE)",
+    ),
+    // A B-tree refuses values of more than about 2,700 bytes.
+    ("lent_email", "CREATE INDEX lent_email ON allod.lent USING hash ((fields->>'email'))"),
+];
+
+/// Rows hide by themselves when their time is over, also if the node is what has failed.
+const READABLE: &str = "
+    SELECT h.customer, h.purpose, h.ends, l.kind, l.fields, l.changed_at, l.person, l.grant_id, l.record
+    FROM allod.lent l JOIN allod.held h ON h.person = l.person AND h.grant_id = l.grant_id
+    WHERE h.readable_until > now() AND (h.ends IS NULL OR h.ends > now())";
+
+/// Each table, index and view with the statements that create it, in the order in which they depend on each other.
+pub(super) fn parts() -> Vec<(String, String)> {
+    let mut parts = Vec::from(TABLES.map(|(name, statement)| (name.to_owned(), statement.to_owned())));
+    parts.push(view("readable", "", READABLE));
+    let is_newest = |schema: &&Schema| Schema::of(&schema.kind).is_some_and(|one| one.version == schema.version);
+    for schema in Schema::all().iter().filter(is_newest) {
+        let columns = schema.fields.iter().map(|field| {
+            let arrow = if matches!(field.value_type, Type::List | Type::Map) { "->" } else { "->>" };
+            format!("fields{arrow}'{0}' AS \"{0}\"", field.name)
+        });
+        let (columns, kind) = (Vec::from_iter(columns).join(", "), schema.kind.as_str());
+        let query = format!(
+            "SELECT customer, purpose, ends, {columns}, changed_at, person, grant_id, record
+            FROM allod.readable WHERE kind = '{kind}'"
+        );
+        parts.push(view(kind, "", &query));
+    }
+    // These are for roles that may see one purpose. Without the barrier, their own conditions could see other rows.
+    for (term, word) in Purpose::words() {
+        let query = format!("SELECT * FROM allod.contact WHERE purpose = '{term}'");
+        parts.push(view(&format!("contact_{word}"), "WITH (security_barrier)", &query));
+    }
+    parts
+}
+
+fn view(name: &str, options: &str, query: &str) -> (String, String) {
+    let statements =
+        format!("CREATE VIEW allod.\"{name}\" {options} AS {query}; COMMENT ON VIEW allod.\"{name}\" IS '{WARNING}'");
+    (name.to_owned(), statements)
+}

@@ -1,0 +1,203 @@
+//! Reads a libpq URL, and decides how its connection is protected.
+//!
+//! TLS is never used unverified. Beyond this machine every `sslmode` means `verify-full`, except `disable` and
+//! `verify-ca`. On this machine a URL that does not insist on TLS goes without it.
+
+use std::{net::IpAddr, path::PathBuf, sync::Arc, time::Duration};
+
+use allod_core::failure::NodeRefusal;
+use allod_protocol::sharing::mirror::DatabaseUrl;
+use rustls::{
+    CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
+    client::{
+        WebPkiServerVerifier,
+        danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
+    },
+    pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
+};
+use tokio_postgres::{
+    Config,
+    config::{ChannelBinding, Host, SslMode, TargetSessionAttrs},
+};
+use zeroize::Zeroizing;
+
+use super::fault::Fault;
+
+/// Longest URL: enough for many hosts and a token as the password.
+const URL_MAX_BYTES: usize = 8_192;
+/// The time for one host to let us in, unless the URL has `connect_timeout`.
+const CONNECT_WITHIN: Duration = Duration::from_secs(10);
+/// Where Debian's and Red Hat's libpq look for a socket if the URL names no host.
+const SOCKETS: &str = "/var/run/postgresql";
+const PORT: u16 = 5_432;
+
+/// A database, and how to reach it.
+pub(super) struct Target {
+    pub(super) config: Config,
+    /// The file of `sslrootcert`. Without one the platform's roots count.
+    roots: Option<PathBuf>,
+    checks_name: bool,
+}
+
+impl Target {
+    /// Parses a URL. A refusal quotes nothing of it, since a password with a stray `@` can end up in any part.
+    pub(super) fn parse(url: &DatabaseUrl) -> Result<Self, NodeRefusal> {
+        let bad = |fault: &str| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() };
+        let url = url.0.trim();
+        let has_scheme = url.starts_with("postgresql://") || url.starts_with("postgres://");
+        if !has_scheme || url.len() > URL_MAX_BYTES || url.contains(char::is_control) {
+            return Err(bad("shape"));
+        }
+        // The client knows neither `sslrootcert` nor all words of `sslmode`, so these two are taken out first.
+        let host_at = url.find('@').unwrap_or(0);
+        let (base, query) = url.split_at(url[host_at..].find('?').map_or(url.len(), |at| host_at + at));
+        let (mut mode, mut roots, mut others) = (None, None, Vec::new());
+        for pair in query.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty()) {
+            let (key, value) = pair.split_once('=').ok_or_else(|| bad("options"))?;
+            match decoded(key).as_deref() {
+                Some("sslmode") => mode = Some(decoded(value).ok_or_else(|| bad("sslmode"))?),
+                Some("sslrootcert") => roots = Some(decoded(value).ok_or_else(|| bad("roots"))?),
+                _ => others.push(pair),
+            }
+        }
+        base.parse::<Config>().map_err(|_| bad("shape"))?;
+        let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
+        let mut config: Config = rest.parse().map_err(|_| bad("options"))?;
+        if config.get_hosts().is_empty() && config.get_hostaddrs().is_empty() {
+            config.host_path(SOCKETS);
+        }
+        let insists = roots.is_some() || config.get_channel_binding() == ChannelBinding::Require;
+        let roots = roots.filter(|roots| roots != "system").map(PathBuf::from);
+        let checks_name = mode.as_deref() != Some("verify-ca");
+        // Without the name, a public root would vouch for anybody.
+        if roots.as_ref().map_or(!checks_name, |file| file.is_relative()) {
+            return Err(bad("roots"));
+        }
+        let is_encrypted = match mode.as_deref() {
+            Some("disable") => false,
+            None | Some("allow" | "prefer") => insists || !is_local(&config),
+            Some("require" | "verify-ca" | "verify-full") => true,
+            Some(_) => return Err(bad("sslmode")),
+        };
+        // PostgreSQL has no TLS on a Unix socket, and libpq ignores `sslmode` there.
+        let is_socket =
+            config.get_hostaddrs().is_empty() && config.get_hosts().iter().all(|host| matches!(host, Host::Unix(_)));
+        config.ssl_mode(if is_encrypted && !is_socket { SslMode::Require } else { SslMode::Disable });
+        if config.get_connect_timeout().is_none() {
+            config.connect_timeout(CONNECT_WITHIN);
+        }
+        if config.get_application_name().is_none() {
+            config.application_name("allod");
+        }
+        if config.get_hosts().len().max(config.get_hostaddrs().len()) > 1 {
+            config.target_session_attrs(TargetSessionAttrs::ReadWrite);
+        }
+        Ok(Self { config, roots, checks_name })
+    }
+
+    /// Hosts, ports and the database's name. Two URLs with the same place lead to the same rows.
+    pub(super) fn place(&self) -> String {
+        let config = &self.config;
+        let named = config.get_hosts().iter().map(|host| match host {
+            Host::Tcp(name) => name.clone(),
+            Host::Unix(directory) => directory.display().to_string(),
+        });
+        let numbered = Vec::from_iter(config.get_hostaddrs().iter().map(IpAddr::to_string));
+        let hosts = if numbered.is_empty() { named.collect() } else { numbered };
+        let port = |index: usize| config.get_ports().get(index).or(config.get_ports().first()).map_or(PORT, |one| *one);
+        let hosts = Vec::from_iter(hosts.iter().enumerate().map(|(index, host)| format!("{host}:{}", port(index))));
+        format!("{}/{}", hosts.join(","), config.get_dbname().or(config.get_user()).unwrap_or_default())
+    }
+
+    /// The time for all hosts together to let us in.
+    pub(super) fn connect_within(&self) -> Duration {
+        let hosts = self.config.get_hosts().len().max(self.config.get_hostaddrs().len());
+        self.config.get_connect_timeout().unwrap_or(&CONNECT_WITHIN).saturating_mul(hosts as u32)
+    }
+
+    /// The settings of TLS. The roots are read anew for each connection, so that they can be renewed.
+    pub(super) fn tls(&self) -> Result<ClientConfig, Fault> {
+        let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+        let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
+            .with_safe_default_protocol_versions()
+            .map_err(|_| Fault::Unencrypted)?;
+        if self.config.get_ssl_mode() == SslMode::Disable {
+            return Ok(builder.with_root_certificates(RootCertStore::empty()).with_no_client_auth());
+        }
+        let verifier: Arc<dyn ServerCertVerifier> = match &self.roots {
+            None => Arc::new(rustls_platform_verifier::Verifier::new(provider).map_err(|_| Fault::Roots)?),
+            Some(file) => {
+                let mut roots = RootCertStore::empty();
+                let found = CertificateDer::pem_file_iter(file).map_err(|_| Fault::Roots)?;
+                roots.add_parsable_certificates(found.map_while(Result::ok));
+                let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider).build();
+                let verifier = verifier.map_err(|_| Fault::Roots)?;
+                if self.checks_name { verifier } else { Arc::new(AnyName(verifier)) }
+            }
+        };
+        Ok(builder.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth())
+    }
+}
+
+/// Undoes percent-encoding, with the client's own decoder.
+fn decoded(text: &str) -> Option<String> {
+    let config: Config = format!("postgresql://@?options={text}").parse().ok()?;
+    config.get_options().map(str::to_owned)
+}
+
+/// Whether every connection stays on this machine.
+fn is_local(config: &Config) -> bool {
+    let is_here = |host: &Host| match host {
+        Host::Tcp(name) => name == "localhost" || name.parse().is_ok_and(|address: IpAddr| address.is_loopback()),
+        Host::Unix(_) => true,
+    };
+    match config.get_hostaddrs() {
+        [] => config.get_hosts().iter().all(is_here),
+        addresses => addresses.iter().all(IpAddr::is_loopback),
+    }
+}
+
+/// `verify-ca`: the certificate must come from the URL's own root, and may be for any host.
+#[derive(Debug)]
+struct AnyName(Arc<WebPkiServerVerifier>);
+
+impl ServerCertVerifier for AnyName {
+    fn verify_server_cert(
+        &self,
+        end_entity: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        server_name: &ServerName<'_>,
+        ocsp_response: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, rustls::Error> {
+        match self.0.verify_server_cert(end_entity, intermediates, server_name, ocsp_response, now) {
+            // The name is looked at last, after the chain has held.
+            Err(rustls::Error::InvalidCertificate(
+                CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
+            )) => Ok(ServerCertVerified::assertion()),
+            other => other,
+        }
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        self.0.verify_tls12_signature(message, certificate, signature)
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        self.0.verify_tls13_signature(message, certificate, signature)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.0.supported_verify_schemes()
+    }
+}
