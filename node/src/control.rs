@@ -42,13 +42,13 @@ fn with_routes() -> Routes {
 /// The OpenAPI document of all routes.
 #[must_use]
 pub fn openapi() -> serde_json::Value {
-    document::completed(&with_routes().into_openapi())
+    document::completed(&with_routes().into_openapi(), document::REFUSED)
 }
 
-/// Builds the router for this node, and starts the features' background tasks.
-pub fn router(node: Arc<Node>, page: Page) -> Router {
+/// Builds the router for this node, and starts the features' background tasks. Returns it with its state.
+pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let (router, openapi) = with_routes().split_for_parts();
-    let document = document::completed(&openapi);
+    let document = document::completed(&openapi, document::REFUSED);
     let api = Api::new(node, document.to_string());
     let router = document::enforced(router, document);
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
@@ -58,7 +58,8 @@ pub fn router(node: Arc<Node>, page: Page) -> Router {
     tokio::spawn(features::mirror::routes::start(api.clone()));
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
-    crate::api::gate::around(router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api), node)
+    let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
+    (crate::api::gate::around(router, node), api)
 }
 
 /// This document.
@@ -109,6 +110,13 @@ mod contract {
             "get /v1/agents",
             "post /v1/agents",
             "post /v1/agents/{name}/remove",
+            "get /v1/keys",
+            "post /v1/keys",
+            "post /v1/keys/{id}/remove",
+            "get /v1/systems",
+            "post /v1/systems",
+            "post /v1/systems/{name}/remove",
+            "post /v1/peers/{name}/records",
             "get /v1/openapi.json",
             "get /v1/watch",
             "post /v1/set",

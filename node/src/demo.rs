@@ -3,6 +3,8 @@
 //! Each step is announced, run with this binary, and checked. A failed check ends the demo with its reason. Both homes
 //! are in a temporary directory, which is removed unless the nodes are kept.
 
+pub(crate) mod customer;
+
 use std::{
     fs::File,
     io::{BufRead, BufReader, Write},

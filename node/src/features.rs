@@ -12,6 +12,7 @@ pub mod collect;
 pub mod companies;
 pub mod domain;
 pub mod events;
+pub mod gateway;
 pub mod gifts;
 pub mod grants;
 pub mod imports;
@@ -113,6 +114,7 @@ features! {
     rights + page,
     agents + page,
     mirror,
+    gateway,
     log,
     events,
     backup,

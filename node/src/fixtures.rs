@@ -36,6 +36,7 @@ impl TestHome {
             home: self.dir(),
             listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
             announce: Vec::new(),
+            gateway: Default::default(),
             passphrase: Ways { file, prompt: None },
             locked: false,
             memory_max_bytes: SHARED_MEMORY_MAX_BYTES,

@@ -5,6 +5,7 @@ mod usage;
 
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
 
+use allod_core::config::GatewaySettings;
 use allod_platform::{
     sandbox::{self, Job},
     signals::{Farewell, Signals, StopSignal},
@@ -26,7 +27,7 @@ use crate::{
         self, asks, backup,
         node::{
             self,
-            commands::{RunArgs, older_than},
+            commands::{DemoAction, RunArgs, older_than},
         },
     },
     messages::{Facts, Lang, Messages},
@@ -173,6 +174,9 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             }
         }
         features::CliCommand::node(node::CliCommand::Demo(args)) => {
+            if let Some(DemoAction::Customer { invitation }) = args.action {
+                return threads()?.block_on(demo::customer::run(&session, invitation));
+            }
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
             let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
             shown.map_err(|failed| {
@@ -241,7 +245,10 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     if let Some(file) = &args.passphrase_file {
         asking::warn_of_open_file(&session.screen, file);
     }
+    let absolute = |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
+    let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
     RunOptions {
+        gateway: GatewaySettings { address: args.gateway, tls_cert, tls_key, private_webhooks: false },
         home: session.home.clone(),
         listen: args.listen,
         announce: args.announce,

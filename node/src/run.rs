@@ -14,7 +14,7 @@ use std::{
 };
 
 use allod_core::{
-    config::{KindWord, Ports, Settings, announced},
+    config::{GatewaySettings, KindWord, Ports, Settings, announced},
     daemon::{
         LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
         background::Background,
@@ -38,15 +38,19 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_crypto::{ProtectionKind, Vault};
+use allod_gateway::listener::Listener;
 use allod_network::{NetworkCommand, NetworkConfig, StartError};
 use allod_platform::{
     home::{Home, HomeError, own_user},
     local_socket, process, rng, service,
     signals::{Farewell, Signals},
 };
-use allod_protocol::step::{
-    command::{self},
-    store::{Store, StoreFault},
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::{
+        command::{self},
+        store::{Store, StoreFault},
+    },
 };
 use serde_json::json;
 use tokio::{
@@ -59,9 +63,10 @@ use tokio::{
 use crate::{
     api::{
         self,
-        server::{Pace, Socket},
+        server::{GatewayUrl, Pace, Socket},
     },
-    messages::{Lang, Messages},
+    features::gateway::door,
+    messages::{Facts, Lang, Messages},
     page::{FirstVisit, Page},
     screens,
 };
@@ -79,6 +84,8 @@ pub struct RunOptions {
     pub listen: Vec<String>,
     /// Addresses to announce that override the settings, unless the list is empty.
     pub announce: Vec<String>,
+    /// What overrides the settings of the gateway.
+    pub gateway: GatewaySettings,
     pub passphrase_file: Option<PathBuf>,
     /// Asks for the passphrase, if there is a terminal.
     pub prompt: Option<Prompt>,
@@ -102,6 +109,8 @@ pub struct Daemon {
     end: oneshot::Receiver<ThreadExit>,
     network: mpsc::Sender<NetworkCommand>,
     serving: JoinHandle<()>,
+    /// The gateway's URL and its server, if there is one.
+    gateway: Option<(String, JoinHandle<()>)>,
     background: Background,
     /// Keeps the home locked.
     premises: Premises,
@@ -114,6 +123,8 @@ pub struct Parts {
     pub listen: Vec<String>,
     /// Addresses to announce that override the settings, unless the list is empty.
     pub announce: Vec<String>,
+    /// What overrides the settings of the gateway.
+    pub gateway: GatewaySettings,
     pub passphrase: Ways,
     /// Whether it starts without its keys.
     pub locked: bool,
@@ -130,6 +141,7 @@ impl From<RunOptions> for Parts {
             home: options.home,
             listen: options.listen,
             announce: options.announce,
+            gateway: options.gateway,
             passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
             locked: options.locked,
             page: None,
@@ -142,7 +154,8 @@ impl From<RunOptions> for Parts {
 impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts { home: dir, listen, announce, passphrase, locked, page, memory_max_bytes, make_opener } = parts;
+        let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, memory_max_bytes, make_opener } =
+            parts;
         if init::is_half_made(&dir) {
             return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
         }
@@ -151,6 +164,11 @@ impl Daemon {
         let announce = if announce.is_empty() { settings.announce.clone() } else { announced(&announce)? };
         let make_opener = make_opener(&settings);
         let home = take(&dir).await?;
+        let gateway = settings.gateway.clone().overridden_by(gateway);
+        if gateway.address.is_some() && settings.kind != KindWord::Vendor {
+            return Err(Refusal::OnlyCompanies {}.into());
+        }
+        let gateway = Listener::bind(&gateway, &dir).await?;
         let vault_file = Arc::new(VaultFile::of(&dir));
         let protection = vault_file.read()?.protection();
         // A vault without a passphrase is always opened.
@@ -228,7 +246,11 @@ impl Daemon {
                 return Err(failure);
             }
         };
-        let router = crate::control::router(Arc::clone(&node), page.clone());
+        let (router, state) = crate::control::router(Arc::clone(&node), page.clone());
+        let gateway = gateway.map(|listener| {
+            let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
+            (url, tokio::spawn(door::serve(listener, state)))
+        });
         page.set_company(node.settings().kind == allod_core::config::KindWord::Vendor);
         page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));
         let premises = Premises {
@@ -242,7 +264,7 @@ impl Daemon {
         let serving = tokio::spawn(serving);
         page.resume().await;
         node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
-        Ok(Self { node, page, end, network, serving, background, premises })
+        Ok(Self { node, page, end, network, serving, gateway, background, premises })
     }
 
     /// The node.
@@ -286,6 +308,9 @@ impl Daemon {
         self.node.stages.engine_stopped.send_replace(Some(ended.clone().map(|_| ())));
         self.node.stages.closing.send_replace(true);
         let _ = self.serving.await;
+        if let Some((_, serving)) = self.gateway {
+            let _ = serving.await;
+        }
         drop(self.background);
         ended
     }
@@ -370,6 +395,10 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
         if !announce.is_empty() {
             line["announce"] = announce.into();
         }
+        if let Some((url, _)) = &daemon.gateway {
+            line["gateway"] = url.as_str().into();
+        }
+        line["role"] = crate::features::node::routes::ROLE.into();
         writeln!(out, "{line}")?;
     } else {
         writeln!(out, "{}", Messages::of(lang).word("run-ready"))?;
@@ -378,6 +407,9 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
         }
         if !announce.is_empty() {
             writeln!(out, "{}\n  {}", Messages::of(lang).word("run-announced"), announce.join("\n  "))?;
+        }
+        if let Some((url, _)) = &daemon.gateway {
+            writeln!(out, "{}", Messages::of(lang).text("gateway-runs", &Facts::none().text("url", url)))?;
         }
     }
     out.flush()

@@ -2,6 +2,7 @@
 
 pub mod agent;
 pub mod agreement;
+pub mod api_keys;
 pub mod ask;
 pub mod cell;
 pub mod clauses;

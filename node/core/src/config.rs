@@ -7,7 +7,7 @@ use std::{
     collections::BTreeMap,
     io::{self, Read},
     net::{IpAddr, Ipv6Addr, TcpListener, UdpSocket},
-    path::Path,
+    path::{Path, PathBuf},
 };
 
 use allod_crypto::pairing::{Host, Transport};
@@ -39,6 +39,17 @@ pub const FORMAT: u32 = 1;
 /// A person's new node listens on loopback only, at ports that the system chooses once.
 const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 
+/// The end of a company's settings file.
+const GATEWAY_EXAMPLE: &str = "
+# Where your own programs call this node. Beyond this machine it needs a certificate and its key.
+# [gateway]
+# address = \"127.0.0.1:8400\"
+# tls_cert = \"gateway.crt\"
+# tls_key = \"gateway.key\"
+# Whether webhooks may go to this machine and to private networks.
+# private_webhooks = true
+";
+
 /// The content of `config.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -61,6 +72,35 @@ pub struct Settings {
     pub carry: Option<bool>,
     #[serde(default)]
     pub store: StoreSettings,
+    #[serde(default)]
+    pub gateway: GatewaySettings,
+}
+
+/// The `[gateway]` table of the settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct GatewaySettings {
+    /// `HOST:PORT`. Without it there is no gateway.
+    pub address: Option<String>,
+    /// The certificate with its chain, as PEM. A relative path begins at the home.
+    pub tls_cert: Option<PathBuf>,
+    /// Its private key, as PEM.
+    pub tls_key: Option<PathBuf>,
+    /// Whether webhooks may go to this machine and to private networks, and without TLS.
+    pub private_webhooks: bool,
+}
+
+impl GatewaySettings {
+    /// These settings, with each one replaced that `typed` has.
+    #[must_use]
+    pub fn overridden_by(self, typed: Self) -> Self {
+        Self {
+            address: typed.address.or(self.address),
+            tls_cert: typed.tls_cert.or(self.tls_cert),
+            tls_key: typed.tls_key.or(self.tls_key),
+            private_webhooks: typed.private_webhooks || self.private_webhooks,
+        }
+    }
 }
 
 /// The `[store]` table of the settings.
@@ -185,8 +225,8 @@ impl Settings {
             KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
             KindWord::Vendor => listen_everywhere(port),
         };
-        let store = StoreSettings::default();
-        Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store }
+        let (store, gateway) = (StoreSettings::default(), GatewaySettings::default());
+        Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store, gateway }
     }
 
     /// Whether the node listens on loopback only.
@@ -281,7 +321,9 @@ impl Settings {
              \n\
              [store]\n\
              # \"sled\" or \"redb\". It can't be changed once there is a store.\n\
-             engine = {engine}\n",
+             engine = {engine}\n\
+             {gateway}",
+            gateway = if self.kind == KindWord::Vendor { GATEWAY_EXAMPLE } else { "" },
             node = quoted(&self.node),
             name = quoted(&self.name),
             kind = quoted(self.kind.into_kind().as_str()),

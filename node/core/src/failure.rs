@@ -99,6 +99,21 @@ allod_protocol::refusals! {
     /// Someone other than the node's owner called.
     OtherUser { } = "node-other-user", Declined;
 
+    // A company's gateway.
+    GatewayAddress { address: Text } = "node-gateway-address", Usage;
+    GatewayPort { address: Text, why: Text } = "node-gateway-port", Conflict;
+    GatewayNeedsTls { address: Text } = "node-gateway-needs-tls", Usage;
+    /// `fault` is `certificate` or `key` if the file holds none, and `other` if the two don't work together.
+    GatewayTls { path: Text, fault: Text } = "node-gateway-tls", Usage;
+    GatewayNoRoute { path: Text } = "node-gateway-no-route", NotFound;
+    /// The node is locked, busy or stopping. `cause` is the id of that refusal.
+    GatewayAway { cause: Text } = "node-gateway-away", Unreachable;
+    LacksScope { scope: Text } = "node-gateway-lacks-scope", Forbidden;
+    /// The call is for a key that belongs to a system.
+    NeedsSystem { } = "node-gateway-needs-system", Forbidden;
+    BadWebhook { } = "node-gateway-bad-webhook", Usage;
+    PrivateWebhook { } = "node-gateway-private-webhook", Usage;
+
     // Queries.
     BadQuery { why: Text } = "node-bad-query", Usage;
     QueryOnlyReads { } = "node-query-only-reads", Usage;

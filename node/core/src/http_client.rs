@@ -68,16 +68,7 @@ fn fetch(mut uri: Uri, max_bytes: u64, within: Duration, reach: Reach) -> Result
         (Some("http"), Some(host)) if is_local && reach == Reach::Any => format!("http://{host}"),
         _ => return Err(WebError::NotAllowed),
     };
-    let tls = TlsConfig::builder()
-        .root_certs(RootCerts::PlatformVerifier)
-        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
-    let mut config =
-        Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod");
-    if is_local || reach == Reach::PublicOnly {
-        // A proxy would resolve the name itself, where its addresses cannot be checked.
-        config = config.proxy(None);
-    }
-    let agent = Agent::with_parts(config.build(), DefaultConnector::default(), reach);
+    let agent = agent(within, reach, is_local);
     for _ in 0..=REDIRECTS_MAX {
         let response = agent.get(&uri).call().map_err(|error| match error {
             ureq::Error::StatusCode(status) => WebError::Status(status),
@@ -99,6 +90,22 @@ fn fetch(mut uri: Uri, max_bytes: u64, within: Duration, reach: Reach) -> Result
     Err(WebError::Redirected)
 }
 
+/// A blocking client that follows no redirect. With [`Reach::PublicOnly`] it refuses private addresses as a bad URI.
+/// If `is_direct`, it ignores the system's proxy.
+#[must_use]
+pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
+    let tls = TlsConfig::builder()
+        .root_certs(RootCerts::PlatformVerifier)
+        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
+    let mut config =
+        Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod");
+    if is_direct || reach == Reach::PublicOnly {
+        // A proxy would resolve the name itself, where its addresses cannot be checked.
+        config = config.proxy(None);
+    }
+    Agent::with_parts(config.build(), DefaultConnector::default(), reach)
+}
+
 /// The addresses that are checked are the ones that are dialled, so a second DNS answer changes nothing.
 impl Resolver for Reach {
     fn resolve(&self, uri: &Uri, config: &Config, timeout: NextTimeout) -> Result<ResolvedSocketAddrs, ureq::Error> {
@@ -110,7 +117,9 @@ impl Resolver for Reach {
     }
 }
 
-fn is_public(address: IpAddr) -> bool {
+/// Whether an address is outside this machine and all private networks.
+#[must_use]
+pub fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
         IpAddr::V4(four) => {
             let is_special = matches!(

@@ -16,7 +16,8 @@ use super::{
     rules::{combine, constrain},
 };
 
-const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not found, 409 \
+/// What the statuses of the control API's refusals mean.
+pub(crate) const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not found, 409 \
                        conflict, 413 too large, 423 locked, 500 failed or damaged, 504 no live answer";
 
 fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
@@ -25,7 +26,7 @@ fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'
 
 pub(crate) fn tagged(tag: &str, mut routes: Routes) -> Routes {
     let paths = routes.get_openapi_mut().paths.paths.values_mut();
-    for operation in paths.flat_map(|path| [&mut path.get, &mut path.post, &mut path.delete]).flatten() {
+    for operation in paths.flat_map(|path| [&mut path.get, &mut path.post, &mut path.put, &mut path.delete]).flatten() {
         operation.tags = Some(vec![tag.to_owned()]);
     }
     routes
@@ -60,8 +61,9 @@ async fn only_known(
     }
 }
 
-/// Adds the request rules, the path parameters and the default error response to the handlers' document.
-pub(crate) fn completed(openapi: &OpenApi) -> Value {
+/// Adds the request rules, the path parameters and the default error response to the handlers' document. `refused`
+/// describes that response.
+pub(crate) fn completed(openapi: &OpenApi, refused: &str) -> Value {
     let mut document = json!(openapi);
     let mut may_be_empty = Vec::new();
     // Only the types of requests refuse unknown members.
@@ -75,7 +77,7 @@ pub(crate) fn completed(openapi: &OpenApi) -> Value {
     }
     for (route, methods) in members(&mut document, "/paths") {
         for (_, operation) in members(methods, "") {
-            if let Some(name) = route.split(['{', '}']).nth(1) {
+            for name in route.rsplit(['{', '}']).skip(1).step_by(2) {
                 let schema = json!({ "type": "string", "minLength": 1 });
                 let part = json!({ "name": name, "in": "path", "required": true, "schema": schema });
                 let others = operation["parameters"].as_array().cloned().unwrap_or_default();
@@ -105,7 +107,7 @@ pub(crate) fn completed(openapi: &OpenApi) -> Value {
                 responses["200"]["description"] = "Done".into();
             }
             let error = json!({ "application/json": { "schema": { "$ref": "#/components/schemas/Error" } } });
-            responses["default"] = json!({ "description": REFUSED, "content": error });
+            responses["default"] = json!({ "description": refused, "content": error });
         }
     }
     document

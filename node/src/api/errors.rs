@@ -37,7 +37,7 @@ pub struct ErrorJson {
 pub struct ErrorBody {
     /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`,
     /// `lease_over`, `declined`, `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`,
-    /// `already_exists` or `failed`. Others may come.
+    /// `already_exists`, `unauthorized`, `forbidden` or `failed`. Others may come.
     #[serde(default)]
     #[schema(required = true)]
     pub code: String,
@@ -97,6 +97,8 @@ pub const fn status(code: Code) -> StatusCode {
         Code::Usage | Code::Invalid => StatusCode::BAD_REQUEST,
         Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
         Code::NoGrant | Code::Revoked | Code::Expired | Code::LeaseOver | Code::Declined => StatusCode::FORBIDDEN,
+        Code::Unauthorized => StatusCode::UNAUTHORIZED,
+        Code::Forbidden => StatusCode::FORBIDDEN,
         Code::NotFound => StatusCode::NOT_FOUND,
         Code::Conflict | Code::AlreadyExists => StatusCode::CONFLICT,
         Code::Locked => StatusCode::LOCKED,
@@ -123,7 +125,9 @@ impl IntoResponse for ApiError {
             "node-too-slow" => StatusCode::REQUEST_TIMEOUT,
             _ => status(self.0.code),
         };
-        (status, Json(ErrorJson::of(&self.0))).into_response()
+        // The failure goes along, for a server that words it differently.
+        let body = Json(ErrorJson::of(&self.0));
+        (status, axum::Extension(self.0), body).into_response()
     }
 }
 

@@ -87,7 +87,9 @@ fn rule(owner: &str, name: &str) -> Value {
         ("/v1/history" | "QueryRequest", "after") => text("[0-9]{1,19}"),
         ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
-        ("/v1/fields", "reason") | (_, "account" | "customer") => json!({ "maxLength": SHORT_TEXT_MAX_BYTES }),
+        ("/v1/fields" | "/v1/people/{person}" | "UseRequest", "reason") | (_, "account" | "customer") => {
+            json!({ "maxLength": SHORT_TEXT_MAX_BYTES })
+        }
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
         (_, "q") | ("/v1/terms/{name}/letter", "who") => json!({ "minLength": 1 }),
         ("BreachRequest", "text") | (_, "concluded" | "runs_at") => json!({ "pattern": r"[^\s\x85]" }),

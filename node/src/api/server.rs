@@ -3,7 +3,13 @@
 //! Only the node's own user is answered. That user's programs could also stop the node, so the limits here guard
 //! against mistakes, not attacks.
 
-use std::{convert::Infallible, path::Path, pin::pin, sync::Arc, time::Duration};
+use std::{
+    convert::Infallible,
+    path::Path,
+    pin::pin,
+    sync::{Arc, OnceLock},
+    time::Duration,
+};
 
 use allod_core::{
     daemon::{
@@ -50,7 +56,11 @@ impl Default for Pace {
 }
 
 /// The pause after a failed `accept`, which usually means that too many files are open.
-const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
+pub(crate) const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
+
+/// The URL of the gateway, if the node has one.
+#[derive(Default)]
+pub(crate) struct GatewayUrl(pub OnceLock<String>);
 
 /// The control socket, bound. It is removed when this is dropped.
 #[derive(Debug)]
@@ -160,7 +170,17 @@ async fn connection(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     router: Router,
     pace: Pace,
+    stopping: watch::Receiver<bool>,
+) {
+    converse(stream, pace, stopping, move |request| answer(request, router.clone(), pace)).await;
+}
+
+/// Answers the requests of one connection, until it ends or the node stops.
+pub(crate) async fn converse<F: Future<Output = Result<Response, Infallible>>>(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    pace: Pace,
     mut stopping: watch::Receiver<bool>,
+    answer: impl Fn(Request<Incoming>) -> F,
 ) {
     let served = http1::Builder::new()
         .timer(TokioTimer::new())
@@ -168,7 +188,7 @@ async fn connection(
         .auto_date_header(false)
         .header_read_timeout(pace.deadline)
         .max_buf_size(HEAD_MAX_BYTES)
-        .serve_connection(TokioIo::new(stream), service_fn(move |request| answer(request, router.clone(), pace)));
+        .serve_connection(TokioIo::new(stream), service_fn(answer));
     let mut served = pin!(served);
     tokio::select! {
         // An error means that the client hung up or was too slow.
@@ -178,7 +198,8 @@ async fn connection(
     let _ = served.await;
 }
 
-async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Result<Response, Infallible> {
+/// Reads the body of a request, and passes both to the router.
+pub(crate) async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Result<Response, Infallible> {
     let (mut parts, body) = request.into_parts();
     let whole = match take(&parts, body, pace).await {
         Ok(whole) => whole,

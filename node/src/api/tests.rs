@@ -49,7 +49,7 @@ impl Running {
     /// Serves the same node on a second socket, for another user or with lower limits.
     fn serve(&self, path: &Path, owner: u32, pace: Pace) -> JoinHandle<()> {
         let node = self.daemon.node();
-        let router = crate::control::router(Arc::clone(node), self.daemon.page.clone());
+        let (router, _) = crate::control::router(Arc::clone(node), self.daemon.page.clone());
         tokio::spawn(serve(Socket::bind(path).unwrap(), owner, router, pace, node.stopping()))
     }
 

@@ -1,6 +1,7 @@
 //! Records and their fields: writing, reading, searching and removing them.
 
 pub mod get;
+pub mod give;
 pub mod me;
 pub mod remove;
 pub mod routes;

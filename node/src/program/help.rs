@@ -34,7 +34,7 @@ const HEADINGS: [(&str, &str); 9] = [
     ("help-group-watch", "access used log watch breaches breach"),
     ("help-group-rights", "companies rights terms agreements receipt"),
     ("help-group-safe", "backup restore resume passphrase"),
-    ("help-group-tools", "agent mcp mirror completions man"),
+    ("help-group-tools", "keys systems mirror agent mcp completions man"),
 ];
 
 /// The whole command with its texts in that language.

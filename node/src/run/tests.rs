@@ -51,6 +51,7 @@ fn a_node_that_a_person_starts_makes_no_connection_over_the_limit_of_memory() {
         home: "home".into(),
         listen: Vec::new(),
         announce: Vec::new(),
+        gateway: Default::default(),
         passphrase_file: None,
         prompt: None,
         locked: false,

@@ -1,5 +1,6 @@
 //! Runs each command as one step, and replies after the commit.
 
+mod giving;
 mod pairing;
 mod people;
 mod reads;
@@ -61,6 +62,7 @@ fn needs_room(command: &AnyCommand) -> bool {
             | AnyCommand::Ask { .. }
             | AnyCommand::AnswerAsk { .. }
             | AnyCommand::Grant { .. }
+            | AnyCommand::Give { .. }
             | AnyCommand::Resume { .. }
             | AnyCommand::Rename { .. }
     )
@@ -114,6 +116,7 @@ impl Live {
             }
             AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
             AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
+            AnyCommand::Pairing { id } => command::Pairing::output(self.pairings.look(tx, id)?),
             AnyCommand::AwaitPairing { id, seen } => return self.pairings.watch(tx, id, seen, ticket),
             AnyCommand::Confirm { id, words } => return self.confirm(tx, ticket, id, words),
             AnyCommand::Invitations {} => command::Invitations::output(self.pairings.invitations(tx)?),
@@ -204,6 +207,11 @@ impl Live {
                 let terms = Terms { selectors, purpose, mode, until, lease, ask: None, agreement };
                 return self.grant(tx, ticket, &relationship, terms);
             }
+            AnyCommand::Give { peer, items, purpose } => {
+                let telling = self.give_record(tx, &peer, &items, purpose)?;
+                self.waits.tell(tx, ticket, command::Give::output(()), telling);
+                return Ok(());
+            }
             AnyCommand::Preview { peer, selectors, missing } => {
                 grant::check_terms(&selectors, None, None, tx.wall())?;
                 let peer = peer.map(|peer| Relationship::named(tx, &peer)).transpose()?;
@@ -230,6 +238,11 @@ impl Live {
             }
             AnyCommand::ReadPeople { people, purposes, usage } => {
                 command::ReadPeople::output(self.read_people(tx, &people, purposes.as_deref(), &usage)?)
+            }
+            AnyCommand::ReportUse { peer, paths, purpose, reason } => {
+                let telling = self.report_use(tx, &peer, &paths, &purpose, &reason)?;
+                self.waits.tell(tx, ticket, command::ReportUse::output(()), vec![telling]);
+                return Ok(());
             }
             AnyCommand::AccessField { path } => command::AccessField::output(view::access(tx, &path)?),
             AnyCommand::AccessPeer { peer } => {

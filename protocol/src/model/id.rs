@@ -55,6 +55,12 @@ macro_rules! id {
                 text.strip_prefix($letter).and_then($crate::model::id::whole_bytes)
             }
 
+            /// Reads the full written form, and nothing else.
+            #[must_use]
+            pub fn whole(text: &str) -> Option<Self> {
+                Some(Self(Self::beginning(text)?.try_into().ok()?)).filter(|id| id.long() == text)
+            }
+
             /// The full written form: the prefix and 26 letters.
             #[must_use]
             pub fn long(&self) -> String {

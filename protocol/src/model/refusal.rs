@@ -26,6 +26,8 @@ words! {
         TooLarge = "too_large",
         AlreadyExists = "already_exists",
         Failed = "failed",
+        Unauthorized = "unauthorized",
+        Forbidden = "forbidden",
     }
 }
 
@@ -38,6 +40,7 @@ impl Code {
             Self::NotRunning => 3,
             Self::NotFound => 4,
             Self::NoGrant | Self::Revoked | Self::Expired | Self::LeaseOver | Self::Declined => 5,
+            Self::Unauthorized | Self::Forbidden => 5,
             Self::Locked => 6,
             Self::Damaged | Self::Forked => 7,
             Self::Unreachable => 8,
@@ -153,6 +156,17 @@ refusals! {
     SystemNameTaken { name: Text } = "system-name-taken", AlreadyExists;
     BadSystemName { name: Text } = "system-bad-name", Usage;
     TooManySystems { most: Number } = "system-too-many", Conflict;
+    /// The mirror is a system that has its own commands.
+    SystemIsMirror { } = "system-is-mirror", Usage;
+    /// The call to the gateway has no key, or one that is unknown or ended.
+    Unauthorized { } = "keys-unauthorized", Unauthorized;
+    NoKey { name: Text } = "keys-unknown", NotFound;
+    BadKeyName { most: Number } = "keys-bad-name", Usage;
+    /// `word` is empty if no scope was named.
+    BadScope { word: Text } = "keys-bad-scope", Usage;
+    TooManyKeys { most: Number } = "keys-too-many", Conflict;
+    /// The text is not the whole id of a customer.
+    NoPerson { id: Text } = "gateway-no-person", NotFound;
     /// The text is no cursor of a feed.
     BadCursor { } = "feed-bad-cursor", Usage;
     /// The cursor is from before a restore, or from another company's feed.
@@ -291,6 +305,14 @@ refusals! {
     IsGift { peer: Text, path: Text, kind: Text } = "is-gift", NoGrant;
     /// Only a company's node can use mode give.
     OnlyCompaniesGive { } = "only-companies-give", Usage;
+    /// A record to give has no fields.
+    GiftEmpty { } = "give-empty", Usage;
+    /// The record to give exists, and is about somebody else or nobody.
+    GiftTaken { record: Text } = "give-taken", Conflict;
+    /// The customer gave back a gift of this kind.
+    GiftRefused { peer: Text, kind: Text } = "give-refused", Conflict;
+    /// Adding a field to the standing gift would also give it of the record `other`.
+    GiftSpreads { record: Text, other: Text } = "give-spreads", Conflict;
     /// An ask cannot use mode give.
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.

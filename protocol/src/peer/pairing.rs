@@ -282,6 +282,11 @@ impl Pairings {
         Ok(())
     }
 
+    /// Like [`Self::view`], also for an invitation that is only in the store.
+    pub(crate) fn look(&mut self, tx: &Tx<'_>, id: InvitationId) -> Result<PairingView, StepError> {
+        Ok(self.recall(tx, id)?.view(id))
+    }
+
     /// Waits until a pairing has gone past `seen`, or answers at once.
     pub fn watch(
         &mut self,

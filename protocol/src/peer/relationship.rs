@@ -370,9 +370,10 @@ impl Relationship {
     }
 
     /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label wins even if it looks
-    /// like an id.
+    /// like such a beginning. A whole id is never read as a label, since a customer may have chosen their account.
     fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
-        let mut fitting = Self::chosen_as(tx, beginning)?;
+        let is_whole = RelationshipId::whole(beginning).is_some();
+        let mut fitting = if is_whole { Vec::new() } else { Self::chosen_as(tx, beginning)? };
         if fitting.is_empty() {
             fitting = Self::beginning_with(tx, beginning)?;
         }

@@ -10,8 +10,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, time::Timestamp},
-    peer::{about, chosen::Chosen},
+    peer::{
+        about,
+        chosen::{Chosen, normalised},
+        relationship::Relationship,
+    },
     step::{
+        command::PeerState,
         store::StoreFault,
         table::{Key, Table},
         task::Task,
@@ -159,6 +164,56 @@ impl Task for ReadFeed {
             people.push((person, Chosen::of(tx, person)?.number()));
         }
         Ok(FeedPage { people, cursor, is_restarted: self.after != known })
+    }
+}
+
+/// Finds the customer that has this whole id, also one who left.
+///
+/// # Errors
+/// [`Refusal::NoPerson`].
+#[derive(Debug)]
+pub struct FindPerson(pub String);
+
+impl Task for FindPerson {
+    type Output = RelationshipId;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
+        match RelationshipId::whole(&self.0) {
+            Some(person) if tx.has(&Key::listed(person))? => Ok(person),
+            _ => Err(Refusal::NoPerson { id: self.0.chars().take(64).collect() }.into()),
+        }
+    }
+}
+
+/// Lists the people of the feed in the order of their ids, each with their customer number and state.
+#[derive(Debug)]
+pub struct ListPeople {
+    /// Only those who have this number.
+    pub customer: Option<String>,
+    pub after: Option<RelationshipId>,
+    pub limit: usize,
+}
+
+impl Task for ListPeople {
+    type Output = Vec<(RelationshipId, Option<String>, PeerState)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let wanted = self.customer.as_deref().map(normalised);
+        let ids = match &wanted {
+            Some(number) => Chosen::holders(tx, number)?,
+            None => {
+                let rows = tx.scan_raw(&Key::table(Table::Listed), self.after.map(Key::listed).as_ref(), self.limit)?;
+                rows.iter().map(|(key, _)| key.last_id().into()).collect()
+            }
+        };
+        let mut people = Vec::new();
+        for id in ids.into_iter().filter(|id| Some(*id) > self.after) {
+            let number = Chosen::of(tx, id)?.number();
+            if people.len() < self.limit && (wanted.is_none() || wanted == number && tx.has(&Key::listed(id))?) {
+                people.push((id, number, Relationship::find(tx, id)?.map_or(PeerState::Closed, |peer| peer.state)));
+            }
+        }
+        Ok(people)
     }
 }
 

@@ -15,6 +15,7 @@ use crate::{
     },
     peer::{case::Case, log, relationship::Relationship},
     sharing::{
+        api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
         feed::{self, Cursor, Head, Listed},
         grant::Grant,
     },
@@ -58,6 +59,14 @@ pub struct Webhook {
     pub url: String,
     /// The signing secret, as Standard Webhooks writes it.
     pub secret: String,
+}
+
+impl Webhook {
+    /// Tells it from all other webhooks, and reveals nothing of it.
+    #[must_use]
+    pub fn id(&self) -> [u8; 32] {
+        allod_crypto::sha256(&[b"allod/webhook/1", self.secret.as_bytes()])
+    }
 }
 
 /// Prints no content, since the URL may hold a secret too.
@@ -228,7 +237,7 @@ pub(crate) fn shred_parts(tx: &mut Tx<'_>, prefix: &Key, is_meant: impl Fn(&Key)
 }
 
 /// Removes a system, which declares that its copies are gone. The purges that waited for it alone are confirmed, and
-/// its parts of open answers are shredded.
+/// its parts of open answers are shredded. Its keys end.
 #[derive(Debug)]
 pub struct RemoveSystem(pub String);
 
@@ -248,6 +257,7 @@ impl RemoveSystem {
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
         shred_parts(tx, &Key::table(Table::SystemParts), |row| row.sixteen(32) == tag)?;
+        api_keys::remove_of(tx, &self.0)?;
         Ok(plan_release(tx)?)
     }
 }
@@ -353,5 +363,66 @@ impl Task for WaitingPurges {
         all.sort_unstable();
         all.dedup_by_key(|(person, _)| *person);
         Ok(all)
+    }
+}
+
+/// Makes a key of the gateway, which may belong to a system. Its output is that key.
+#[derive(Debug)]
+pub struct AddKey {
+    /// Up to 64 bytes.
+    pub name: String,
+    pub scopes: Vec<Scope>,
+    pub system: Option<String>,
+    pub until: Option<Timestamp>,
+    pub hash: SecretHash,
+}
+
+impl Task for AddKey {
+    type Output = ApiKey;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<ApiKey, StepError> {
+        let Self { name, scopes, system, until, hash } = self;
+        match system.as_deref() {
+            // Such a key could confirm purges that the mirror has not made.
+            Some(MIRROR) => return Err(Refusal::SystemIsMirror {}.into()),
+            Some(system) => drop(System::named(tx, system)?),
+            None => {}
+        }
+        ApiKey { id: KeyId::random(&mut *tx.rng), name, scopes, system, until, last_use: None }.add(tx, hash)
+    }
+}
+
+/// Returns the end of the feed, and the webhooks of the systems that have not confirmed it. It counts nobody.
+#[derive(Debug)]
+pub struct Bells;
+
+impl Task for Bells {
+    type Output = (Cursor, Vec<Webhook>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let mut behind = Vec::new();
+        for system in System::all(tx)? {
+            if system.webhook.is_some() && !feed::after(tx, system.done, 1)?.is_empty() {
+                behind.extend(system.webhook);
+            }
+        }
+        Ok((Head::of(tx)?.last, behind))
+    }
+}
+
+/// Ends the webhook that has this [`Webhook::id`]. Its system stays, and purges still wait for it.
+#[derive(Debug)]
+pub struct EndWebhook(pub [u8; 32]);
+
+impl Task for EndWebhook {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        for mut system in System::all(tx)? {
+            if system.webhook.take_if(|webhook| webhook.id() == self.0).is_some() {
+                system.save(tx);
+            }
+        }
+        Ok(())
     }
 }

@@ -281,6 +281,8 @@ commands! {
     Accept { text: String, petname: Option<String> } -> PairingView;
     /// Looks for a known peer at the addresses of an invitation. Returns its petname and these addresses.
     Moved { text: String, peer: String } -> (String, Vec<String>);
+    /// How far a pairing is now.
+    Pairing { id: InvitationId } -> PairingView;
     /// Answers once the pairing has gone past `seen`.
     AwaitPairing { id: InvitationId, seen: PairingStage } -> PairingView;
     Confirm { id: InvitationId, words: WordsAre } -> PairingView;
@@ -315,6 +317,9 @@ commands! {
     } -> GrantedView;
     DeclineAsk { ask: String, reason: Option<String> } -> ();
     Grant { lending: Lending, lease: Option<Duration> } -> GrantedView;
+    /// Writes fields of one record about a customer, and gives them for good, all or nothing. Repeating it changes
+    /// nothing. With `everybody` as the peer, it writes a record about everybody and makes no gift.
+    Give { peer: String, items: Vec<SetItem>, purpose: Purpose } -> ();
     /// The exact values that a peer would get under these selectors, or that anybody would if no peer is named.
     Preview { peer: Option<String>, selectors: Vec<Selector>, missing: Missing } -> Vec<FieldView>;
     Grants { direction: Option<Direction>, peer: Option<String>, page: Page } -> Listing<GrantView>;
@@ -330,6 +335,8 @@ commands! {
     /// A company's customers, each with what it lends for these purposes, or for any. The output follows `people`, and
     /// ends early once it is large, though never before the first. An unknown id is listed as closed.
     ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
+    /// Counts one use of each field, durably, without reading it. It is refused unless all are lent for this purpose.
+    ReportUse { peer: String, paths: Vec<FieldPath>, purpose: Purpose, reason: String } -> ();
     AccessField { path: FieldPath } -> Vec<GrantView>;
     AccessPeer { peer: String } -> Vec<GrantView>;
     Log { query: LogQuery } -> Listing<EntryView>;

@@ -195,6 +195,8 @@ tables! {
     Arrivals = b'Q', Tight;
     /// The URL of a company's mirror, and how far it has come.
     Mirror = b')', Padded;
+    /// The keys of a company's gateway, by the hash of their secret.
+    ApiKeys = b'6', Tight;
 }
 
 impl Table {
@@ -421,6 +423,7 @@ keys! {
     listed(person: RelationshipId) = Listed[person.as_bytes()];
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
     system(name: [u8; 16]) = Systems[&name];
+    api_key(hash: [u8; 32]) = ApiKeys[&hash];
     held_purges_of(person: RelationshipId) = HeldPurges[person.as_bytes()];
     system_parts_of(person: RelationshipId, request: [u8; 16]) = SystemParts[person.as_bytes(), &request];
     /// Page 0 says which pages there are.

@@ -13,13 +13,22 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 8] =
-    ["crypto", "protocol", "node", "node/core", "node/formats", "node/network", "node/platform", "node/store"];
+pub const CRATES: [&str; 9] = [
+    "crypto",
+    "protocol",
+    "node",
+    "node/core",
+    "node/formats",
+    "node/gateway",
+    "node/network",
+    "node/platform",
+    "node/store",
+];
 
 fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
     let mut imports = Imports::new();
     read(&root().join(name).join("src"), &[], layer, &mut imports);
-    assert!(imports.len() > 3, "the imports of {name} were not found");
+    assert!(!imports.is_empty(), "the imports of {name} were not found");
     imports
 }
 

@@ -25,6 +25,7 @@ mod domain;
 mod downloads;
 mod faults;
 mod full_disk;
+mod gateway;
 mod gifts;
 mod home;
 mod ids;

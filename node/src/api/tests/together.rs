@@ -27,6 +27,7 @@ async fn started(home: &TestHome) -> Daemon {
         home: home.dir(),
         listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
         announce: Vec::new(),
+        gateway: Default::default(),
         passphrase: Ways { file: None, prompt: None },
         locked: false,
         memory_max_bytes: SHARED_MEMORY_MAX_BYTES,

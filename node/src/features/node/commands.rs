@@ -8,7 +8,7 @@ use allod_core::{
 };
 use allod_formats::time_text;
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
-use clap::{Args, ValueEnum};
+use clap::{Args, Subcommand, ValueEnum};
 use serde_json::json;
 
 use super::routes::{CheckJson, DoctorJson, StatusJson};
@@ -110,6 +110,12 @@ pub struct RunArgs {
     pub listen: Vec<String>,
     #[arg(long, value_name = "MULTIADDR")]
     pub announce: Vec<String>,
+    #[arg(long, value_name = "HOST:PORT")]
+    pub gateway: Option<String>,
+    #[arg(long, value_name = "FILE", requires = "tls_key")]
+    pub tls_cert: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", requires = "tls_cert")]
+    pub tls_key: Option<PathBuf>,
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
@@ -127,6 +133,13 @@ pub fn older_than(peers: &[String]) -> Facts {
 pub struct DemoArgs {
     #[arg(long)]
     pub keep: bool,
+    #[command(subcommand)]
+    pub action: Option<DemoAction>,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum DemoAction {
+    Customer { invitation: String },
 }
 
 pub async fn status(session: &Session, _: NoArgs) -> Done {
@@ -162,6 +175,7 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
     screen.properties(&[
         ("column-addresses", forms::texts(&status.listen)),
         ("status-announced", forms::texts(&status.announce)),
+        ("gateway-label", forms::text(&status.gateway)),
         ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
         ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
         ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),

@@ -20,13 +20,16 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::{
-    api::{Api, Body, Reply, Routes, bad_parameter, errors::facts, json::ProblemJson, routes},
+    api::{Api, Body, Reply, Routes, bad_parameter, errors::facts, json::ProblemJson, routes, server::GatewayUrl},
     messages::{self, Facts},
     page::Page,
 };
 
 /// `status` looks for peer problems only up to this many peers. It is called often, and a vendor may have 100,000.
 const PEERS_LOOKED_AT_MAX: u64 = 64;
+
+/// A node is the only one that writes its store, and is the only shard of its company.
+pub const ROLE: &str = "writer";
 
 pub fn routes() -> Routes {
     routes!("node", [status, let_others_reach, stop, lock, unlock, passphrase, examine, open])
@@ -68,6 +71,13 @@ pub struct StatusJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub index_bytes: Option<u64>,
     pub process: u32,
+    /// `writer`: this node writes its store.
+    pub role: String,
+    /// The number of this node among those of its company.
+    pub shard: u8,
+    /// The URL at which a company's programs call, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub gateway: Option<String>,
     /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for
     /// where there are few.
     pub last_problem: Option<ProblemJson>,
@@ -133,6 +143,9 @@ async fn status(api: Api) -> Reply<StatusJson> {
         rss_bytes: process::resident_bytes(),
         index_bytes: api.index().try_lock().ok().and_then(|index| index.as_ref()?.bytes().ok()),
         process: std::process::id(),
+        role: ROLE.to_owned(),
+        shard: 0,
+        gateway: api.kept::<GatewayUrl>().0.get().cloned(),
         last_problem,
     }))
 }

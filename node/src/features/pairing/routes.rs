@@ -140,7 +140,7 @@ pub struct AcceptRequest {
 #[serde(deny_unknown_fields)]
 pub struct ConfirmRequest {
     /// Whether both screens show the same words.
-    same: bool,
+    pub same: bool,
 }
 
 /// How far a pairing is.
@@ -269,14 +269,13 @@ fn view(api: &Api, (pairing, _): Answer<PairingView>) -> Reply<PairingJson> {
     Ok(Json(view))
 }
 
-fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
-    read_id(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
+/// The stage that the parameter `seen` names.
+pub fn seen(parameters: &Parameters) -> Result<Option<PairingStage>, Failure> {
+    parameters.word("seen", &STAGES.map(|stage| (word(&stage), stage)))
 }
 
-/// Parses an id, and accepts only its long form.
-fn read_id(text: &str) -> Option<InvitationId> {
-    let id = InvitationId::from_bytes(InvitationId::beginning(text)?.try_into().ok()?);
-    (id.long() == text).then_some(id)
+fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
+    InvitationId::whole(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
 }
 
 /// Opens an invitation.
@@ -348,7 +347,7 @@ async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequ
     params(("seen" = Option<String>, Query, description = "`open` unless given, `comparing` or `waiting`")))]
 async fn pairing(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
-    let seen = parameters.word("seen", &STAGES.map(|stage| (word(&stage), stage)))?.unwrap_or(PairingStage::Open);
+    let seen = seen(&parameters)?.unwrap_or(PairingStage::Open);
     match tokio::time::timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
         Ok(answer) => view(&api, answer?),
         Err(_) => Ok(Json(api.shown().last(id, &seen))),
@@ -371,9 +370,9 @@ mod tests {
     fn an_id_reads_from_its_long_form_and_from_nothing_else() {
         let id = InvitationId::from_bytes([0xa7; 16]);
         let long = id.long();
-        assert_eq!(read_id(&long), Some(id));
+        assert_eq!(InvitationId::whole(&long), Some(id));
         for text in [&long[..long.len() - 1], &format!("{long}0"), &long.to_uppercase(), "v-", "", &id.short()] {
-            assert_eq!(read_id(text), None, "{text}");
+            assert_eq!(InvitationId::whole(text), None, "{text}");
         }
     }
 

@@ -36,7 +36,9 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("records", [set, fields, records, history, remove, export]).merge(super::search::routes())
+    routes!("records", [set, fields, records, history, remove, export])
+        .merge(super::search::routes())
+        .merge(super::give::routes())
 }
 
 /// What `POST /v1/set` takes: all of it is written, or nothing.
@@ -179,7 +181,7 @@ pub struct RemovedJson {
     params(("Content-Language" = Option<String>, Header,
         description = "`fr` where dates, numbers and yes are written as French people do")))]
 async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> Reply<WrittenJson> {
-    let lang = headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale);
+    let lang = language_of(&headers);
     let (mut items, mut about) = (Vec::new(), Vec::new());
     for mut item in request.items {
         items.extend(criteria(&api, &item).await?);
@@ -198,6 +200,11 @@ async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> R
     }
     let (written, who) = api.run(command::Set { items, about }).await?;
     Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
+}
+
+/// The language in which a request writes dates and numbers.
+pub(super) fn language_of(headers: &HeaderMap) -> Lang {
+    headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale)
 }
 
 fn record_of(path: Path) -> RecordPath {
@@ -243,7 +250,7 @@ fn set_item(item: SetItemJson, lang: Lang) -> Result<SetItem, Failure> {
 /// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here, and the engine parses
 /// the other types. If only the engine knows the field's type, it gets every possible reading, including those specific
 /// to the language.
-fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Result<Input, Failure> {
+pub(super) fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Result<Input, Failure> {
     match expected {
         Some(expected @ (Type::List | Type::Map | Type::Bytes)) => json::parse_input(expected, &text)
             .map(Input::Typed)

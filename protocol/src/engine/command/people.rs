@@ -1,13 +1,22 @@
-//! The command that reads all that a company's customers lend.
+//! The commands that read all that a company's customers lend, and that report a use of it.
 
 use crate::{
-    engine::Live,
-    model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, purpose::Purpose, refusal::Refusal},
-    peer::{about, case::Case, chosen::Chosen, relationship::Relationship},
+    engine::{Live, waits::Telling},
+    model::{
+        id::RelationshipId,
+        limits::{SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
+        path::FieldPath,
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    peer::{about, case::Case, chosen::Chosen, log, relationship::Relationship},
     sharing::{
         grant::Kept,
-        reading::loans::{self, Budget},
-        usage,
+        reading::{
+            self, ReadOutcome,
+            loans::{self, Budget},
+        },
+        usage::{self, Uses},
     },
     step::{
         command::{PeerState, PersonView, Usage},
@@ -43,6 +52,42 @@ impl Live {
             }
         }
         Ok(views)
+    }
+
+    pub(super) fn report_use(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &str,
+        paths: &[FieldPath],
+        purpose: &Purpose,
+        reason: &str,
+    ) -> Result<Telling, StepError> {
+        Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
+        if !(1..=SELECTORS_MAX).contains(&paths.len()) {
+            return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
+        }
+        let (peer, mut uses) = (Relationship::named(tx, peer)?, Uses::default());
+        let heard = self.sessions.time_at_least(peer.id, tx.now.running);
+        for path in paths {
+            let (grant, place) = match reading::read(tx, &peer, path, Some(purpose), heard) {
+                Ok(ReadOutcome::Value { grant, selector, .. }) => (grant, selector),
+                Ok(ReadOutcome::Live { grant, selector, .. }) => (grant.id, selector),
+                // The caller may have no right to know what else the field is lent for.
+                Err(StepError::Refused(Refusal::OtherPurpose { peer, path, .. })) => {
+                    return Err(Refusal::NoGrantFrom { peer, path }.into());
+                }
+                Err(other) => return Err(other),
+            };
+            uses.count(peer.id, grant, place, reason, tx.now);
+        }
+        uses.write(tx)?;
+        let goes_now = peer.state == PeerState::Paired && self.sessions.takes_report(peer.id);
+        if goes_now {
+            usage::report(tx, &peer)?;
+        }
+        let mut telling = self.telling(&peer, log::own(tx, &peer)?.next - 1);
+        telling.sequence.take_if(|_| !goes_now);
+        Ok(telling)
     }
 
     fn read_person(

@@ -113,7 +113,7 @@ impl Live {
         Ok(())
     }
 
-    fn cut_marked(
+    pub(super) fn cut_marked(
         &mut self,
         tx: &mut Tx<'_>,
         marked: BTreeSet<(RelationshipId, GrantId)>,

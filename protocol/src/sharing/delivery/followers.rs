@@ -25,6 +25,8 @@ use crate::{
 pub struct Followers {
     /// No grant follows any field.
     none: bool,
+    /// The only grants that are looked at, if not all are.
+    among: Option<Vec<GrantId>>,
     columns: BTreeMap<(Kind, FieldName), Vec<(GrantId, FollowerRow)>>,
 }
 
@@ -32,7 +34,12 @@ impl Followers {
     /// Creates an empty cache for this step.
     pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
-        Ok(Self { none, columns: BTreeMap::new() })
+        Ok(Self { none, among: None, columns: BTreeMap::new() })
+    }
+
+    /// Like [`Self::of`], for these grants alone. Its cost does not grow with the other followers of a column.
+    pub(crate) fn among(grants: impl Iterator<Item = GrantId>) -> Self {
+        Self { none: false, among: Some(grants.collect()), columns: BTreeMap::new() }
     }
 
     /// Marks a changed field as due for each follower that is `concerned`. Returns their peers and grants.
@@ -85,7 +92,7 @@ impl Followers {
     ) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
         let literal = Selector::Field(path.clone());
         let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
-        let mut found = followers(tx, &literal)?;
+        let mut found = followers(tx, &literal, self.among.as_deref())?;
         found.retain(|(_, row)| concerned(row.relationship, &literal));
         let of_column = self.of_column(tx, path)?.iter();
         let is_gift = gift::is_given(&path.record);
@@ -107,13 +114,22 @@ impl Followers {
             Entry::Occupied(known) => Ok(known.into_mut()),
             Entry::Vacant(unknown) => {
                 let (kind, field) = unknown.key().clone();
-                Ok(unknown.insert(followers(tx, &Selector::Column { kind, field })?))
+                Ok(unknown.insert(followers(tx, &Selector::Column { kind, field }, self.among.as_deref())?))
             }
         }
     }
 }
 
-fn followers(tx: &Tx<'_>, selector: &Selector) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+fn followers(
+    tx: &Tx<'_>,
+    selector: &Selector,
+    among: Option<&[GrantId]>,
+) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+    if let Some(grants) = among {
+        let tag = tx.selector_tag(selector);
+        let row = |id: &GrantId| tx.get(&Key::follower(tag, *id)).map(|row| Some((*id, row?))).transpose();
+        return grants.iter().filter_map(row).collect();
+    }
     let rows = tx.scan::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)), None, usize::MAX)?;
     Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
 }

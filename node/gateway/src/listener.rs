@@ -1,0 +1,108 @@
+//! Opens the gateway's port. Keys and lent values cross it, so beyond this machine it speaks only TLS.
+
+use std::{
+    io,
+    net::{IpAddr, SocketAddr},
+    path::Path,
+    sync::Arc,
+};
+
+use allod_core::{config::GatewaySettings, failure::NodeRefusal};
+use rustls::{
+    ServerConfig,
+    pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject},
+};
+use tokio::{
+    io::{AsyncRead, AsyncWrite},
+    net::{TcpListener, TcpStream, lookup_host},
+};
+use tokio_rustls::TlsAcceptor;
+use zeroize::Zeroizing;
+
+/// A connection, with or without TLS.
+pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
+
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
+
+/// The gateway's port.
+pub struct Listener {
+    port: TcpListener,
+    tls: Option<TlsAcceptor>,
+    url: String,
+}
+
+/// A connection before its TLS handshake.
+pub struct Arrival {
+    pub from: IpAddr,
+    stream: TcpStream,
+    tls: Option<TlsAcceptor>,
+}
+
+impl Listener {
+    /// Opens the port that the settings name, if they name one. Relative paths begin at `home`.
+    ///
+    /// # Errors
+    /// If the address is not `HOST:PORT` or can't be bound, if it is beyond loopback and TLS is missing, or if the
+    /// certificate or its key is unusable.
+    pub async fn bind(settings: &GatewaySettings, home: &Path) -> Result<Option<Self>, NodeRefusal> {
+        let Some(address) = &settings.address else { return Ok(None) };
+        let found = lookup_host(address).await.ok().and_then(|all| all.min_by_key(SocketAddr::is_ipv6));
+        let place = found.ok_or_else(|| NodeRefusal::GatewayAddress { address: address.clone() })?;
+        let tls = match (&settings.tls_cert, &settings.tls_key) {
+            (Some(chain), Some(key)) => Some(acceptor(&home.join(chain), &home.join(key))?),
+            (None, None) if place.ip().to_canonical().is_loopback() => None,
+            _ => return Err(NodeRefusal::GatewayNeedsTls { address: address.clone() }),
+        };
+        let failed = |error: io::Error| NodeRefusal::GatewayPort { address: address.clone(), why: error.to_string() };
+        let port = TcpListener::bind(place).await.map_err(failed)?;
+        // The host stays as it was typed, since a certificate is for a name.
+        let host = address.rsplit_once(':').map_or("", |(host, _)| host);
+        let scheme = if tls.is_some() { "https" } else { "http" };
+        let url = format!("{scheme}://{host}:{}", port.local_addr().map_err(failed)?.port());
+        Ok(Some(Self { port, tls, url }))
+    }
+
+    /// Its URL, with the port that was bound and without a path.
+    #[must_use]
+    pub fn url(&self) -> &str {
+        &self.url
+    }
+
+    /// Waits for the next connection.
+    pub async fn accept(&self) -> io::Result<Arrival> {
+        let (stream, from) = self.port.accept().await?;
+        // Without it an answer is only slower.
+        let _ = stream.set_nodelay(true);
+        Ok(Arrival { from: from.ip(), stream, tls: self.tls.clone() })
+    }
+}
+
+impl Arrival {
+    /// Makes the TLS handshake, if the gateway has a certificate. The caller limits its time.
+    pub async fn open(self) -> io::Result<Box<dyn Stream>> {
+        Ok(match self.tls {
+            Some(tls) => Box::new(tls.accept(self.stream).await?),
+            None => Box::new(self.stream),
+        })
+    }
+}
+
+fn acceptor(chain: &Path, key: &Path) -> Result<TlsAcceptor, NodeRefusal> {
+    let read = |path: &Path| {
+        let failed = |error: io::Error| NodeRefusal::HomeIo { path: shown(path), detail: error.to_string() };
+        std::fs::read(path).map(Zeroizing::new).map_err(failed)
+    };
+    let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls { path: shown(path), fault: fault.to_owned() };
+    let certificates = CertificateDer::pem_slice_iter(&read(chain)?).collect::<Result<Vec<_>, _>>();
+    let certificates = certificates.ok().filter(|all| !all.is_empty()).ok_or_else(|| unusable(chain, "certificate"))?;
+    let secret = PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|_| unusable(key, "key"))?;
+    let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
+        .with_safe_default_protocol_versions()
+        .and_then(|config| config.with_no_client_auth().with_single_cert(certificates, secret))
+        .map_err(|_| unusable(key, "other"))?;
+    Ok(TlsAcceptor::from(Arc::new(config)))
+}
+
+fn shown(path: &Path) -> String {
+    path.display().to_string()
+}

@@ -1,0 +1,72 @@
+//! An invented customer, with whom a company tries its own programs.
+
+use allod_protocol::model::refusal::Code;
+use rand_core::Rng;
+use serde_json::{Value, json};
+
+use super::{Node, Why};
+use crate::{
+    cli::{CliError, Done, Session, error::Failure},
+    client::{Client, Url},
+    messages::{Facts, for_shell},
+};
+
+/// Each customer's given name, family name, street, postcode and city.
+const PEOPLE: [[&str; 5]; 4] = [
+    ["Ana", "Martin", "12 rue des Lilas", "75019", "Paris"],
+    ["Ben", "Moreau", "3 quai des Saules", "69002", "Lyon"],
+    ["Chloé", "Petit", "48 allée des Tilleuls", "44000", "Nantes"],
+    ["Driss", "Laurent", "7 place des Ormes", "59000", "Lille"],
+];
+
+/// Starts a person's node in a temporary folder, accepts the invitation, and says that the words are the same.
+///
+/// It does not wait for the company to confirm, so that one script can play both sides. After a failure nothing stays.
+pub async fn run(session: &Session, invitation: String) -> Done {
+    let failed =
+        |why: Why| CliError::failed(Code::Failed, "demo-customer-failed", Facts::none().text("why", why.to_string()));
+    let place = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(|error| failed(error.into()))?;
+    let [given, family, street, postcode, city] = PEOPLE[allod_platform::rng().next_u32() as usize % PEOPLE.len()];
+    let mut node = Node::new(place.path(), "customer").map_err(|error| failed(error.into()))?;
+    let name = format!("{given} {family}");
+    node.json(&["init", "--name", &name, "--no-passphrase"]).and_then(|_| node.start()).map_err(failed)?;
+
+    let client = Client::new(&node.home);
+    let post = async |url: Url, body: Value| client.post(&url, body).await.map_err(|error| session.explain(error));
+    let email = format!("{}@example.org", family.to_lowercase());
+    let fields = [
+        ("name", &*name),
+        ("given_name", given),
+        ("family_name", family),
+        ("email", &email),
+        // France reserves this number for fiction.
+        ("phone", "+33 6 39 98 12 34"),
+        ("street", street),
+        ("postcode", postcode),
+        ("city", city),
+        ("country", "FR"),
+    ];
+    let items = fields.map(|(field, value)| json!({ "path": format!("contact/me/{field}"), "value": value }));
+    post(Url::new("/v1/set"), json!({ "items": items })).await?;
+    let mut pairing = post(Url::new("/v1/accept"), json!({ "text": invitation })).await?;
+    if pairing["stage"] == "comparing" {
+        let url = Url::new("/v1/pairings").part(pairing["id"].as_str().unwrap_or_default()).word("confirm");
+        pairing = post(url, json!({ "same": true })).await?;
+    }
+    if pairing["stage"] == "ended" {
+        return Err(Failure::from_json(&pairing["error"])?.into());
+    }
+
+    let (screen, home) = (&session.screen, node.home.display().to_string());
+    let words = Vec::from_iter(pairing["words"].as_array().into_iter().flatten().filter_map(Value::as_str));
+    if screen.is_json() {
+        screen.json(&json!({ "home": home, "name": name, "words": words }))?;
+    } else {
+        let facts = Facts::none().text("name", name).text("words", words.join(" ")).text("home", for_shell(&home));
+        screen.say("demo-customer-runs", &facts)?;
+    }
+    node.keep();
+    // The running node needs its home.
+    let _ = place.keep();
+    Ok(())
+}

@@ -1,0 +1,82 @@
+//! The table of the gateway's routes, each under the scope that it needs, and their OpenAPI document.
+
+use allod_core::failure::NodeRefusal;
+use axum::{
+    Router,
+    extract::{Request, State},
+    http::Uri,
+    middleware,
+    routing::get,
+};
+use serde_json::json;
+use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
+
+use super::{caller::Caller, connect, feed, metrics, people, rights};
+use crate::api::{
+    Api, ApiError, Routes, document,
+    errors::{ErrorBody, ErrorJson},
+    shown,
+};
+
+/// The one path that needs no key.
+pub const DOCUMENT: &str = "/v1/openapi.json";
+
+const REFUSED: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 403 the key lacks the scope or nothing \
+                       is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try again after \
+                       `Retry-After`";
+
+/// Puts handlers behind a scope, which is also their tag in the document.
+macro_rules! scope {
+    ($word:literal, [$($handler:path),+]) => {
+        document::tagged($word, Routes::new()$(.routes(utoipa_axum::routes!($handler)))+)
+            .route_layer(middleware::map_request_with_state($word, has_scope))
+    };
+}
+
+fn routes() -> [Routes; 7] {
+    [
+        scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
+        scope!("ask", [connect::ask]),
+        scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
+        scope!("read", [people::read_person, people::used]),
+        scope!("give", [people::give_record]),
+        scope!("rights", [rights::list_rights, rights::put_part]),
+        scope!("metrics", [metrics::metrics]),
+    ]
+}
+
+/// All that the gateway answers.
+pub fn router(api: Api) -> Router {
+    let info = InfoBuilder::new().title("Allod's gateway").version(env!("CARGO_PKG_VERSION")).description(Some(
+        "A company's programs call this with `Authorization: Bearer SECRET`. Each operation's tag is the scope that \
+         its key needs, where `read` stands for `read:PURPOSE`. A person is named by the whole `c-` id. Times are \
+         RFC 3339, UTC.",
+    ));
+    let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
+    let empty = Routes::with_openapi(OpenApiBuilder::new().info(info.build()).components(Some(errors)).build());
+    let (router, openapi) = routes().into_iter().fold(empty, Routes::merge).split_for_parts();
+    let mut described = document::completed(&openapi, REFUSED);
+    described["components"]["securitySchemes"] = json!({ "key": { "type": "http", "scheme": "bearer" } });
+    described["security"] = json!([{ "key": [] }]);
+    let text = axum::body::Bytes::from(described.to_string());
+    document::enforced(router, described)
+        .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
+        .fallback(no_route)
+        .method_not_allowed_fallback(no_method)
+        .with_state(api)
+}
+
+async fn has_scope(State(word): State<&'static str>, caller: Caller, request: Request) -> Result<Request, ApiError> {
+    if caller.key.scopes.iter().any(|scope| scope.word() == word) {
+        return Ok(request);
+    }
+    Err(NodeRefusal::LacksScope { scope: if word == "read" { "read:PURPOSE" } else { word }.to_owned() }.into())
+}
+
+async fn no_route(uri: Uri) -> ApiError {
+    NodeRefusal::GatewayNoRoute { path: shown(&uri) }.into()
+}
+
+async fn no_method(uri: Uri) -> ApiError {
+    NodeRefusal::NoMethod { path: shown(&uri) }.into()
+}

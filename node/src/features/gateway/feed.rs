@@ -1,0 +1,133 @@
+//! The gateway's calls that list people, read the feed and confirm it.
+
+use std::time::Duration;
+
+use allod_core::daemon::node::reached;
+use allod_protocol::{
+    model::id::RelationshipId,
+    sharing::{
+        api_keys::UseKey,
+        feed::{self, Cursor, ListPeople, ReadFeed},
+        systems::Done,
+    },
+};
+use axum::Json;
+use serde::{Deserialize, Serialize};
+use tokio::time::{Instant, sleep_until};
+use utoipa::ToSchema;
+
+use super::caller::Caller;
+use crate::api::{Api, Body, Items, Paged, Parameters, Reply, bad_parameter};
+
+/// The longest wait for the feed to move. Proxies rarely allow more.
+const WAIT_MAX_S: u64 = 60;
+
+/// One customer.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ListedPerson)]
+pub struct ListedJson {
+    person: String,
+    /// The company's own number for this customer. Several people may share one.
+    customer: Option<String>,
+    /// `paired`, `frozen`, `restored` or `closed`.
+    state: &'static str,
+}
+
+/// Somebody whose loans, values, requests or state changed.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ChangedPerson)]
+pub struct ChangedJson {
+    pub person: String,
+    pub customer: Option<String>,
+}
+
+/// A page of the feed.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Feed)]
+pub struct FeedJson {
+    items: Vec<ChangedJson>,
+    /// Give it as `after` to read on, and to `done` once these people's copies are equal.
+    cursor: String,
+    /// Present if `after` was from before a restore, so that this page is the feed's beginning. Drop the copies of
+    /// everybody who is not listed again.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    restarted: bool,
+}
+
+/// What `POST /v1/feed/done` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct FeedDoneRequest {
+    cursor: String,
+}
+
+/// The system that has confirmed.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Confirmed)]
+pub struct ConfirmedJson {
+    system: String,
+}
+
+/// The customers in the order of their ids, also those who left.
+#[utoipa::path(get, path = "/v1/people", responses((status = 200, body = Items<ListedJson>)),
+    params(("customer" = Option<String>, Query, description = "Only those who have this number"), Paged))]
+pub async fn list_people(api: Api, parameters: Parameters) -> Reply<Items<ListedJson>> {
+    // An empty number finds nobody. A caller whose variable is empty must not be given everybody.
+    let (customer, page) = (parameters.read("customer", "a text")?, parameters.page()?);
+    let read =
+        |id: &str| RelationshipId::whole(id).ok_or_else(|| bad_parameter("after", "is not the `next` of a page"));
+    let after = page.after.as_deref().map(read).transpose()?;
+    let (mut people, _) = api.run(ListPeople { customer, after, limit: page.limit + 1 }).await?;
+    let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
+    people.truncate(page.limit);
+    let items = people.into_iter().map(|(id, customer, state)| ListedJson {
+        person: id.long(),
+        customer,
+        state: state.as_str(),
+    });
+    Ok(Json(Items { items: items.collect(), next }))
+}
+
+/// Who changed after the cursor, never what. Without a cursor it lists everybody. Read on until `items` is empty.
+#[utoipa::path(get, path = "/v1/feed", responses((status = 200, body = FeedJson)),
+    params(
+        ("after" = Option<String>, Query, description = "The `cursor` of the last answer"),
+        ("limit" = Option<usize>, Query, description = "1,000 unless given"),
+        ("wait" = Option<u64>, Query, maximum = 60, description = "Seconds to wait if nobody changed")))]
+pub async fn read_feed(api: Api, caller: Caller, parameters: Parameters) -> Reply<FeedJson> {
+    let after = parameters.one("after")?.map(|text| text.parse::<Cursor>()).transpose()?;
+    let limit = if parameters.all("limit").is_empty() { feed::PAGE_MAX } else { parameters.page()?.limit };
+    let wait = parameters.read("wait", "a number of seconds")?.unwrap_or(0);
+    if wait > WAIT_MAX_S {
+        return Err(bad_parameter("wait", &format!("is more than {WAIT_MAX_S} seconds")).into());
+    }
+    let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + Duration::from_secs(wait));
+    loop {
+        let (page, _) = api.run(ReadFeed { after, limit }).await?;
+        let has_moved = page.people.is_empty()
+            && !page.is_restarted
+            && tokio::select! {
+                biased;
+                () = sleep_until(until) => false,
+                () = reached(api.stopping()) => false,
+                changed = moved.changed() => changed.is_ok(),
+            };
+        if !has_moved {
+            let items = page.people.into_iter().map(|(id, customer)| ChangedJson { person: id.long(), customer });
+            let (cursor, restarted) = (page.cursor.to_string(), page.is_restarted);
+            return Ok(Json(FeedJson { items: items.collect(), cursor, restarted }));
+        }
+        // The key may have ended while the call waited.
+        api.run(UseKey(caller.hash)).await?;
+    }
+}
+
+/// Confirms that the key's system has made its copies equal, for everybody up to the cursor. Those who took something
+/// back are told that it was dropped once all systems have said so.
+#[utoipa::path(post, path = "/v1/feed/done", request_body = FeedDoneRequest,
+    responses((status = 200, body = ConfirmedJson)))]
+pub async fn done(api: Api, caller: Caller, Body(request): Body<FeedDoneRequest>) -> Reply<ConfirmedJson> {
+    let system = caller.system()?;
+    api.run(Done { system: system.clone(), cursor: request.cursor.parse::<Cursor>()?, except: Vec::new() }).await?;
+    Ok(Json(ConfirmedJson { system }))
+}

@@ -1,0 +1,113 @@
+## Errors.
+
+keys-unauthorized = Cet appel n’a pas de clé, ou sa clé est inconnue ou n’est plus valable.
+    .try = envoyez l’en-tête « Authorization: Bearer SECRET », avec le secret que donne : allod keys add
+keys-unknown = Aucune clé n’a pour nom ou pour identifiant { $name }.
+    .try = allod keys
+keys-bad-name = Le nom d’une clé tient sur une ligne, et compte de 1 à { $most } octets.
+    .try = allod keys add site --scope connect
+keys-bad-scope = { $has-word ->
+        [yes] « { $word } » n’est pas un droit.
+       *[no] Une clé doit avoir au moins un droit.
+    } Il existe connect, ask, feed, give, rights, metrics et read:FINALITÉ.
+    .try = allod keys add crm --scope feed read:livraison
+keys-too-many = Il y a déjà { $most } clés, et il ne peut pas y en avoir plus.
+    .try = allod keys remove CLÉ
+system-is-mirror = Le nom « mirror » est celui de la copie dans PostgreSQL, qui a ses propres commandes et pas de clé.
+    .try = allod mirror --help
+gateway-no-person = Aucun client n’a l’identifiant { $id }.
+    .try = le « person » entier que donne GET /v1/people, et qui commence par c-
+give-empty = Il n’y a rien à donner : la fiche est vide.
+    .try = la même chose avec au moins une valeur
+give-taken = { $record } existe déjà, et concerne quelqu’un d’autre ou ne concerne personne. Rien n’a changé.
+    .try = un autre identifiant, ou voyez qui elle concerne : allod list { $record }
+give-refused = { $peer } a refusé les fiches du type { $kind }. Rien n’a changé.
+    .try = si cette personne a changé d’avis : allod grant { $peer } "{ $kind }/*/NOM" --purpose service --mode give
+give-spreads = { $record } contient une information nouvelle, et la donner donnerait aussi celle de { $other }. Rien n’a changé.
+    .try = nommez-la autrement, ou voyez ce qui partirait : allod get { $other }
+node-gateway-address = « { $address } » n’est pas une adresse suivie d’un port.
+    .try = allod run --gateway 127.0.0.1:8400
+node-gateway-port = La passerelle ne peut pas écouter sur { $address } : { $why }.
+    .try = la même chose avec un autre port ou une autre adresse
+node-gateway-needs-tls = Sur { $address }, la passerelle a besoin d’un certificat et de sa clé. Elle ne s’en passe que sur 127.0.0.1 ou [::1].
+    .try = la même chose avec --tls-cert FICHIER --tls-key FICHIER, ou avec tls_cert et tls_key sous [gateway] dans config.toml
+node-gateway-tls = { $fault ->
+        [certificate] { $path } ne contient aucun certificat au format PEM.
+        [key] { $path } ne contient aucune clé privée au format PEM.
+       *[other] La clé de { $path } n’est pas celle du certificat, ou Allod ne sait pas utiliser ce type de clé.
+    }
+    .try = donnez le certificat et sa chaîne à --tls-cert, et sa clé, sans phrase de passe, à --tls-key
+node-gateway-no-route = La passerelle n’a rien à l’adresse { $path }.
+    .try = GET /v1/openapi.json
+node-gateway-away = { $cause ->
+        [locked] Allod est verrouillé : il ne peut ni vérifier une clé ni répondre.
+        [busy] Allod reçoit trop d’appels en ce moment.
+       *[other] Allod est en train de s’arrêter.
+    }
+    .try = { $cause ->
+        [locked] allod unlock, puis refaites l’appel
+       *[other] recommencez dans quelques secondes
+    }
+node-gateway-lacks-scope = Cette clé n’a pas le droit { $scope }.
+    .try = allod keys add NOM --scope { $scope }
+node-gateway-needs-system = Seule la clé d’un système peut faire cet appel.
+    .try = allod systems add NOM, puis : allod keys add NOM --system NOM --scope DROIT
+node-gateway-bad-webhook = L’adresse d’un webhook commence par https:// et compte au plus 2 048 octets.
+    .try = allod systems add crm --webhook https://crm.example/allod
+node-gateway-private-webhook = Un webhook ne part que vers une adresse publique en https://, sauf si le réglage private_webhooks en autorise d’autres.
+    .try = écrivez private_webhooks = true sous [gateway] dans config.toml, puis relancez Allod
+demo-customer-failed = Le client fictif n’a pas pu démarrer : { $why }.
+    .try = allod demo
+
+## Output.
+
+keys-none = Il n’y a aucune clé. Pour en créer une : allod keys add NOM --scope DROIT
+keys-added = Voici le secret de la clé { $key }. Conservez-le maintenant, car Allod ne pourra plus l’afficher :
+keys-added-where = Envoyez-le à { $url } sous la forme « Authorization: Bearer SECRET ».
+keys-added-nowhere = Allod tourne sans sa passerelle : la clé ne peut donc pas encore servir.
+    .try = relancez-le avec : allod run --gateway 127.0.0.1:8400
+keys-removed = La clé { $key } ({ $name }) ne fonctionne plus.
+keys-column-key = Clé
+keys-column-name = Nom
+keys-column-scopes = Droits
+systems-none = Aucun système n’est déclaré. Si un logiciel garde des copies de ce que prêtent vos clients : allod systems add NOM
+systems-added = Désormais, un client qui reprend une information n’apprend que vous ne l’avez plus qu’une fois que { $name } l’a confirmé.
+    .try = allod keys add { $name } --system { $name } --scope feed read:livraison
+systems-added-secret = Ce secret signe ses webhooks. Conservez-le maintenant, car Allod ne l’affichera plus :
+systems-remove-ask = { $name } ne garde vraiment plus aucune copie ? Ses clés cesseront de fonctionner, et vos clients apprendront que vous n’avez plus ce qu’ils ont repris.
+systems-removed = { $name } est retiré, et ses clés ne fonctionnent plus. Plus rien ne l’attend.
+systems-column-system = Système
+systems-column-behind = Personnes non confirmées
+systems-column-rights = Répond aux demandes
+systems-column-webhook = Webhook
+systems-yes = oui
+systems-no = non
+gateway-label = Passerelle
+gateway-runs = Vos logiciels appellent { $url }
+demo-customer-runs =
+    { $name } est un client fictif, et a confirmé ces mots : { $words }
+    Pour voir vos demandes : allod --home { $home } asks
+    Pour prêter ce que vous demandez : allod --home { $home } answer DEMANDE --yes
+    Pour l’arrêter : allod --home { $home } stop
+
+## Help.
+
+help-keys = Pour une entreprise : liste les clés avec lesquelles ses logiciels appellent la passerelle
+help-keys-add = Crée une clé, et affiche son secret une seule fois
+help-keys-add-name = Le nom que vous donnez à la clé
+help-keys-add-scope = Ses droits : connect, ask, feed, give, rights, metrics ou read:FINALITÉ ; vous pouvez en mettre plusieurs
+help-keys-add-system = Le système qui garde ce que lit cette clé, par son nom dans allod systems
+help-keys-remove = Met fin à une clé, aussitôt
+help-keys-remove-key = Son nom, son identifiant, ou les premières lettres de celui-ci
+help-systems = Pour une entreprise : liste ses logiciels qui gardent des copies, et dit où en est chacun
+help-systems-add = Déclare un tel logiciel ; les clients attendent ensuite qu’il ait retiré ce qu’ils ont repris
+help-systems-add-name = Le nom que vous lui donnez : des lettres et des chiffres, séparés au besoin par - _ ou un point
+help-systems-add-rights = Il doit aussi fournir sa part de chaque réponse à la demande d’un client
+help-systems-add-webhook = Le prévenir à cette adresse quand quelque chose a changé
+help-systems-remove = Retire un système et ses clés, ce qui déclare qu’il ne garde plus aucune copie
+help-systems-remove-name = Son nom dans allod systems
+help-run-gateway = Pour une entreprise : ses logiciels peuvent appeler cette adresse, avec une clé [par défaut : selon config.toml]
+help-run-tls-cert = Le certificat de la passerelle et sa chaîne, en PEM ; nécessaire ailleurs que sur 127.0.0.1
+help-run-tls-key = La clé privée de ce certificat, en PEM
+help-demo-customer = Lance un client fictif, qui accepte votre invitation et reste en marche
+help-demo-customer-invitation = Votre invitation, qui commence par ALLOD:

@@ -1,0 +1,104 @@
+//! The gateway's `/metrics`, which holds counts and never a name.
+
+use std::time::{Duration, Instant};
+
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_gateway::{
+    metrics::{CONTENT_TYPE, Metrics},
+    mirror::{Mirror, State},
+    webhook::Attempts,
+};
+use allod_protocol::{
+    exchanges::rights::{Request, Right},
+    model::time::Timestamp,
+    peer::case::Case,
+    sharing::systems::{ListSystems, MIRROR, WaitingPurges},
+    step::{
+        command,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+use axum::response::{IntoResponse, Response};
+use tokio::sync::Mutex;
+
+use crate::api::{Api, ApiError};
+
+/// Counting reads all customers. An answer is reused for this many times as long as it took, so that a scraper can take
+/// only that small a share of the engine's time.
+const REUSED_FOR: u32 = 50;
+/// An answer is never older than this, however long it waited for a busy engine.
+const AGE_MAX: Duration = Duration::from_secs(30);
+
+/// The last answer, and until when it is reused.
+#[derive(Default)]
+struct Last(Mutex<Option<(Instant, String)>>);
+
+/// Lists the right and the deadline of each open request to this company.
+#[derive(Debug)]
+struct OpenRights;
+
+impl Task for OpenRights {
+    type Output = Vec<(Right, Timestamp)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let theirs = Request::all_open(tx)?.into_iter().filter(|request| !request.is_ours);
+        Ok(theirs.map(|request| (request.body.right, request.answer_due())).collect())
+    }
+}
+
+/// Counts in the format of OpenMetrics. They name no person, field or system.
+#[utoipa::path(get, path = "/metrics",
+    responses((status = 200, body = String, content_type = "application/openmetrics-text")))]
+pub async fn metrics(api: Api) -> Result<Response, ApiError> {
+    let last = api.kept::<Last>();
+    let mut last = last.0.lock().await;
+    let began = Instant::now();
+    let (until, text) = match last.take().filter(|(until, _)| began < *until) {
+        Some(fresh) => fresh,
+        None => {
+            let text = count(&api).await?.text();
+            (began + (began.elapsed() * REUSED_FOR).min(AGE_MAX), text)
+        }
+    };
+    *last = Some((until, text.clone()));
+    Ok(([("content-type", CONTENT_TYPE)], text).into_response())
+}
+
+async fn count(api: &Api) -> Result<Metrics, Failure> {
+    let (mut all, now) = (Metrics::default(), api.node().clock().now().wall);
+    let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
+
+    let (status, _) = api.run(command::Status {}).await?;
+    all.gauges("peers", "Relationships that run", "state", &[("paired", status.peers_paired)]);
+    all.gauge("sessions", "Customers who are connected now", status.peers_online);
+    let grants = [("held", status.grants_held), ("given", status.grants_given)];
+    all.gauges("grants", "Loans and gifts that run", "direction", &grants);
+    let store = api.node().engine().store().await.ok_or(NodeRefusal::Stopping {})?;
+    all.gauge("store_bytes", "The size of the store", store.size_bytes);
+
+    let (purges, _) = api.run(WaitingPurges).await?;
+    all.gauge("purges_waiting", "People who wait to hear that their copies were dropped", purges.len() as u64);
+    let oldest = age_s(purges.iter().map(|(_, since)| *since).min());
+    all.gauge("purge_oldest_seconds", "How long the first of them has waited", oldest);
+
+    let (systems, _) = api.run(ListSystems).await?;
+    let others = Vec::from_iter(systems.iter().filter(|view| view.system.name != MIRROR));
+    let behind = others.iter().map(|view| view.behind).max().unwrap_or(0);
+    all.gauge("systems_due", "People whom the slowest system has not confirmed", behind);
+    let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
+    all.gauge("systems_lag_seconds", "The age of the oldest change that a system has not confirmed", oldest);
+    if let Some(mirror) = api.kept::<Mirror>().status(api.node()).await? {
+        all.gauge("mirror_up", "0 if its database does not work", u64::from(!matches!(mirror.state, State::Down(_))));
+        all.gauge("mirror_due", "People whom the mirror has not written", mirror.due);
+        all.gauge("mirror_lag_seconds", "The age of the oldest change that it lacks", mirror.lag.as_secs());
+    }
+    all.totals("webhook_attempts", "Attempts to deliver a webhook", "outcome", &api.kept::<Attempts>().counts());
+
+    let (rights, _) = api.run(OpenRights).await?;
+    let open = Right::ALL.map(|right| (right.word(), rights.iter().filter(|(one, _)| *one == right).count() as u64));
+    all.gauges("rights_open", "Requests that wait for an answer", "right", &open);
+    let overdue = rights.iter().filter(|(_, due)| *due < now).count();
+    all.gauge("rights_overdue", "Requests whose deadline has passed", overdue as u64);
+    Ok(all)
+}

@@ -1,0 +1,132 @@
+//! The command that writes a record about a customer and gives it for good.
+//!
+//! One standing gift of `KIND/*/FIELD` serves all records of a kind. Such a gift would also hand over the other records
+//! of that kind about the customer or about everybody. Where there are any, the record is given by name instead.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    engine::{Live, waits::Telling},
+    model::{
+        path::{FieldName, RecordPath, Selector},
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    peer::{about, case::Case, log, petname::EVERYBODY, relationship::Relationship},
+    record,
+    sharing::{
+        delivery::Followers,
+        grant::{Grant, Terms, covers},
+    },
+    step::{
+        command::{Direction, Mode, SetItem, WatchEvent, Whose},
+        tx::{StepError, Tx},
+    },
+};
+
+impl Live {
+    /// Returns the deliveries to wait for. There are none if nothing changed.
+    pub(super) fn give_record(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &str,
+        items: &[SetItem],
+        purpose: Purpose,
+    ) -> Result<Vec<Telling>, StepError> {
+        if !about::is_companys(tx)? {
+            return Err(Refusal::OnlyCompaniesGive {}.into());
+        }
+        let record = items.first().map(|item| &item.path.record);
+        let record = record.filter(|record| items.iter().all(|item| item.path.record == **record));
+        let record = record.ok_or(Refusal::GiftEmpty {})?;
+        if record.kind.is_reserved() {
+            return Err(Refusal::ReservedKind { kind: record.kind.to_string() }.into());
+        }
+        if peer == EVERYBODY {
+            refuse_taken(tx, record, Whose::Everybody)?;
+            let written = record::set(tx, items)?;
+            return match about::whose(tx, record)? {
+                Whose::Everybody => self.tell_changes(tx, &written, &[]),
+                _ => self.tell_changes(tx, &written, &[(record.clone(), Whose::Everybody)]),
+            };
+        }
+        let peer = Relationship::paired(tx, peer)?;
+        refuse_taken(tx, record, Whose::Peer(peer.id))?;
+        let mut ours = Grant::with(tx, peer.id)?;
+        ours.retain(|grant| grant.direction == Direction::Given);
+        let selectors = still_to_give(tx, &peer, &ours, record, items)?;
+
+        let written = record::set(tx, items)?;
+        about::note(tx, record, Whose::Peer(peer.id))?;
+        // Only this customer can follow the record, so the grants of all others are never read.
+        let mut followers = Followers::among(ours.iter().filter(|grant| !grant.is_over()).map(|grant| grant.id));
+        let mut marked = BTreeSet::new();
+        for one in written.iter().filter(|one| !one.unchanged) {
+            marked.extend(followers.mark(tx, &one.path, None, |_, _| true)?);
+            if one.made_record {
+                marked.extend(followers.mark(tx, &record.field(FieldName::id()), None, |_, _| true)?);
+            }
+            tx.happened(WatchEvent { path: Some(one.path.text()), ..WatchEvent::new("field_changed", tx.wall()) });
+        }
+        let mut telling = self.cut_marked(tx, marked)?;
+        if !selectors.is_empty() {
+            let (until, lease, ask, agreement) = (None, None, None, None);
+            self.lend(tx, &peer, Terms { selectors, purpose, mode: Mode::Give, until, lease, ask, agreement })?;
+            if telling.iter().all(|earlier| earlier.sequence.is_some()) {
+                telling = vec![self.telling(&peer, log::own(tx, &peer)?.next - 1)];
+            }
+        }
+        Ok(telling)
+    }
+}
+
+/// Refuses a record that exists and is not about the same one.
+fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, wanted: Whose) -> Result<(), StepError> {
+    if record::row_of(tx, record)?.is_some() && about::whose(tx, record)? != wanted {
+        return Err(Refusal::GiftTaken { record: record.to_string() }.into());
+    }
+    Ok(())
+}
+
+/// The selectors of the gift that is needed beside the running ones, which may be none.
+fn still_to_give(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    ours: &[Grant],
+    record: &RecordPath,
+    items: &[SetItem],
+) -> Result<Vec<Selector>, StepError> {
+    let of_kind = |grant: &&Grant| grant.selectors.iter().any(|lent| *lent.selector.kind() == record.kind);
+    let gifts = ours.iter().filter(|grant| grant.mode == Mode::Give).filter(of_kind);
+    let running = Vec::from_iter(gifts.clone().filter(|gift| gift.is_active(tx.wall())));
+    // A refusal holds until somebody at the company makes a new gift of that kind by hand.
+    let refused_at = gifts.filter(|gift| gift.given_back).filter_map(Grant::ended_at).max();
+    if refused_at.is_some_and(|at| running.iter().all(|gift| gift.not_before <= at)) {
+        return Err(Refusal::GiftRefused { peer: peer.petname.clone(), kind: record.kind.to_string() }.into());
+    }
+    let paths = items.iter().map(|item| &item.path);
+    let new = Vec::from_iter(paths.filter(|path| !running.iter().any(|gift| covers(gift, path))));
+    if new.is_empty() {
+        return Ok(Vec::new());
+    }
+    let by_name = Vec::from_iter(new.iter().map(|path| Selector::Field((*path).clone())));
+    let live = || running.iter().flat_map(|gift| &gift.selectors).filter(|lent| lent.taken_back.is_none());
+    // The customer keeps a record that came by name apart from one that came by `*`, so the two ways are never mixed.
+    if live().any(|lent| matches!(&lent.selector, Selector::Field(path) if path.record == *record)) {
+        return Ok(by_name);
+    }
+    let others = record::covered(tx, Some(peer.id), &record.kind, None, usize::MAX)?;
+    let has_new_field = |name: &FieldName| new.iter().any(|path| path.field == *name);
+    let would_go = others.iter().find(|row| row.id != record.id && row.fields.iter().any(|it| has_new_field(&it.name)));
+    let by_column = |lent: &Selector| matches!(lent, Selector::Column { kind, .. } if *kind == record.kind);
+    match would_go {
+        None => {
+            let column = |field: &FieldName| Selector::Column { kind: record.kind.clone(), field: field.clone() };
+            Ok(new.iter().map(|path| column(&path.field)).collect())
+        }
+        Some(other) if live().any(|lent| by_column(&lent.selector)) => {
+            Err(Refusal::GiftSpreads { record: record.to_string(), other: other.path().to_string() }.into())
+        }
+        Some(_) => Ok(by_name),
+    }
+}
