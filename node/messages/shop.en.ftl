@@ -27,3 +27,36 @@ page-lock-what-shop = This page closes itself after 30 minutes; Allod keeps runn
 page-locked-lead-shop = Your data is closed, and customers can’t reach you until you open it.
 page-notice-locked-shop = Customers can’t reach you until you open it.
 page-trouble-away-shop = The customer can’t be reached now
+
+page-settings-companies-shop = Other computers can reach it
+page-settings-firm = Your company
+page-settings-firm-terms = Terms
+page-settings-firm-terms-how = Which of your customers’ terms you accept.
+page-settings-firm-domain = Your web site
+page-settings-firm-domain-how = Prove that it is yours, so that customers know who asks them.
+page-settings-firm-leak = Report a data leak
+page-settings-firm-leak-how = Tell the customers whose data may have got out.
+page-copy-never-shop = There is no copy of your data yet. If this computer breaks, all of it is lost, and every customer has to connect again.
+page-leaving-what-shop = The company’s own records, as one file that other programs can read. What customers lend is not in it.
+
+page-about-me-shop = About the company
+page-data-search-shop = Search the company’s records
+page-found-not-shop = Not here? Try fewer letters. What customers lend is searched under <a href="/customers">Customers</a>.
+page-record-marked-shop = A customer to whom you lend this, or gave it, may get your changes.
+page-remove-customers = Customers to whom you lend it are told to drop their copies. What you gave for good stays with them.
+page-import-customers = To link rows to your customers, bring in your <a href="/customer-list">customer list</a> there.
+page-import-only-here-shop = It is saved on this computer. Customers get only what you give or lend them.
+page-import-held-how-shop = The file differs from what customers have. Until you choose, nothing changes.
+page-held-lead-shop = { $file } differs from what you have here. Choose what is right. Only what is marked is kept, and customers have it.
+page-held-kept-shop = { $count ->
+        [0] Everything stays as it was.
+        [one] The new value is kept, and customers have it.
+       *[other] The { $count } new values are kept, and customers have them.
+    }
+page-undo-held-shop = Customers have some of this
+page-undo-held-how-shop = Everything else is undone. If you undo these too, the customers get the old values again.
+page-undo-new-shop = { $count ->
+        [0] It brought nothing new.
+        [one] The record that it brought is removed.
+       *[other] The { $count } records that it brought are removed.
+    }

@@ -27,3 +27,36 @@ page-lock-what-shop = Cette page se ferme après 30 minutes ; Allod continue de 
 page-locked-lead-shop = Vos données sont fermées, et vos clients ne peuvent pas vous joindre tant que vous n’ouvrez pas Allod.
 page-notice-locked-shop = Vos clients ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-trouble-away-shop = Ce client n’est pas joignable pour le moment
+
+page-settings-companies-shop = D’autres ordinateurs peuvent le joindre
+page-settings-firm = Votre entreprise
+page-settings-firm-terms = Conditions
+page-settings-firm-terms-how = Les conditions de vos clients que vous acceptez.
+page-settings-firm-domain = Votre site web
+page-settings-firm-domain-how = Prouvez qu’il est à vous, pour que vos clients sachent qui s’adresse à eux.
+page-settings-firm-leak = Signaler une fuite de données
+page-settings-firm-leak-how = Prévenez les clients dont les données ont pu sortir.
+page-copy-never-shop = Il n’existe pas encore de copie de vos données. Si cet ordinateur tombe en panne, tout est perdu, et chaque client doit se relier de nouveau.
+page-leaving-what-shop = Les fiches de l’entreprise, en un fichier que d’autres programmes peuvent lire. Ce que vos clients prêtent n’y est pas.
+
+page-about-me-shop = L’entreprise
+page-data-search-shop = Chercher dans les fiches de l’entreprise
+page-found-not-shop = Introuvable ? Essayez avec moins de lettres. Ce que vos clients prêtent se cherche sous <a href="/customers">Clients</a>.
+page-record-marked-shop = Un client à qui vous prêtez ou avez donné ceci peut recevoir vos modifications.
+page-remove-customers = Les clients à qui vous le prêtez doivent supprimer leur copie. Ce que vous avez donné pour de bon leur reste.
+page-import-customers = Pour rattacher des lignes à vos clients, passez par le <a href="/customer-list">fichier clients</a>.
+page-import-only-here-shop = C’est enregistré sur cet ordinateur. Vos clients ne reçoivent que ce que vous leur donnez ou prêtez.
+page-import-held-how-shop = Le fichier diffère de ce qu’ont vos clients. Rien ne change avant votre choix.
+page-held-lead-shop = { $file } diffère de ce que vous avez ici. Choisissez ce qui est juste. Seul ce qui est surligné est gardé, et des clients l’ont.
+page-held-kept-shop = { $count ->
+        [0] Tout reste comme avant.
+        [one] La nouvelle valeur est gardée, et des clients l’ont.
+       *[other] Les { $count } nouvelles valeurs sont gardées, et des clients les ont.
+    }
+page-undo-held-shop = Des clients en ont une partie
+page-undo-held-how-shop = Tout le reste est annulé. Si vous annulez aussi ceci, ces clients retrouvent les anciennes valeurs.
+page-undo-new-shop = { $count ->
+        [0] Il n’a rien apporté de nouveau.
+        [one] La fiche qu’il a apportée est retirée.
+       *[other] Les { $count } fiches qu’il a apportées sont retirées.
+    }

@@ -56,6 +56,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
     tokio::spawn(features::mirror::routes::start(api.clone()));
+    tokio::spawn(features::customers::roster::follow(api.clone()));
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
@@ -166,6 +167,9 @@ mod contract {
             "get /v1/invitations",
             "delete /v1/invitations",
             "post /v1/accept",
+            "post /v1/codes",
+            "get /v1/codes",
+            "delete /v1/codes/{id}",
             "get /v1/pairings/{id}",
             "post /v1/pairings/{id}/confirm",
             "get /v1/peers",
@@ -179,6 +183,12 @@ mod contract {
             "post /v1/peers/{name}/resume",
             "post /v1/peers/{name}/accept-backup",
             "post /v1/peers/{name}/revoke",
+            "post /v1/peers/{name}/customer",
+            "get /v1/peers/{name}/dealings",
+            "post /v1/peers/{name}/read",
+            "get /v1/peers/{name}/terms",
+            "post /v1/ask-everybody",
+            "get /v1/ask-everybody",
             "post /v1/asks",
             "get /v1/asks",
             "get /v1/asks/{id}",
@@ -209,6 +219,10 @@ mod contract {
             "post /v1/gifts/{name}/refuse",
             "post /v1/letters",
             "post /v1/letters/{id}/steps",
+            "get /v1/customer-list",
+            "post /v1/customer-list/link",
+            "get /v1/customer-list/record",
+            "post /v1/customer-list/record",
             "get /v1/parts",
             "post /v1/parts/{id}",
             "get /v1/rights",
@@ -219,6 +233,11 @@ mod contract {
             "get /v1/rights/{id}/values",
             "post /v1/rights/{id}/withdraw",
             "get /v1/used",
+            "get /v1/customers",
+            "get /v1/customers/news",
+            "get /v1/downloads",
+            "post /v1/downloads",
+            "post /v1/downloads/{id}/gone",
             "get /v1/access",
             "get /v1/log",
             "get /v1/latest",

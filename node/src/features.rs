@@ -8,8 +8,11 @@
 pub mod agents;
 pub mod asks;
 pub mod backup;
+pub mod codes;
 pub mod collect;
 pub mod companies;
+pub mod customer_list;
+pub mod customers;
 pub mod domain;
 pub mod events;
 pub mod gateway;
@@ -100,7 +103,9 @@ features! {
     insights + page,
     imports,
     collect + page,
+    customer_list + page,
     pairing + page,
+    codes + page,
     peers + page,
     relationships,
     domain + page,
@@ -108,6 +113,7 @@ features! {
     grants + page,
     gifts + page,
     companies + page,
+    customers + page,
     rules + page,
     watching + page,
     terms + page,

@@ -4,15 +4,18 @@
 
 mod bring;
 mod companies;
+mod customer;
 mod data;
 mod editing;
 mod finding;
 mod first;
+mod lending;
 mod moving;
 mod news;
 mod notices;
 mod restart;
 mod settings;
+mod shop;
 mod today;
 
 use axum::Router;
@@ -31,6 +34,8 @@ pub fn routes() -> Router<Page> {
         .merge(editing::routes())
         .merge(bring::routes())
         .merge(companies::routes())
+        .merge(customer::routes())
+        .merge(lending::routes())
         .merge(finding::routes())
         .merge(moving::routes())
         .merge(settings::routes())

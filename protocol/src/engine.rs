@@ -7,12 +7,13 @@
 //! The engine never sends and never waits. The driver commits a step's writes and then performs its effects. An effect
 //! only names a message that depends on a log, and [`Engine::message_bytes`] builds it when it is sent.
 //!
-//! The engine keeps live sessions, handshakes and pending answers in memory. Apart from the tags of hints, that state
-//! does not grow with the number of records, entries or relationships.
+//! The engine keeps live sessions, handshakes and pending answers in memory. Apart from the tags of hints and the
+//! times at which grants end, that state does not grow with the number of records, entries or relationships.
 //!
 //! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
 
 mod blame;
+mod census;
 mod command;
 mod first_word;
 #[cfg(test)]
@@ -36,6 +37,7 @@ mod sync;
 #[cfg(test)]
 mod tests;
 mod timers;
+mod visits;
 mod waits;
 
 use std::{
@@ -44,6 +46,7 @@ use std::{
 };
 
 use allod_crypto::Vault;
+use census::Census;
 use first_word::FirstWord;
 use former_homes::Probes;
 use links::{is_over, wants_contact};
@@ -140,6 +143,8 @@ struct Live {
     /// When to tell peers about a change of our listening addresses.
     settles_at: Option<Duration>,
     links: BTreeSet<Link>,
+    /// The links of peers and of pairings. Only these count when a company makes room, so strangers displace nobody.
+    protected: BTreeSet<Link>,
     /// The links that we opened, and the peers that we greeted over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
     /// The outbound requests that decline a pairing, and their links.
@@ -166,6 +171,12 @@ struct Live {
     next_renewal: Option<Duration>,
     /// When to check for due key changes, and to send delayed use reports.
     next_rekey: Duration,
+    /// When the round of resealing comes to its next bucket. `None` while no bucket waits for it.
+    next_bucket: Option<Duration>,
+    /// Until then no session is dismissed, since those in line were busy.
+    dismisses_from: Duration,
+    /// `None` until the counts are first needed.
+    census: Option<Census>,
 }
 
 /// The state of a bucket key's rotation. The vault file is replaced before any row is sealed under the new key, and the
@@ -203,6 +214,7 @@ impl Engine {
             listening: Vec::new(),
             settles_at: None,
             links: BTreeSet::new(),
+            protected: BTreeSet::new(),
             dialled: BTreeMap::new(),
             declines: BTreeMap::new(),
             next_outbound_id: 1,
@@ -218,6 +230,9 @@ impl Engine {
             ends_at: Some(Timestamp::from_millis(0)),
             next_renewal: None,
             next_rekey: now.running + rekey::LOOK_EVERY,
+            next_bucket: None,
+            dismisses_from: Duration::ZERO,
+            census: None,
         };
         let mut engine = Self { vault, live };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
@@ -252,6 +267,7 @@ impl Engine {
                 invariants::hold(&tx)?;
                 let step = Step::of(tx);
                 self.live.cache.forget(&step.writes);
+                self.live.note_protected(&step.effects);
                 Ok(step)
             }
             Err(StepError::Fault(fault)) => Err(fault),
@@ -406,6 +422,10 @@ impl Live {
                 self.search_ended(tx, outbound_id, Some(&bytes))
             }
             Event::LinkUp { link, outbound_id } => self.link_up(tx, link, outbound_id),
+            Event::Called { link, origin } => {
+                self.pairings.called(link, origin);
+                self.link_up(tx, link, None)
+            }
             Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
             Event::Request { link, exchange, channel: Channel::Pair, bytes } => {
@@ -554,6 +574,7 @@ impl Live {
             let message = Message::Sync { session, outbound_id };
             tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
         }
-        Ok(listing::follow(tx)?)
+        listing::follow(tx)?;
+        Ok(self.count(tx)?)
     }
 }

@@ -1,5 +1,7 @@
 //! Operations that span several layers: imports, restores, answers to rights requests, and read-only views.
 
+pub mod customer_list;
+pub mod dealings;
 pub mod fulfil;
 pub mod import;
 pub(crate) mod listing;

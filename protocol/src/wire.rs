@@ -1,6 +1,8 @@
 //! The wire formats of `docs/PROTOCOL.md`, without the logic that acts on them.
 
 pub mod body;
+pub mod counter;
+pub mod dismissal;
 pub mod doubt;
 pub mod extras;
 pub mod header;

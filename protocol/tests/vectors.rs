@@ -15,6 +15,8 @@ mod broken;
 mod cells;
 #[path = "vectors/codec.rs"]
 mod codec;
+#[path = "vectors/counter.rs"]
+mod counter;
 #[path = "vectors/extras.rs"]
 mod extras;
 #[path = "vectors/heads.rs"]

@@ -10,6 +10,7 @@ pub mod binary;
 pub mod bytes;
 pub mod change;
 pub mod column;
+pub mod customers;
 pub mod end_to_end;
 pub mod import;
 pub mod machine;
@@ -57,7 +58,10 @@ const WORKLOADS: [Workload; 12] = [
 pub fn run(names: &[String]) -> Result<(), String> {
     if let Some(stranger) = names.iter().find(|name| !WORKLOADS.iter().any(|(known, _)| known == name)) {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
-        return Err(format!("no workload is called {stranger}: there are {}", known.join(", ")));
+        return Err(format!(
+            "no workload is called {stranger}: there are {}",
+            known.join(", ") + ", and CUSTOMERS alone"
+        ));
     }
     machine::print();
     for (name, workload) in WORKLOADS {

@@ -15,6 +15,7 @@ pub type Target = fn(&[u8]);
 /// All of them, by the names of their corpora.
 pub const TARGETS: &[(&str, Target)] = &[
     ("invitation", wire::invitation),
+    ("counter_code", wire::counter_code),
     ("pairing", wire::pairing),
     ("session", wire::session),
     ("entry", wire::entry),

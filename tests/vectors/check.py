@@ -9,6 +9,7 @@ passphrase key is taken from the opened vault.
 """
 
 import argparse
+import base64
 import json
 import pathlib
 import sys
@@ -679,6 +680,51 @@ def protocol_pairing(check, file, _):
     check.refused("the scanner's profile", "taken", taken, un(profile(2, "scanner_profile")))
     for case in file["refused_profiles"]:
         check.refused(case["name"], case["refusal"], taken, un(case["profile"]))
+
+
+def protocol_counter(check, file, _):
+    seed, receiver_seed = un(file["seed"]), un(file["receiver_seed"])
+    key, receiver = verify_key(seed), xwing_expand(receiver_seed)[0]
+    port = (4001).to_bytes(2, "little")
+    ways = [b"\1\x0cshop.example\2" + port, bytes([4, 192, 0, 2, 7, 1]) + port]
+    code = b"\3" + key + b"\2" + b"".join(b"\1" + len(way).to_bytes(2, "little") + way for way in ways)
+    code += sha256(code)[:4]
+    check.same("code", "ALLOD:" + base64.b32encode(code).decode().rstrip("="), file["code"])
+    check.refused("the code as an invitation", "Newer", read_invitation, file["code"])
+    name = sha256(b"allod/code/name/1", code)[:16]
+    check.same("its name", name, file["code_name"])
+    check.same("fetch", encode(PAIR_REQUEST, {"Fetch": {"code": name.hex(), "receiver": receiver.hex()}}), file["fetch"])
+
+    invitation = read_invitation(file["invitation"])
+    secret = invitation["secret"]
+    check.same("mark", sha256(b"allod/pair/named/1", secret[:28])[:4], secret[28:].hex())
+    check.same("the invitation's name", sha256(b"allod/pair/name/1", invitation["raw"])[:16], file["invitation_name"])
+    check.same("named", encode(PAIR_REQUEST, {"Named": {"name": file["invitation_name"], "noise": "07" * 80}}), file["named"])
+
+    dice, asked, bound_to = Dice(7), name + sha256(receiver), aad(b"code-invitation", name)
+    ciphertext, shared = xwing_encapsulate(receiver, dice.take(64))
+    sealed = sealed_with(dice.take(32), derive(shared, b"allod/code/seal/1"), "allod/pairing-message/1", bound_to,
+                         invitation["raw"], "none")
+    signature = sign(seed, "allod/code/issued/1", asked + ciphertext + sealed)
+    issued = {"ciphertext": ciphertext.hex(), "sealed": sealed.hex(), "signature": signature.hex()}
+    check.same("issued", encode(PAIR_ANSWER, {"Issued": issued}), file["answers"][0]["frame"])
+
+    def fetched(frame):
+        answer = decode(PAIR_ANSWER, frame, 16_384)
+        if isinstance(answer, str):
+            return {"NoSuchCode": "code-unknown-there", "Busy": "code-busy"}[answer]
+        (case, parts), = answer.items()
+        said = un(parts.get("ciphertext", "")), un(parts.get("sealed", ""))
+        if not verifies(key, f"allod/code/{case.lower()}/1", asked + b"".join(said), un(parts["signature"])):
+            return "code-not-proved"
+        if case == "Withdrawn":
+            return "code-withdrawn"
+        opening = derive(xwing_decapsulate(receiver_seed, said[0]), b"allod/code/seal/1")
+        check.same("opened", unseal(opening, "allod/pairing-message/1", bound_to, said[1], "none"), invitation["raw"].hex())
+        return "taken"
+
+    for case in file["answers"]:
+        check.refused(case["name"], case["outcome"], fetched, un(case["frame"]))
 
 
 def protocol_rekey(check, file, _):

@@ -291,9 +291,10 @@ ENTRY = Struct(header=OPEN, signature=OPEN, body=OPEN, payload=OPEN)
 SYNC = Struct(heads=Many(HEAD), have=Many(ACKNOWLEDGED), entries=Many(ENTRY), proof=OPEN)
 PAIR_REQUEST = Enum(First=Struct(noise=OPEN), Third=Struct(attempt=ID, noise=OPEN),
                     Fifth=Struct(attempt=ID, noise=OPEN, profile=OPEN), Declined=Struct(attempt=ID),
-                    Named=Struct(name=ID, noise=OPEN))
+                    Named=Struct(name=ID, noise=OPEN), Fetch=Struct(code=ID, receiver=OPEN))
 PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OPEN), Done=Struct(profile=OPEN),
-                   Used=None, Expired=None, Failed=None)
+                   Used=None, Expired=None, Failed=None, Issued=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN),
+                   Withdrawn=Struct(signature=OPEN), NoSuchCode=None, Busy=None)
 SESSION_REQUEST = Enum(Hello=Struct(route=ID, generation=U32, session=ID, noise=OPEN),
                        Sealed=Struct(session=ID, counter=U64, sealed=OPEN))
 SESSION_ANSWER = Enum(Welcome=Struct(noise=OPEN), Sealed=Struct(sealed=OPEN), Unknown=None)
@@ -505,6 +506,7 @@ EXTRAS = {
               lambda outcome: outcome["parts"] <= 16_384 and all(
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
+    21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
 }
 
 

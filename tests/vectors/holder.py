@@ -371,7 +371,9 @@ OBJECTIONS = {b"allod/objection/1" + bytes([code]): name for code, name in enume
 
 
 def read_message(plain):
-    """Returns a Sync, or the name of an objection (section 7.3)."""
+    """Returns a Sync, the name of an objection (section 7.3), or the seconds of a dismissal (section 11.1)."""
+    if plain[:-4] == b"allod/dismissal/1":
+        return int.from_bytes(plain[-4:], "little")
     if plain in OBJECTIONS:
         return OBJECTIONS[plain]
     try:

@@ -6,6 +6,7 @@
 //! Given values that are not accepted can be found and listed. [`Index::each`], from which books, register and queries
 //! get their records, leaves them out.
 
+pub mod links;
 pub(crate) mod query;
 
 use std::{collections::HashSet, sync::Arc};
@@ -48,8 +49,8 @@ const COMPLETIONS_MAX: usize = 16;
 
 const TABLES: &str = "
     PRAGMA temp_store = MEMORY;
-    CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT, day TEXT, sorted TEXT, giver BLOB)
-        WITHOUT ROWID;
+    CREATE TABLE records (record TEXT PRIMARY KEY, kind TEXT NOT NULL, name TEXT, day TEXT, sorted TEXT, giver BLOB,
+        linked INTEGER NOT NULL) WITHOUT ROWID;
     CREATE INDEX by_giver ON records (giver, kind) WHERE giver IS NOT NULL;
     CREATE INDEX by_kind ON records (kind, day DESC, sorted);
     CREATE TABLE fields (id INTEGER PRIMARY KEY, record TEXT NOT NULL, field TEXT NOT NULL, type TEXT NOT NULL,
@@ -94,6 +95,7 @@ impl Index {
     pub fn new() -> rusqlite::Result<Self> {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch(TABLES)?;
+        tables.execute_batch(&links::indexes())?;
         Ok(Self { tables, owner: String::new(), books: None, waiting_bytes: 0, is_incomplete: false })
     }
 
@@ -104,7 +106,7 @@ impl Index {
         }
         let step = self.tables.transaction()?;
         {
-            let mut row = step.prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4, ?5, ?6)")?;
+            let mut row = step.prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)")?;
             let mut field_row = step.prepare_cached(
                 "INSERT INTO fields (record, field, type, value, text, at, source, waits)
                  VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
@@ -127,7 +129,8 @@ impl Index {
                     name.to_lowercase().nfd().filter(|letter| !is_combining_mark(*letter)).take(32).collect::<String>()
                 });
                 let giver = exported.giver.map(|giver| *giver.as_bytes());
-                row.execute(params![record, exported.record.kind.to_string(), name, day, sorted, giver])?;
+                let (kind, is_linked) = (exported.record.kind.as_str(), exported.about.is_some());
+                row.execute(params![record, kind, name, day, sorted, giver, is_linked])?;
                 for (field, view) in fields() {
                     let FieldView { value, at, source, .. } = view;
                     if value.kind_of() == Type::Bytes {

@@ -20,6 +20,7 @@ use std::io::{self, Write};
 use allod_protocol::model::value::Value;
 use serde_json::{Value as Json, json};
 
+pub use self::table::no_formula;
 use crate::json::to_typed;
 
 /// The member that marks an export; its value is the version.

@@ -7,13 +7,15 @@
 
 use std::{
     collections::HashMap,
+    hash::{BuildHasher, RandomState},
     net::{IpAddr, Ipv6Addr},
+    sync::LazyLock,
     time::Instant,
 };
 
 use libp2p::Multiaddr;
 
-use crate::{bucket::Bucket, limits, reach};
+use crate::{Origin, bucket::Bucket, limits, reach};
 
 /// The unit of rate limiting: one IPv4 address, or one /64 of IPv6.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -27,6 +29,17 @@ impl Subnet {
             address => address,
         }))
     }
+}
+
+/// A number for the engine that stands for a caller's IPv4 address, or for its /48 of IPv6, which one household may
+/// have. It is a keyed hash, so that the engine holds no address.
+pub(super) fn origin(address: &Multiaddr) -> Option<Origin> {
+    static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
+    let place = match reach::ip(address)?.to_canonical() {
+        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & (u128::MAX << 80)).into(),
+        address => address,
+    };
+    Some(Origin(KEY.hash_one(place)))
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -53,7 +53,7 @@ mod throttle;
 mod watch;
 
 pub use allod_protocol::{
-    model::id::{Exchange, Link, OutboundId},
+    model::id::{Exchange, Link, Origin, OutboundId},
     step::effect::Channel,
 };
 pub use codec::Received;
@@ -109,8 +109,8 @@ pub enum NetworkEvent {
     Listening { addresses: Vec<String> },
     /// This machine's addresses or routes changed, so dials that failed may work now.
     Changed,
-    /// A peer is connected. `dialled` is set if a dial of ours made the link.
-    LinkUp { link: Link, dialled: Option<OutboundId> },
+    /// A peer is connected. `dialled` is set if a dial of ours made the link, and `origin` if the peer called us.
+    LinkUp { link: Link, dialled: Option<OutboundId>, origin: Option<Origin> },
     /// The peer is gone. Failures of its requests may still follow.
     LinkDown { link: Link },
     /// The dial failed at all its addresses.
@@ -159,7 +159,7 @@ impl std::fmt::Debug for NetworkEvent {
         match self {
             Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
             Self::Changed => f.write_str("Changed"),
-            Self::LinkUp { link, dialled } => write!(f, "LinkUp({link:?}, {dialled:?})"),
+            Self::LinkUp { link, dialled, .. } => write!(f, "LinkUp({link:?}, {dialled:?})"),
             Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
             Self::DialFailed { outbound_id, reason } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
             Self::Request { link, exchange, channel, bytes } => {

@@ -113,7 +113,7 @@ impl Node {
         let ours = self.outbound_id();
         self.send(NetworkCommand::Dial { outbound_id: ours, addresses: addresses.to_vec() }).await;
         self.until("end of a dial", |event| match event {
-            NetworkEvent::LinkUp { link, dialled: Some(outbound_id) } if *outbound_id == ours => Some(Ok(*link)),
+            NetworkEvent::LinkUp { link, dialled: Some(outbound_id), .. } if *outbound_id == ours => Some(Ok(*link)),
             NetworkEvent::DialFailed { outbound_id, reason } if *outbound_id == ours => Some(Err(*reason)),
             _ => None,
         })
@@ -122,7 +122,7 @@ impl Node {
 
     async fn link_up(&mut self) -> Link {
         self.until("link up", |event| match event {
-            NetworkEvent::LinkUp { link, dialled: None } => Some(*link),
+            NetworkEvent::LinkUp { link, dialled: None, .. } => Some(*link),
             _ => None,
         })
         .await

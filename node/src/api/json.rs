@@ -84,6 +84,9 @@ pub struct UsedJson {
     pub reason: Option<String>,
     /// The reader keeps it in its own database, where reads are not counted.
     pub kept: bool,
+    /// The reader downloaded it into a file, which taking back does not reach. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub downloaded: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unusual: Option<UnusualJson>,
 }
@@ -248,6 +251,9 @@ pub struct PeerJson {
     /// The account that our invitation named, or that was set here since.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub account: Option<String>,
+    /// On a company's node: its own number for this customer, who never sees it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
     /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub self_named: bool,
@@ -261,6 +267,10 @@ pub struct PeerJson {
     pub domain: Option<DomainJson>,
     pub since: String,
     pub online: bool,
+    /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
+    /// once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next_visit: Option<String>,
     pub last_seen: Option<String>,
     /// Until when what it lends may be read without hearing from it.
     pub lease_until: Option<String>,

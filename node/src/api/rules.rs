@@ -38,7 +38,7 @@ fn list(least: usize, mut item: Value) -> Value {
 
 /// The rule for a member of the type `owner`, or for a parameter of the route `owner`.
 fn rule(owner: &str, name: &str) -> Value {
-    let owner = if owner == "PlannedAskJson" { "AskRequest" } else { owner };
+    let owner = if matches!(owner, "PlannedAskJson" | "AskEverybodyRequest") { "AskRequest" } else { owner };
     let (path, selector) = (format!("{NAME}/{ID}(/{NAME})?"), format!(r"{NAME}/(\*|{ID})/{NAME}"));
     let words = json!({ "pattern": r"[\p{L}\p{N}]", "maxLength": 200 });
     match (owner, name) {
@@ -87,7 +87,8 @@ fn rule(owner: &str, name: &str) -> Value {
         ("/v1/history" | "QueryRequest", "after") => text("[0-9]{1,19}"),
         ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
-        ("/v1/fields" | "/v1/people/{person}" | "UseRequest", "reason") | (_, "account" | "customer") => {
+        ("/v1/fields" | "/v1/people/{person}" | "UseRequest" | "ReadLentRequest", "reason")
+        | (_, "account" | "customer") => {
             json!({ "maxLength": SHORT_TEXT_MAX_BYTES })
         }
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
@@ -125,7 +126,9 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
     match owner {
         "UnlockRequest" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
         "PassphraseRequest" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
-        "AskRequest" | "PlannedAskJson" => request["anyOf"] = json!([filled("selectors"), filled("optional")]),
+        "AskRequest" | "PlannedAskJson" | "AskEverybodyRequest" => {
+            request["anyOf"] = json!([filled("selectors"), filled("optional")])
+        }
         "/v1/access" => request["oneOf"] = json!([filled("path"), filled("peer")]),
         "Sender" => request["required"] = json!(["sender"]),
         "LetterStepRequest" => request["required"] = json!(["what"]),

@@ -2,6 +2,7 @@
 
 pub mod alike;
 pub mod commands;
+pub mod everybody;
 pub mod page;
 pub mod routes;
 

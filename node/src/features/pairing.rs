@@ -2,6 +2,7 @@
 
 pub mod commands;
 pub mod page;
+pub mod pictures;
 pub mod routes;
 
 use self::routes::InvitationJson;

@@ -1,6 +1,7 @@
 //! Ending a relationship, and resuming one after a restore. Both act on a peer and on all its grants.
 
 pub mod commands;
+pub mod dealings;
 pub mod routes;
 
 use self::routes::{ForgottenJson, ResumedJson};

@@ -8,6 +8,8 @@ mod outcome_commands;
 pub mod outcome_page;
 pub mod page;
 pub mod parts;
+pub mod probable;
+mod probable_page;
 pub mod queue_page;
 pub mod right;
 pub mod routes;

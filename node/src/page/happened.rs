@@ -16,7 +16,7 @@ use super::{
     things::{self, texts},
     usual,
 };
-use crate::api::json::{EntryJson, Text};
+use crate::api::json::{EntryJson, Text, UsedJson};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/happened", get(all))
@@ -41,10 +41,21 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
     let mut events: Vec<Event> = events(locale, &entries).take(most).collect();
     // A company's own page already shows unusual use beside its chart.
     let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
+    let mut uses = std::collections::BTreeMap::<String, Vec<UsedJson>>::new();
     for event in &mut events {
-        let Some(peer) = event.used_by.take().filter(|peer| !judged.contains(peer)) else { continue };
-        let used = context.all(&crate::client::Url::new("/v1/used").with("peer", &peer), usize::MAX).await?;
-        if let Some(usual) = usual::exceeded(&used) {
+        let Some(peer) = event.used_by.take() else { continue };
+        if !uses.contains_key(&peer) {
+            let url = crate::client::Url::new("/v1/used").with("peer", &peer);
+            uses.insert(peer.clone(), context.all(&url, usize::MAX).await?);
+        }
+        let used = &uses[&peer];
+        let downloaded = used.iter().filter(|used| used.downloaded && used.at == event.at);
+        let paths = Vec::from_iter(downloaded.map(|used| used.path.as_str()));
+        if !paths.is_empty() {
+            let parts = [("peer", (&peer).into()), ("things", mention(locale, &paths).into())];
+            event.said = locale.say("page-happened-downloaded", parts);
+        }
+        if let Some(usual) = usual::exceeded(used).filter(|_| !judged.contains(&peer)) {
             event.said = html! {
                 (event.said) br;
                 span.small {
@@ -62,7 +73,7 @@ fn events(locale: &Locale, entries: &[std::sync::Arc<EntryJson>]) -> impl Iterat
     entries.iter().filter_map(|entry| {
         let said = tell(locale, entry)?;
         let when = time(&entry.at).map(|at| locale.moment(at)).unwrap_or_default();
-        let used_by = (entry.summary_of.id == "log-used").then(|| entry.peer.to_owned());
+        let used_by = entry.summary_of.id.starts_with("log-used").then(|| entry.peer.to_owned());
         Some(Event { at: entry.at.to_owned(), when, said, used_by })
     })
 }
@@ -74,7 +85,8 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
     let by_rule = fact("by") == "rule";
     let id = match (entry.summary_of.id.as_str(), ours) {
-        ("log-used", false) => "page-happened-used",
+        ("log-used" | "log-used-and-kept", false) => "page-happened-used",
+        ("log-kept", false) => "page-happened-kept",
         ("log-read", false) => "page-happened-read",
         ("log-granted", true) if by_rule => "page-happened-rule-lent",
         ("log-granted", true) => "page-happened-lent",
@@ -109,10 +121,9 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
         some => some,
     };
     // An older copy of a home hears of uses under loans that it does not know.
-    let is_use = matches!(id, "page-happened-used" | "page-happened-read");
+    let is_use = matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-kept");
     let id = if is_use && selectors.is_empty() { "page-happened-used-unknown" } else { id };
-    let is_held =
-        matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-lent" | "page-happened-rule-lent");
+    let is_held = is_use || matches!(id, "page-happened-lent" | "page-happened-rule-lent");
     let things = if is_held {
         mention(locale, &selectors)
     } else if matches!(id, "page-happened-lent-you" | "page-happened-took-back" | "page-happened-you-gave-back") {
@@ -133,7 +144,14 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
         ("count", count.into()),
         ("text", fact("text").into()),
     ];
-    Some(locale.say(id, parts))
+    let kept = Vec::from_iter(fact("kept").split(", ").filter(|text| is_use && !text.is_empty()));
+    Some(html! {
+        (locale.say(id, parts))
+        @if !kept.is_empty() {
+            @let parts = [("peer", (&entry.peer).into()), ("things", mention(locale, &kept).into())];
+            " " (locale.say("page-happened-kept", parts))
+        }
+    })
 }
 
 /// Names things that a company has, highlighted, such as "your address and your name".

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use allod_protocol::model::time::Timestamp;
 
 use super::{auth::PageContext, frame::Trouble, locale::time, things::parts};
-use crate::api::json::GrantJson;
+use crate::{api::json::GrantJson, client::Url};
 
 /// What is lent to whom now.
 pub struct Lent {
@@ -21,16 +21,25 @@ pub struct Holding {
 }
 
 impl Lent {
-    /// All that is lent.
+    /// All that a person lends. For a company this is empty, since it would read all customers. Its screens must
+    /// therefore never conclude from it that something is not lent.
     pub async fn all(context: &PageContext) -> Result<Self, Trouble> {
+        if context.is_company() {
+            return Ok(Self { grants: Vec::new() });
+        }
         let overview = context.overview().await?;
         let grants = overview.companies.values().flat_map(|company| &company.grants);
-        let running = grants.filter(|grant| matches!(grant.state.as_str(), "active" | "suspended"));
+        let running = grants.filter(|grant| is_running(grant));
         Ok(Self { grants: running.cloned().collect() })
     }
 
     /// All that is lent to one company.
     pub async fn to(context: &PageContext, peer: &str) -> Result<Self, Trouble> {
+        if context.is_company() {
+            let url = Url::new("/v1/grants").with("direction", "given").with("peer", peer);
+            let grants = context.all::<GrantJson>(&url, usize::MAX).await?.into_iter();
+            return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect() });
+        }
         let mut lent = Self::all(context).await?;
         lent.grants.retain(|grant| grant.peer == peer);
         Ok(lent)
@@ -86,6 +95,10 @@ impl Lent {
         }
         holders
     }
+}
+
+fn is_running(grant: &GrantJson) -> bool {
+    matches!(grant.state.as_str(), "active" | "suspended")
 }
 
 /// Whether a selector covers a field.

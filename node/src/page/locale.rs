@@ -217,6 +217,12 @@ impl Locale {
         Some(jiff::Timestamp::from_millisecond(millis).ok()?.to_zoned_datetime(self.now.time_zone().clone()))
     }
 
+    /// The day of a time in the reader's zone.
+    #[must_use]
+    pub fn local_date(&self, time: Timestamp) -> Option<Date> {
+        self.local(time).map(|time| time.date())
+    }
+
     /// Formats a date. The year is shown only if it is not the current one and the date is more than 300 days away.
     #[must_use]
     pub fn date_text(&self, date: Date) -> String {

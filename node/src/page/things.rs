@@ -62,6 +62,10 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
         return locale.text("page-answer-criteria-of", [("thing", field_label(locale, kind, concluded).into())]);
     }
+    let worded = format!("page-label-{kind}-{field}");
+    if locale.has(&worded) {
+        return locale.text(&worded, []);
+    }
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
         _ => (field, ""),
@@ -76,6 +80,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         Some(label) if number.is_empty() => label,
         Some(label) => format!("{label} {number}"),
         None if field == "their_id" => locale.text("page-answer-their-id", []),
+        None if field == allod_protocol::operations::customer_list::NUMBER => locale.text("customer-list-number", []),
         None => as_words(field),
     }
 }
@@ -83,14 +88,17 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
 /// Sorts fields in the order of their kind's schema. Unknown fields come last.
 #[must_use]
 pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
-    let place = |field: &FieldJson| {
-        let (kind, _, name) = parts(&field.path);
-        let known = schema(kind).and_then(|schema| schema.fields.iter().position(|field| field.name.as_str() == name));
-        known.unwrap_or(usize::MAX)
-    };
     let mut fields = fields.to_vec();
-    fields.sort_by_key(place);
+    fields.sort_by_key(|field| place(&field.path));
     fields
+}
+
+/// Where a field stands in its kind's schema. Unknown fields come last.
+#[must_use]
+pub fn place(selector: &str) -> usize {
+    let (kind, _, name) = parts(selector);
+    let known = schema(kind).and_then(|schema| schema.fields.iter().position(|field| field.name.as_str() == name));
+    known.unwrap_or(usize::MAX)
 }
 
 /// What a kind of records is called.

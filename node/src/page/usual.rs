@@ -12,7 +12,7 @@ pub fn count(used: &UsedJson) -> u64 {
 /// Sums the uses of the person's data by month, with keys such as `2027-01`.
 pub fn by_month(used: &[UsedJson]) -> BTreeMap<&str, u64> {
     let mut months = BTreeMap::new();
-    for one in used.iter().filter(|one| one.direction == "given") {
+    for one in used.iter().filter(|one| one.direction == "given" && one.count > 0) {
         *months.entry(one.at.get(..7).unwrap_or_default()).or_default() += count(one);
     }
     months

@@ -28,10 +28,10 @@ use crate::{
 const HEADINGS: [(&str, &str); 9] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
     ("help-group-data", "me set get list history remove search query insights"),
-    ("help-group-files", "import imports collect export"),
-    ("help-group-connect", "invite accept invitations peers sync forget domain"),
+    ("help-group-files", "import imports collect customer-list export"),
+    ("help-group-connect", "invite accept invitations code peers customers sync forget domain"),
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
-    ("help-group-watch", "access used log watch breaches breach"),
+    ("help-group-watch", "access used downloads log watch breaches breach"),
     ("help-group-rights", "companies rights terms agreements receipt"),
     ("help-group-safe", "backup restore resume passphrase"),
     ("help-group-tools", "keys systems mirror agent mcp completions man"),

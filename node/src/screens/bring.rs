@@ -1,6 +1,8 @@
 //! Screens that import files, show the result for each, and undo an import.
 
+mod list;
 mod table;
+mod undo;
 
 use std::{collections::BTreeSet, sync::Mutex};
 
@@ -17,18 +19,16 @@ use serde_json::{Value, json};
 use crate::{
     client::{self, Body, ClientError, IMPORT_DEADLINE, Url},
     features::imports::{
-        routes::{HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
+        routes::{HeldBackJson, ImportJson, ImportedJson, SkippedJson},
         survey::send_survey,
     },
     messages::Facts,
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, data_places, get, get_post, go, is_refusal,
-        locked, marked, things, time,
+        locked, marked, post, things, time,
     },
 };
 
-/// How many imports are searched for the one to undo. A person has far fewer.
-const IMPORTS_MAX: usize = 10_000;
 /// Left-out parts of a file that are shown.
 const SKIPPED_SHOWN: usize = 20;
 /// Left-out files of archives that are named.
@@ -42,11 +42,12 @@ pub fn routes() -> Router<Page> {
     Router::new()
         .route("/import", get(choose).post(read).layer(DefaultBodyLimit::disable()))
         .route("/import/done", get(done))
+        .route("/import/list/{place}", post(list::answer))
         .route("/import/table/{place}", get_post(table::ask, table::answer))
         .route("/import/table/{place}/check", get_post(table::check, table::confirm))
         .route("/import/how/{export}", get(how))
         .route("/import/held", get_post(held, choose_values))
-        .route("/import/{id}/undo", get_post(undo_first, undo))
+        .route("/import/{id}/undo", get_post(undo::ask, undo::undo))
 }
 
 /// The results of the most recent upload.
@@ -66,6 +67,8 @@ struct Outcome {
     is_packed: bool,
     /// The file, if it is a table that waits for answers, or one whose reading can still be corrected.
     table: Option<Table>,
+    /// The file and the address that imports it, if it is a company's list that waits for its column of numbers.
+    list: Option<(Bytes, Url)>,
 }
 
 /// A table, and how it is understood with the answers so far.
@@ -94,11 +97,16 @@ async fn choose(context: PageContext) -> Shown {
             p.lead { (locale.word("page-import-lead")) }
         }
         (file_form(&context))
-        section.part {
-            h2 { (locale.word("page-import-where")) }
-            ul.ledger {
-                @for export in EXPORTS {
-                    li { h3 { a href={ "/import/how/" (export) } { (locale.word(&format!("import-from-{export}"))) } } }
+        @if context.is_company() {
+            p { (locale.word("page-import-customers")) }
+        } @else {
+            section.part {
+                h2 { (locale.word("page-import-where")) }
+                ul.ledger {
+                    @for export in EXPORTS {
+                        @let from = locale.word(&format!("import-from-{export}"));
+                        li { h3 { a href={ "/import/how/" (export) } { (from) } } }
+                    }
                 }
             }
         }
@@ -203,21 +211,21 @@ async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
         let read = Err(context.locale.stopped(&name, why).0);
-        outcomes.push(Outcome { name, read, is_packed: false, table: None });
+        outcomes.push(Outcome { name, read, is_packed: false, table: None, list: None });
     }
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
             Ok(bytes) => bring(context, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
             Err(looks_like) => {
                 let why = context.locale.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
-                Outcome { name, read: Err(why), is_packed, table: None }
+                Outcome { name, read: Err(why), is_packed, table: None, list: None }
             }
         };
         outcomes.push(Outcome { is_packed, ..outcome });
     }
     if let Some((name, survey)) = upload.mail {
         let read = Ok(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?);
-        outcomes.push(Outcome { name, read, is_packed: false, table: None });
+        outcomes.push(Outcome { name, read, is_packed: false, table: None, list: None });
         *locked(&context.page.kept::<Brought>().people) = survey.people;
     }
     Ok(outcomes)
@@ -231,8 +239,15 @@ async fn bring(
     kind: &str,
 ) -> Result<Outcome, ClientError> {
     let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
+    let asking = url.clone().with_some("ask_number", context.is_company().then_some("true"));
+    let outcome = send(context, &asking, name, bytes.clone()).await?;
+    let is_list = outcome.read.as_ref().is_ok_and(|answer| !answer.columns.is_empty());
+    Ok(Outcome { list: is_list.then_some((bytes, url)), ..outcome })
+}
+
+async fn send(context: &PageContext, url: &Url, name: String, bytes: Bytes) -> Result<Outcome, ClientError> {
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let (understood, read) = match context.page.client().call(hyper::Method::POST, &url, body, IMPORT_DEADLINE).await {
+    let (understood, read) = match context.page.client().call(hyper::Method::POST, url, body, IMPORT_DEADLINE).await {
         Ok(answer) => {
             let answer: ImportedJson = client::read(answer)?;
             (answer.table.clone().filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer))
@@ -242,7 +257,8 @@ async fn bring(
         }
         Err(error) => return Err(error),
     };
-    Ok(Outcome { name, read, is_packed: false, table: understood.map(|understood| Table { bytes, understood }) })
+    let table = understood.map(|understood| Table { bytes, understood });
+    Ok(Outcome { name, read, is_packed: false, table, list: None })
 }
 
 /// The names of an import's files.
@@ -375,6 +391,9 @@ async fn done(context: PageContext) -> Shown {
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
+    if let Some((place, waiting)) = outcomes.iter().enumerate().find(|(_, outcome)| outcome.list.is_some()) {
+        return Ok(list::ask(&context, place, waiting));
+    }
     let locale = &context.locale;
     let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
     let new: u64 = outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| answer.new).sum();
@@ -483,8 +502,11 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
     };
     let has_payments = first.starts_with("transaction/");
     html! {
-        @if has_payments { p { a href="/insights" { (locale.word("page-import-spending")) } } }
-        @if answer.format == "mail" || has_payments {
+        (list::numbered(locale, answer))
+        @if has_payments && !locale.for_company {
+            p { a href="/insights" { (locale.word("page-import-spending")) } }
+        }
+        @if !locale.for_company && (answer.format == "mail" || has_payments) {
             p {
                 @if let Some(mails) = answer.mails {
                     (locale.say("companies-mail-read", [("count", mails.into())])) " "
@@ -526,58 +548,4 @@ fn left_out(locale: &Locale, part: &SkippedJson) -> String {
         return format!("{place}: {why}");
     }
     format!("{}: {}", part.r#where, part.why)
-}
-
-async fn undo_first(context: PageContext, id: String) -> Shown {
-    let imports: Vec<ImportJson> = context.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
-    let import = imports.into_iter().find(|import| import.import == id);
-    let Some(import) = import.filter(|import| import.undone.is_none()) else {
-        return Ok(go("/import"));
-    };
-    let locale = &context.locale;
-    let when = time(&import.at).map(|at| locale.moment(at)).unwrap_or_default();
-    let content = html! {
-        (back("/import", locale.word("page-import-title")))
-        div.top {
-            h1 { (locale.say("page-undo-title", [("file", (&files_of(locale, &import)).into())])) }
-            p.lead { (locale.say("page-undo-when", [("when", when.into())])) }
-        }
-        ul.terms {
-            li { span { (locale.say("page-undo-new", [("count", import.new.into())])) } }
-            @if import.changed > 0 { li { span { (locale.word("page-undo-changed")) } } }
-            li { span { (locale.word("page-undo-by-hand")) } }
-        }
-        p { (locale.word("page-undo-file")) }
-        (context.confirm(&format!("/import/{id}/undo"), &[], locale.word("page-undo-do"), "/import", "page-undo-leave"))
-    };
-    Ok(context.question(Tab::Data, &locale.text("page-undo", []), &content))
-}
-
-async fn undo(context: PageContext, id: String, sent: Sent) -> Shown {
-    let url = Url::new("/v1/imports").part(&id).word("undo");
-    let answer: UndoneJson = context.post_for(&url, json!({ "yes": sent.one("yes") == "yes" })).await?;
-    let (held, locale) = (&answer.held_back, &context.locale);
-    if held.is_empty() {
-        return Ok(context.done("/import", locale.word("page-undone-now")));
-    }
-    let content = html! {
-        (back("/import", locale.word("page-import-title")))
-        div.top { h1 { (locale.word("page-undo-held")) } p.lead { (locale.word("page-undo-held-how")) } }
-        ul.tight {
-            @for each in held {
-                li {
-                    (marked(things::selector_label(locale, &each.path))) " "
-                    (locale.about("page-import-held-by", &each.peer))
-                }
-            }
-        }
-        (context.confirm(
-            &format!("/import/{id}/undo"),
-            &[("yes", "yes")],
-            locale.word("page-undo-held-do"),
-            "/import",
-            "page-undo-leave",
-        ))
-    };
-    Ok(context.question(Tab::Data, &locale.text("page-undo", []), &content))
 }

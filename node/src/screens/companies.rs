@@ -152,7 +152,7 @@ fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
         "restored" => Some(locale.about("page-company-paused", name)),
         "closed" => Some(locale.about("page-ended", name)),
         "pending" => Some(locale.word("page-company-pending")),
-        _ if peer.online => crate::page::concerns::about(locale, peer),
+        _ if peer.is_within_reach() => crate::page::concerns::about(locale, peer),
         _ => {
             let since = time(&peer.last_seen).or_else(|| time(&peer.since)).map(|at| locale.since(at));
             Some(locale.say("page-company-away", [("since", since.unwrap_or_default().into())]))
@@ -161,6 +161,9 @@ fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
 }
 
 async fn one(context: PageContext, name: String) -> Shown {
+    if let Some(screen) = super::customer::instead_of_company(&context, &name).await? {
+        return Ok(screen);
+    }
     let context = context.about(&name).await;
     if assistants::all(&context).await?.iter().any(|agent| agent.agent == name) {
         return Ok(go(&crate::features::agents::shown::path(&name, "")));
@@ -177,7 +180,16 @@ async fn one(context: PageContext, name: String) -> Shown {
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
     let mut used: Vec<UsedJson> = context.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
-    used.retain(|used| used.direction == "given");
+    // That a system keeps something is said only while it is lent.
+    let is_lent = |used: &UsedJson| lent.grants.iter().any(|grant| grant.grant == used.grant);
+    used.retain(|used| used.direction == "given" && (used.count > 0 || is_lent(used)));
+    let unconfirmed = unconfirmed(&context, &name).await?;
+    let may_ask = is_company && !context.is_company();
+    let requests = if may_ask {
+        super::lending::requests(&context, &peer).await?
+    } else {
+        html! {}
+    };
     let held = context.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
     let told = told_us(&context, &name, &held).await?;
     let holding = lent.by_company().pop();
@@ -200,6 +212,7 @@ async fn one(context: PageContext, name: String) -> Shown {
             (crate::features::peers::page::notes(&context, &peer))
             @if is_company { (register::same::namesakes(&context, &entry)) }
             @if let Some(note) = untold::note(locale, &peer) { (note) }
+            @if let Some(said) = unconfirmed { div.note { p { (said) } } }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
             @if let Some(state) = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != "paired") {
                 div.note {
@@ -224,7 +237,12 @@ async fn one(context: PageContext, name: String) -> Shown {
                 }
             }
         }
+        (crate::features::grants::page::downloads(locale, &name, &used))
+        @if may_ask && peer.state == "paired" {
+            div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.word("page-lend-link")) } }
+        }
         (besides)
+        (crate::features::codes::page::six_words(locale, &peer))
         (uses(locale, &name, &used))
         (crate::features::watching::page::why_form(&context, &name, &used))
         @if !told.is_empty() {
@@ -243,6 +261,7 @@ async fn one(context: PageContext, name: String) -> Shown {
             }
         }
         (crate::features::grants::gift_page::held(locale, &held))
+        (requests)
         @if !events.is_empty() {
             section.part {
                 h2 { (locale.word("page-happened-short")) }
@@ -281,6 +300,23 @@ async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding
         .then(|| context.locale.say("page-ended-early", [("peer", peer.into()), ("things", things.into())])))
 }
 
+/// Says what the company knows to be taken back, while it has not confirmed that its copies are dropped.
+async fn unconfirmed(context: &PageContext, peer: &str) -> Result<Option<Markup>, Trouble> {
+    let overview = context.overview().await?;
+    let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
+    let mut taken: Vec<&str> = Vec::new();
+    for grant in grants.filter(|grant| grant.purge == "awaited" && grant.unconfirmed.as_text() == "heard") {
+        let ended = grant.selectors.iter().filter(|_| !matches!(grant.state.as_str(), "active" | "suspended"));
+        for selector in ended.chain(&grant.taken_back) {
+            if !taken.contains(&selector.as_str()) {
+                taken.push(selector);
+            }
+        }
+    }
+    let parts = [("peer", peer.into()), ("things", mention_own(&context.locale, &taken).into())];
+    Ok((!taken.is_empty()).then(|| context.locale.say("page-company-unconfirmed", parts)))
+}
+
 /// Renders until when and for what purposes the company has its loans.
 fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
@@ -302,6 +338,8 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
                 @let times = thing.selectors.iter().map(|selector| used.iter()
                     .filter(|used| used.at.get(..7) == month.get(..7) && covers(selector, &used.path))
                     .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
+                @let is_kept =
+                    used.iter().any(|used| used.kept && thing.selectors.iter().any(|one| covers(one, &used.path)));
                 div {
                     dt { (bdi(&thing.label)) }
                     dd.value {
@@ -312,7 +350,11 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
                         }
                     }
                     dd.row.small {
-                        span.soft { (locale.say("page-used-month", [("count", times.into())])) }
+                        span.soft {
+                            @if times > 0 || !is_kept { (locale.say("page-used-month", [("count", times.into())])) }
+                            @if times > 0 && is_kept { br; }
+                            @if is_kept { (locale.word("page-used-kept")) }
+                        }
                         a.end href=(take_back_path(peer, &thing.selectors)) {
                             (locale.word("page-take-back")) span.unseen { " " (thing.label) }
                         }
@@ -330,7 +372,7 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
         return html! {};
     };
     let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
-    for use_of in used.iter().filter(|used| used.at.starts_with(newest)) {
+    for use_of in used.iter().filter(|used| used.count > 0 && used.at.starts_with(newest)) {
         *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
     }
     let month_name =

@@ -14,6 +14,7 @@ use crate::{
     client::Url,
     features::{
         companies::{page as register, page::Holders},
+        customer_list,
         records::search::{FoundJson, KindJson, SortedRecordJson},
     },
     page::{
@@ -90,7 +91,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
                 @let name = &kind.kind;
                 @let others = kind.records.saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
                 @if let Some((screen, title)) = own_screen(name) {
-                    li { h2.name { a href=(screen) { (locale.word(title)) } } }
+                    @if !context.is_company() { li { h2.name { a href=(screen) { (locale.word(title)) } } } }
                 } @else if others > 0 {
                     li {
                         div.row {
@@ -117,7 +118,11 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
                 div.field {
                     label for="kind" { (locale.word("page-add-what")) }
                     select #kind name="kind" {
-                        @for (kind, _) in ADDED { option value=(kind) { (locale.word(&format!("page-add-{kind}"))) } }
+                        @for (kind, _) in ADDED {
+                            @if !context.is_company() || !matches!(kind, "identity" | "preference") {
+                                option value=(kind) { (locale.word(&format!("page-add-{kind}"))) }
+                            }
+                        }
                     }
                 }
                 div.actions { button { (locale.word("page-go-on")) } }
@@ -129,6 +134,9 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
 
 /// Renders "4 companies have some of it", or that it is not lent.
 fn who_has_some(locale: &Locale, count: usize) -> Markup {
+    if locale.for_company {
+        return Markup::default();
+    }
     html! { p.end.until { (tally(count)) (locale.say("page-have-some", [("count", count.into())])) } }
 }
 
@@ -166,7 +174,9 @@ async fn found(context: &PageContext, words: &str) -> Shown {
                             @let shown = hits(&things::written(locale, path, &field.r#type, &field.value), words);
                             @if holders > 0 { (marked(shown)) } @else { (shown) }
                         }
-                        p.end.until { (locale.say("page-have", [("count", holders.into())])) }
+                        @if !context.is_company() {
+                            p.end.until { (locale.say("page-have", [("count", holders.into())])) }
+                        }
                     }
                     p.small.soft {
                         @if things::is_mine(path) {
@@ -268,6 +278,12 @@ async fn record(context: PageContext, path: String) -> Shown {
     let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
     let locale = &context.locale;
     let title = title_of(locale, &path, &fields);
+    let can_be_linked = context.is_company() && path != ME && !fields.is_empty();
+    let link = if can_be_linked {
+        customer_list::page::section(&context, &path, &title).await?
+    } else {
+        html! {}
+    };
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), locale.text("page-place-data", []))
     } else {
@@ -276,13 +292,14 @@ async fn record(context: PageContext, path: String) -> Shown {
     let content = html! {
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (locale.word("page-record-marked")) } }
+        (link)
         dl.record {
             @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
                 (one_field(&context, [&lent, &following], register::holders(&others, field), place, field, versions))
             }
         }
         (context.pager(fields.len()))
-        @if path == ME { p { a href="/move" { (locale.word("page-move-link")) } } }
+        @if path == ME && !context.is_company() { p { a href="/move" { (locale.word("page-move-link")) } } }
         details open[fields.is_empty()] {
             summary.button.second { (locale.word("page-add-line")) }
             form.opened method="post" action=(context.to("/set")) {
@@ -341,6 +358,51 @@ fn one_field(
     let (group, input) = (format!("field{place}"), format!("value{place}"));
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
     let written = field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
+    let having = html! {
+        details name=(group) {
+            summary {
+                @if holders.len() + sure == 0 && maybe > 0 {
+                    (locale.say("page-having-may", [("count", maybe.into())]))
+                } @else if holders.len() + sure == 0 && earlier > 0 {
+                    (locale.say("page-having-earlier", [("count", earlier.into())]))
+                } @else {
+                    (locale.say("page-have", [("count", (holders.len() + sure).into())]))
+                }
+            }
+            div.opened {
+                @if sure + maybe + earlier > 0 {
+                    p {
+                        a href=(Url::new("/companies").with("has", path).as_str()) {
+                            (locale.word("page-having-see"))
+                        }
+                    }
+                } @else if holders.is_empty() {
+                    p { (locale.word("page-have-nobody")) }
+                }
+                ul.tight {
+                    @if holders.len() > HOLDERS_SHOWN {
+                        li {
+                            a href=(Url::new("/companies").with("has", path).as_str()) {
+                                (locale.say("page-all-companies", [("count", holders.len().into())]))
+                            }
+                        }
+                    }
+                    @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
+                        li.row {
+                            (company(peer))
+                            span.end.until {
+                                (locale.until(*until)) " "
+                                a href=(take_back_path(peer, &[path.to_owned()])) {
+                                    (locale.word("page-take-back"))
+                                    span.unseen { " " (locale.about("page-from", peer)) }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    };
     html! {
         div {
             dt { (label) }
@@ -376,49 +438,7 @@ fn one_field(
                         }
                     }
                 }
-                details name=(group) {
-                    summary {
-                        @if holders.len() + sure == 0 && maybe > 0 {
-                            (locale.say("page-having-may", [("count", maybe.into())]))
-                        } @else if holders.len() + sure == 0 && earlier > 0 {
-                            (locale.say("page-having-earlier", [("count", earlier.into())]))
-                        } @else {
-                            (locale.say("page-have", [("count", (holders.len() + sure).into())]))
-                        }
-                    }
-                    div.opened {
-                        @if sure + maybe + earlier > 0 {
-                            p {
-                                a href=(Url::new("/companies").with("has", path).as_str()) {
-                                    (locale.word("page-having-see"))
-                                }
-                            }
-                        } @else if holders.is_empty() {
-                            p { (locale.word("page-have-nobody")) }
-                        }
-                        ul.tight {
-                            @if holders.len() > HOLDERS_SHOWN {
-                                li {
-                                    a href=(Url::new("/companies").with("has", path).as_str()) {
-                                        (locale.say("page-all-companies", [("count", holders.len().into())]))
-                                    }
-                                }
-                            }
-                            @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
-                                li.row {
-                                    (company(peer))
-                                    span.end.until {
-                                        (locale.until(*until)) " "
-                                        a href=(take_back_path(peer, &[path.to_owned()])) {
-                                            (locale.word("page-take-back"))
-                                            span.unseen { " " (locale.about("page-from", peer)) }
-                                        }
-                                    }
-                                }
-                            }
-                        }
-                    }
-                }
+                @if !context.is_company() { (having) }
                 details name=(group) {
                     summary { (source(locale, field)) }
                     div.opened {

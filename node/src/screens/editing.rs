@@ -185,6 +185,7 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
         div.top { h1 { (locale.say("page-remove-title", [("thing", (&what).into())])) } }
         ul.terms {
             li { span { (locale.word("page-remove-gone")) } }
+            @if context.is_company() { li { span { (locale.word("page-remove-customers")) } } }
             @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
         }
         (context.confirm(

@@ -141,7 +141,7 @@ async fn sent(context: PageContext) -> Shown {
     let (by_letter, unaddressed) = letters::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event reports that a company has received a value.
-    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.online));
+    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.is_within_reach()));
     let have = names.iter().filter(|name| has_it(name)).count();
     let content = html! {
         div.top {
@@ -178,7 +178,7 @@ async fn sent(context: PageContext) -> Shown {
                             }
                         }
                     }
-                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.online) {
+                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.is_within_reach()) {
                         @let since = view(&holding.peer)
                             .and_then(|peer| time(&peer.last_seen))
                             .map(|at| locale.since(at))

@@ -26,6 +26,9 @@ use crate::{
 
 /// A company that asks again within this time gets no second notification.
 const QUIET: Duration = Duration::from_secs(10 * 60);
+/// What a company was notified of, in place of the hash of a name.
+const ANY_REQUEST: u64 = 0;
+const ANY_ASK: u64 = 1;
 /// News that is not pressing is notified at most once a week.
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 /// How often deadlines are checked, and how soon again if the node was locked.
@@ -62,9 +65,9 @@ impl Page {
     /// dropped. `unattended` means that nobody is about to see the page.
     pub async fn speak_up(self, unattended: bool) {
         let start = async {
-            let status = self.client().fetch::<StatusJson>(&Url::new("/v1/status")).await;
+            let status = self.client().fetch::<StatusJson>(&Url::new("/v1/status").with("brief", "true")).await;
             if status.is_ok_and(|status| status.vault == "sealed") && !self.open_by_keyring().await && unattended {
-                let locale = Locale::new(self.lang());
+                let locale = self.locale();
                 let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| locale.text(id, []));
                 self.notify(title, line, "/".to_owned());
             }
@@ -120,6 +123,14 @@ impl Page {
                 if event.event == "answered" && self.auth().is_guarded() {
                     told.remove(&peer);
                 }
+                if event.event == "right_requested" && self.is_company() && !told.contains_key(&ANY_REQUEST) {
+                    told.insert(ANY_REQUEST, Instant::now());
+                    let ids = ["customers-request-new", "customers-request-new-how"];
+                    let [title, line] = ids.map(|id| self.locale().text(id, []));
+                    self.notify(title, line, "/".to_owned());
+                }
+                // Anybody can scan a company's code, so its customers share one quiet time.
+                let peer = if self.is_company() { ANY_ASK } else { peer };
                 if event.event != "asked" || told.contains_key(&peer) {
                     continue;
                 }
@@ -145,6 +156,10 @@ impl Page {
 /// The loan that ends next, if that is soon. Today shows the ends of loans elsewhere, so this is only a notification.
 async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
     let (locale, now) = (&reader.locale, time_text::now());
+    if locale.for_company {
+        // This finds out whether the node is locked, without reading all grants.
+        return reader.get::<serde::de::IgnoredAny>(&Url::new("/v1/downloads")).await.map(|_| None);
+    }
     let grants: Vec<GrantJson> = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
     let active = grants.iter().filter(|grant| grant.state == "active");
     let ends = active.filter_map(|grant| Some((time(&grant.until)?, &grant.peer)));

@@ -43,7 +43,8 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn settings(context: PageContext) -> Shown {
-    let status: StatusJson = context.get(&Url::new("/v1/status")).await?;
+    let brief = context.is_company().then_some("true");
+    let status: StatusJson = context.get(&Url::new("/v1/status").with_some("brief", brief)).await?;
     let locale = &context.locale;
     let copied = context.page.place().copied.clone().and_then(|at| time_text::parse_rfc3339(&at));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
@@ -88,7 +89,12 @@ async fn settings(context: PageContext) -> Shown {
                     div.row {
                         span { (locale.word("page-settings-companies")) }
                         span.end {
-                            (locale.say("page-settings-online", [("online", online.into()), ("count", paired.into())]))
+                            @if context.is_company() {
+                                (locale.word(if status.reachable { "page-yes" } else { "page-no" }))
+                            } @else {
+                                @let counts = [("online", online.into()), ("count", paired.into())];
+                                (locale.say("page-settings-online", counts))
+                            }
                         }
                     }
                 }
@@ -103,6 +109,19 @@ async fn settings(context: PageContext) -> Shown {
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
             p { a href="/settings/check" { (locale.word("page-settings-check")) } }
+        }
+        @if context.is_company() {
+            section.part {
+                h2 { (locale.word("page-settings-firm")) }
+                ul.ledger {
+                    @for name in ["terms", "domain", "leak"] {
+                        li {
+                            h3 { a href={ "/shop/" (name) } { (locale.word(&format!("page-settings-firm-{name}"))) } }
+                            p { (locale.word(&format!("page-settings-firm-{name}-how"))) }
+                        }
+                    }
+                }
+            }
         }
         section.part {
             h2 { (locale.word("page-settings-in")) }
@@ -157,7 +176,7 @@ async fn settings(context: PageContext) -> Shown {
                 ("ics", "page-export-events"),
                 ("csv&kind=transaction", "page-export-payments"),
                 ("csv&kind=consumption", "page-export-energy"),
-            ] {
+            ].into_iter().take(if context.is_company() { 1 } else { usize::MAX }) {
                 p { a href={ "/settings/everything?format=" (wanted) } { (locale.word(id)) } }
             }
         }
@@ -309,7 +328,7 @@ async fn ask_first(Sleeper(context): Sleeper) -> Shown {
 /// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the session.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let locale = &context.locale;
-    let status = context.try_get::<StatusJson>(&Url::new("/v1/status")).await;
+    let status = context.try_get::<StatusJson>(&Url::new("/v1/status").with("brief", "true")).await;
     let sealed = !status.is_ok_and(|status| status.vault == "open");
     let (title, lead) = match (sealed, context.page.auth().is_guarded()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),

@@ -32,6 +32,9 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn today(context: PageContext) -> Shown {
+    if context.is_company() {
+        return super::shop::today(context).await;
+    }
     let mine = own_details(&context).await?;
     let find = |name: &str| mine.iter().find(|field| field.path == format!("{ME}/{name}"));
     let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();

@@ -18,6 +18,7 @@ use crate::{
     },
     wire::{
         body::{self, WireBody},
+        dismissal::Dismissal,
         doubt::Doubt,
         extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
         kind::{Draft, EntryKind},
@@ -157,6 +158,7 @@ impl Body {
             extras: even_numbers(one.number),
         };
         let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
+        kinds.push(Spoken { kind: Dismissal::KIND, version: 1, extras: Vec::new() });
         kinds.sort_by_key(|spoken| spoken.kind);
         Speaks { kinds }
     }

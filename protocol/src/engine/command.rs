@@ -40,8 +40,7 @@ use crate::{
     step::{
         command::{
             self, AnyCommand, AskDirection, AskState, Command, Direction, EntryView, FieldView, GrantView, GrantedView,
-            Hindrance, ImportPage, Lending, Listing, Missing, Mode, Page, PeerState, PeerView, StatusView, Ticket,
-            UsedView,
+            Hindrance, ImportPage, Lending, Listing, Missing, Mode, Page, PeerState, PeerView, Ticket, UsedView,
         },
         task::AnyTask,
         tx::{StepError, Tx},
@@ -58,6 +57,7 @@ fn needs_room(command: &AnyCommand) -> bool {
             | AnyCommand::UndoImport { .. }
             | AnyCommand::Invite { .. }
             | AnyCommand::InviteCustomer { .. }
+            | AnyCommand::AddCode { .. }
             | AnyCommand::Accept { .. }
             | AnyCommand::Ask { .. }
             | AnyCommand::AnswerAsk { .. }
@@ -114,6 +114,8 @@ impl Live {
             AnyCommand::InviteCustomer { lifetime, account, customer, ask } => {
                 self.invite(tx, command::InviteCustomer { lifetime, account, customer, ask })?
             }
+            AnyCommand::AddCode { ask } => command::AddCode::output(self.add_code(tx, ask)?),
+            AnyCommand::Codes {} => command::Codes::output(self.codes(tx)?),
             AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
             AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
             AnyCommand::Pairing { id } => command::Pairing::output(self.pairings.look(tx, id)?),
@@ -279,7 +281,7 @@ impl Live {
         Ok(())
     }
 
-    /// The delivery that a reply waits for. It waits only for a connected peer.
+    /// The delivery that a reply waits for. It waits only for a peer that is within reach.
     pub(super) fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
         let because = match relationship.frozen {
             // The peer holds other entries of ours at these sequences, and accepts no replacements.
@@ -293,27 +295,7 @@ impl Live {
     }
 
     fn absence(&self, id: RelationshipId) -> Hindrance {
-        if self.sessions.is_live(id) { Hindrance::Unanswered } else { Hindrance::Offline }
-    }
-
-    fn status(&self, tx: &Tx<'_>) -> Result<StatusView, StepError> {
-        let counts = record::counts(tx)?;
-        let grants = Grant::all_open(tx)?;
-        let active = |way| grants.iter().filter(|one| one.direction == way && one.is_active(tx.wall())).count() as u64;
-        let (peers_paired, older_than) = view::paired(tx)?;
-        Ok(StatusView {
-            name: self.settings.name.clone(),
-            kind: self.settings.kind,
-            peers_paired,
-            peers_online: u64::try_from(self.sessions.online()).unwrap_or(u64::MAX),
-            records: counts.records,
-            fields: counts.fields,
-            grants_given: active(Direction::Given),
-            grants_held: active(Direction::Held),
-            due: delivery::count_due(tx, &grants, 10_000)?,
-            older_than,
-            addresses: self.reachable(),
-        })
+        if self.is_within_reach(id) { Hindrance::Unanswered } else { Hindrance::Offline }
     }
 
     fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Vec<PeerView>, StepError> {
@@ -426,7 +408,7 @@ impl Live {
                 row.delivered_through = 0;
                 row.save(tx);
             }
-        } else if self.sessions.is_live(relationship.id) {
+        } else if self.is_within_reach(relationship.id) {
             delivery::cut(tx, relationship, &mut row)?;
         }
         self.plan_renewal(tx, relationship)?;

@@ -79,6 +79,7 @@ impl Live {
                         height.map_or(Ok(()), |height| self.note_older_copy(tx, session, height))?;
                         self.note_rival(tx, session, counter)?;
                         self.part(tx, session)?;
+                        self.see_off(session);
                     }
                     Err(_) => self.drop_session(tx, session),
                 },

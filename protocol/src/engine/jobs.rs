@@ -5,9 +5,9 @@ use crate::{
     dispatch::admission,
     model::limits::SELECTORS_MAX,
     peer::{backlog::Backlog, case::Case, relationship::Relationship},
-    sharing::{cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
+    sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
     step::{
-        job::{Announce, Job, ResealStage},
+        job::{Announce, Job, ResealStage, Round},
         table::{Key, Sealing, Table},
         tx::{StepError, Tx},
     },
@@ -60,6 +60,11 @@ impl Job {
                 None => tx.delete(key),
                 after => tx.put(key, &Self::Release { after, again }),
             },
+            Self::AskEverybody => {
+                if !ask_everybody::step(tx)? {
+                    tx.delete(key);
+                }
+            }
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);
@@ -139,13 +144,26 @@ impl Job {
 
 impl Live {
     pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        if self.next_bucket.is_none() {
+            self.next_bucket = Round::of(tx)?.next_in(tx.wall()).map(|wait| tx.now.running + wait);
+        }
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,
+            Some((key, Job::AskEverybody)) if self.is_disk_full => {
+                ask_everybody::stop(tx)?;
+                tx.delete(&key);
+            }
             Some((key, job)) => {
                 job.step(tx, &key)?;
                 self.last_job = Some(key);
             }
         }
         Ok(())
+    }
+
+    /// Moves the round of resealing on. The next step of the jobs plans the bucket after this one.
+    pub(super) fn advance_round(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        self.next_bucket = None;
+        Ok(Round::advance(tx)?)
     }
 }

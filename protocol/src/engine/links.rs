@@ -93,6 +93,7 @@ impl Live {
 
     pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
         self.links.remove(&link);
+        self.protected.remove(&link);
         self.dialled.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
@@ -170,7 +171,9 @@ impl Live {
         self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         if let Some(relationship) = Relationship::find(tx, id)? {
             let own = log::own(tx, &relationship)?;
-            if own.acknowledged + 1 < own.next && relationship.can_be_dialled() {
+            let lacks_entries = own.acknowledged + 1 < own.next;
+            self.dialler.follow_dismissal(id, !lacks_entries);
+            if lacks_entries && relationship.can_be_dialled() {
                 // The peer still lacks entries, and may not know our present address.
                 self.dialler.want(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
@@ -195,6 +198,17 @@ impl Live {
         Ok(())
     }
 
+    /// Remembers the links that a step has told the network to keep.
+    pub(super) fn note_protected(&mut self, effects: &[Effect]) {
+        for effect in effects {
+            if let Effect::Protect { link } = effect
+                && self.links.contains(link)
+            {
+                self.protected.insert(*link);
+            }
+        }
+    }
+
     /// Closes a link unless something other than the relationship `but` uses it.
     pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, but: Option<RelationshipId>) {
         let is_used = self.sessions.is_used(link, but)
@@ -207,6 +221,7 @@ impl Live {
 
     /// Closes a link even if it is in use. Its peers reconnect by themselves.
     pub(super) fn close(&mut self, tx: &mut Tx<'_>, link: Link) {
+        self.protected.remove(&link);
         if self.links.remove(&link) {
             tx.effect(Effect::Close { link });
         }

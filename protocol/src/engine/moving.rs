@@ -9,7 +9,6 @@ use std::time::Duration;
 use super::Live;
 use crate::{
     model::{
-        address::multiaddr,
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
@@ -49,8 +48,8 @@ impl Live {
         if !super::wants_contact(tx, &relationship)? {
             return Err(Refusal::PeerClosed { peer: relationship.petname }.into());
         }
-        let addresses: Vec<String> =
-            read_invitation(text)?.addresses().iter().take(ADDRESSES_MAX).map(multiaddr).collect();
+        let mut addresses = read_invitation(text)?.addresses();
+        addresses.truncate(ADDRESSES_MAX);
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());
         }
@@ -129,6 +128,10 @@ impl Live {
     /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file. Both are retried sooner
     /// while the end of a grant is undelivered.
     pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+        if !self.sessions.is_live(id) {
+            // A reply may wait for this dial, if the peer had only dismissed us.
+            self.waits.gone(tx, id);
+        }
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         let untold = view::untold(tx, &relationship)?;
         if untold.is_some() {

@@ -32,7 +32,7 @@ impl Live {
         said: Resumption,
         asking: Asking,
     ) -> Result<(), StepError> {
-        let Resumption { offer, sync, objection } = said;
+        let Resumption { offer, sync, objection, dismissal } = said;
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, link, generation, resuming) = (known.relationship, known.link, known.generation, known.resuming);
         let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
@@ -52,6 +52,10 @@ impl Live {
             }
             self.drop_session(tx, session);
             return Ok(());
+        }
+        if let Some(dismissal) = dismissal {
+            // The restore keys are in every backup, so they must not be enough to keep us away either.
+            return if resuming { Ok(()) } else { self.dismissed(tx, id, dismissal) };
         }
         if generation != RESTORE_GENERATION {
             rekey::proved(tx, &mut relationship, generation)?;

@@ -4,7 +4,7 @@ use super::Live;
 use crate::{
     exchanges::rules::{self, Ruled},
     model::id::{AskId, RelationshipId},
-    peer::{case::Case, relationship::Relationship, watch_event},
+    peer::{arrival::Arrival, case::Case, relationship::Relationship, watch_event},
     sharing::ask::{self, Ask},
     step::tx::{StepError, Tx},
     wire::body::AskEnd,
@@ -17,6 +17,10 @@ impl Live {
             return Ok(());
         };
         let peer = Relationship::load(tx, peer)?;
+        // Anybody can stick a code over another, so the person always sees its request.
+        if Arrival::is_request_of_code(tx, &peer, ask.id)? {
+            return Ok(());
+        }
         let Some((rule, terms)) = rules::decide(tx, &peer, &ask)? else { return Ok(()) };
         let answered = tx.attempt(|tx| match terms {
             Some(terms) => self.lend(tx, &peer, terms).map(|grant| ("rule_lent", grant.shown.to_string())),

@@ -207,6 +207,7 @@ impl Live {
 
     pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> Result<(), StepError> {
         self.is_short_of_room = is_short;
+        self.pairings.room(is_short);
         if is_short {
             return Ok(());
         }
@@ -431,7 +432,12 @@ impl Live {
             match note {
                 Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
                 Note::Asked(peer, ask) => self.heard.push(Heard::Asked(peer, ask)),
-                Note::Confirmed(id) => self.pair_if_both(tx, Relationship::load(tx, id)?)?,
+                Note::Confirmed(id) => match Relationship::load(tx, id)? {
+                    peer if crate::peer::arrival::Arrival::confirms_itself(tx, &peer)? => {
+                        self.confirm_here(tx, peer)?
+                    }
+                    peer => self.pair_if_both(tx, peer)?,
+                },
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
                 Note::Ended(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,

@@ -41,6 +41,9 @@ const TIMERS: &[(Runs, Left, Work)] = &[
     (Runs::WhenDue, |live, now| running(live.probes.next_at, now), Live::look_for_former_homes),
     (Runs::WhenDue, |live, now| wall(live.probes.pause_ends, now), Live::look_for_former_homes),
     (Runs::WhenDue, |live, _| at_once(live.jobs), Live::job),
+    (Runs::WhenDue, |live, now| running(live.next_bucket, now), Live::advance_round),
+    (Runs::WhenDue, |live, now| running(live.next_dismissal(), now), Live::dismiss),
+    (Runs::WhenDue, |live, now| wall(live.dialler.first_visit(), now), Live::begin_visits),
     (
         Runs::WhenDue,
         |live, now| at_once(live.looked_through.is_some()).or(running(live.settles_at, now)),
@@ -94,6 +97,11 @@ impl Live {
 
     fn renew_heads(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.next_renewal = self.sessions.renew(tx.now.running);
+        Ok(())
+    }
+
+    fn begin_visits(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        self.dialler.begin_visits(tx.now);
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 use crate::{
     model::time::Timestamp,
     peer::{
+        arrival::Arrival,
         capabilities,
         case::Case,
         domain,
@@ -27,7 +28,7 @@ use crate::{
 
 impl EntryHandler for Paired {
     type Row = ();
-    const LINES: Lines = &[("log-paired", &["name"])];
+    const LINES: Lines = &[("log-paired", &["name"]), ("log-paired-by-code", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
@@ -44,8 +45,9 @@ impl EntryHandler for Paired {
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-paired").fact("name", &self.profile.name))
+    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        let by_code = Arrival::of(names.tx, names.peer.id)?.by_code.is_some();
+        Ok(LogLine::new(if by_code { "log-paired-by-code" } else { "log-paired" }).fact("name", &self.profile.name))
     }
 }
 

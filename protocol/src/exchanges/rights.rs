@@ -21,8 +21,8 @@ pub use parcel::{Fetch, Parcel, Part, Transfer};
 use rows::Slot;
 pub(crate) use rows::note_restore;
 use serde::{Deserialize, Serialize};
-pub(crate) use tasks::needs_letters;
-pub use tasks::{Arrived, List, New, Reply, Show, View};
+pub use tasks::{Arrived, List, ListWaiting, New, Reply, Show, View};
+pub(crate) use tasks::{needs_letters, view};
 
 pub use crate::{
     model::path::CONCLUDED,
@@ -161,6 +161,9 @@ impl Request {
 
     /// Records a step of either side.
     pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> Result<(), StoreFault> {
+        if !self.is_ours && self.body.right == Right::Erase && matches!(step.step, Step::Done | Step::Partly) {
+            crate::sharing::downloads::erased(tx, self.relationship)?;
+        }
         match step.step {
             Step::Received => self.body.received = Some(step.at),
             Step::Extended => (self.body.extended, self.extension) = (true, Some(step)),

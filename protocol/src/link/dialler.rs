@@ -6,6 +6,8 @@
 //!
 //! A vendor may have entries for more peers than fit in memory. The store lists them all, and they take turns in its
 //! order. A peer's turn ends once it was reached, or two dials have failed.
+//!
+//! A peer that was full and dismissed us is dialled when the visit is due, or as soon as there is news for it.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -54,6 +56,18 @@ struct Wanted {
     calls: u32,
     /// None while connected, or while a dial is under way.
     next: Option<Duration>,
+    /// When to return if the peer hangs up now, since its last message was a dismissal.
+    dismissal: Option<Now>,
+    /// Set from a dismissal until the next dial succeeds or fails.
+    visit: Option<Visit>,
+}
+
+/// The next call to a peer that dismissed us.
+#[derive(Clone, Copy, Debug)]
+struct Visit {
+    /// Its time on the wall clock, which counts too because the monotonic one stops while a laptop sleeps.
+    at: Timestamp,
+    is_begun: bool,
 }
 
 /// The peers that this node wants to be connected to.
@@ -168,6 +182,7 @@ impl Dialler {
         let due = self.wanted.iter_mut().filter(|(_, contact)| contact.next.is_some_and(|next| next <= running));
         let (peer, contact) = due.min_by_key(|(_, contact)| contact.next)?;
         contact.next = None;
+        contact.visit.iter_mut().for_each(|visit| visit.is_begun = true);
         Some(*peer)
     }
 
@@ -217,6 +232,7 @@ impl Dialler {
             let wait = backoff(contact.failures, rng);
             contact.failures = contact.failures.saturating_add(1);
             contact.problem = Some((why, now.wall));
+            contact.visit = None;
             contact.next = Some(now.running + wait);
             if self.next_turn.is_some() && contact.failures >= CALLS_A_TURN {
                 self.wanted.remove(&peer);
@@ -269,6 +285,7 @@ impl Dialler {
             contact.refused_since = None;
             contact.problem = None;
             contact.next = None;
+            (contact.dismissal, contact.visit) = (None, None);
         }
     }
 
@@ -284,10 +301,51 @@ impl Dialler {
             } else {
                 contact.brief = contact.brief.saturating_add(1);
             }
+            contact.visit = None;
             let wait = backoff(contact.failures, rng);
             // One dropped connection is retried soon. Repeated drops get the full backoff.
             contact.next = Some(running + if contact.brief > 1 { wait } else { wait / 4 });
             contact.failures = contact.failures.saturating_add(1);
+        }
+    }
+
+    /// Records that the peer is about to hang up, and expects us back after `wait`. Any later sync undoes this.
+    pub(crate) fn dismissed(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.dismissal = Some(Now { wall: now.wall.after(wait), running: now.running + wait });
+        }
+    }
+
+    /// Called after [`Self::lost`]. If the peer dismissed us and has all our entries, the visit replaces the backoff.
+    pub(crate) fn follow_dismissal(&mut self, peer: RelationshipId, has_all: bool) {
+        if let Some(contact) = self.wanted.get_mut(&peer)
+            && let Some(back) = contact.dismissal.take().filter(|_| has_all)
+        {
+            let visit = Some(Visit { at: back.wall, is_begun: false });
+            *contact = Wanted { next: Some(back.running), visit, ..Wanted::default() };
+        }
+    }
+
+    /// When we call a peer that dismissed us, at the latest. `None` for all others, and once a dial has failed.
+    #[must_use]
+    pub fn next_visit(&self, peer: RelationshipId) -> Option<Timestamp> {
+        Some(self.wanted.get(&peer)?.visit?.at)
+    }
+
+    /// When the first visit is due on the wall clock.
+    #[must_use]
+    pub(crate) fn first_visit(&self) -> Option<Timestamp> {
+        let visits = self.wanted.values().filter_map(|contact| contact.visit);
+        visits.filter(|visit| !visit.is_begun).map(|visit| visit.at).min()
+    }
+
+    /// Schedules the dials of the visits that are due on the wall clock.
+    pub(crate) fn begin_visits(&mut self, now: Now) {
+        for contact in self.wanted.values_mut() {
+            if let Some(visit) = contact.visit.as_mut().filter(|visit| visit.at <= now.wall) {
+                visit.is_begun = true;
+                contact.next = contact.next.map(|next| next.min(now.running));
+            }
         }
     }
 

@@ -5,12 +5,14 @@
 //! on.
 
 mod handshake;
+mod leaving;
 
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
 
-use self::handshake::Hello;
+pub(crate) use self::leaving::Guest;
+use self::{handshake::Hello, leaving::Leaving};
 use crate::{
     link::invariants,
     model::{
@@ -28,6 +30,7 @@ use crate::{
     },
     wire::{
         body::Acknowledged,
+        dismissal::Dismissal,
         doubt::Objection,
         session::{RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
     },
@@ -39,10 +42,6 @@ const SYNC_BUDGET_BYTES: usize = 384 * 1024;
 /// The same for requests before the peer's first message. Its network may still treat us as a stranger and delay large
 /// frames, so such a request stays below 64 KiB in all.
 const FIRST_BUDGET_BYTES: usize = 48 * 1024;
-
-/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn
-/// for ever.
-const PLACE_KEPT: Duration = Duration::from_secs(300);
 
 /// Peers whose newest signed time is kept in memory.
 const HEARD_MAX: usize = 4_096;
@@ -99,6 +98,7 @@ pub struct Session {
     is_asked: bool,
     /// It has been probed once, because entries came over another session.
     is_probed: bool,
+    leaving: Leaving,
 }
 
 /// All sessions, and the hellos that wait for an answer.
@@ -481,7 +481,7 @@ impl Sessions {
                 sync = Sync::nothing();
             }
             let offer = incarnation.and_then(|incarnation| incarnation.offer(own.log));
-            Resumption { offer: offer.filter(|_| waits || !session.resuming), sync, objection: None }.encode()
+            Resumption::of(offer.filter(|_| waits || !session.resuming), sync).encode()
         } else {
             sync.encode()
         };
@@ -580,18 +580,15 @@ pub struct EndedSession {
 }
 
 impl Session {
-    fn keeps_its_place(&self, running: Duration) -> bool {
-        self.proved && running < self.since + PLACE_KEPT
-    }
-
     fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
-        if let objection @ Some(_) = Objection::from_bytes(plain) {
-            return Ok(Resumption { offer: None, sync: Sync::nothing(), objection });
+        let (objection, dismissal) = (Objection::from_bytes(plain), Dismissal::from_bytes(plain));
+        if objection.is_some() || dismissal.is_some() {
+            return Ok(Resumption { offer: None, sync: Sync::nothing(), objection, dismissal });
         }
         let said = if self.generation == RESTORE_GENERATION {
             Resumption::decode(plain)
         } else {
-            Sync::decode(plain).map(|sync| Resumption { offer: None, sync, objection: None })
+            Sync::decode(plain).map(|sync| Resumption::of(None, sync))
         };
         let said = said.map_err(|_| Misbehaviour::Malformed)?;
         if said.sync.is_within_limits() { Ok(said) } else { Err(Misbehaviour::Malformed) }

@@ -112,11 +112,17 @@ id!(
     /// One grant.
     GrantId, "g-");
 id!(
+    /// A file into which a company downloaded customers. It is never sent.
+    DownloadId, "d-");
+id!(
     /// One ask.
     AskId, "a-");
 id!(
     /// One open invitation. The id is never sent.
     InvitationId, "v-");
+id!(
+    /// One counter code, on its company's node. The id is never sent.
+    CodeId, "q-");
 id!(
     /// One import. The id is never sent.
     ImportId, "n-");
@@ -144,6 +150,9 @@ macro_rules! number {
 number!(
     /// A connection to another node. The network numbers them, and uses no number twice within a run.
     Link);
+number!(
+    /// Stands for the network address of a caller, within one run. Callers from one place have the same.
+    Origin);
 number!(
     /// A request from another node that waits for our answer. The network numbers them.
     Exchange);
@@ -196,7 +205,7 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
 }
 
 /// Joins the first five of these ids in sorted order, with commas.
-pub(crate) fn some_of(long: impl Iterator<Item = String>) -> String {
+pub fn some_of(long: impl Iterator<Item = String>) -> String {
     const NAMED_MAX: usize = 5;
     let mut long: Vec<String> = long.collect();
     long.sort();

@@ -51,6 +51,8 @@ pub const PENDING_MAX: usize = 64;
 pub const INVITATIONS_MAX: usize = 32;
 /// Most open invitations of a company, and most pairings under way that began with one.
 pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
+/// Most counter codes that are not withdrawn: one for each counter and each kind of letter.
+pub const CODES_MAX: usize = 32;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
 /// Most entries in one sync message, whatever their size.
@@ -93,9 +95,17 @@ pub const EPOCH_MAX: u32 = 1 << 31;
 pub const RESTORES_AHEAD_MAX: u64 = 8;
 /// Size of the read cache of grants and keys: about 30,000 peers, or 75,000 single fields.
 pub(crate) const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
-/// Most live sessions in memory. The least recently used one is dropped with its connection, because a vendor has more
-/// customers than connections and each needs a turn.
+/// Most live sessions in memory. Beyond them the least recently used one is dropped with its connection.
 pub const SESSIONS_MAX: usize = 448;
+/// Most sessions that a company keeps once they are idle. The rest up to [`SESSIONS_MAX`] is for those who pair or call
+/// while others are being dismissed.
+pub const SESSIONS_KEPT: usize = 384;
+/// The longest time that a dismissed customer stays away, if a quarter of its lease is not shorter.
+pub const VISIT_WITHIN: Duration = Duration::from_secs(6 * 3_600);
+/// Most customers of a company that reseals a bucket at once. Each revocation reseals the rows of a 128th of them.
+pub const RESEALED_AT_ONCE_MAX: u64 = 1_000;
+/// How often a larger company may reseal each bucket.
+pub const RESEAL_ROUND: Duration = Duration::from_secs(86_400);
 
 /// The time a pairing may stay unconfirmed.
 pub(crate) const PENDING_LIFETIME: Duration = Duration::from_secs(600);

@@ -167,6 +167,8 @@ refusals! {
     TooManyKeys { most: Number } = "keys-too-many", Conflict;
     /// The text is not the whole id of a customer.
     NoPerson { id: Text } = "gateway-no-person", NotFound;
+    TooManyDownloads { most: Number } = "downloads-too-many", Conflict;
+    NothingToDownload { } = "downloads-nobody", NotFound;
     /// The text is no cursor of a feed.
     BadCursor { } = "feed-bad-cursor", Usage;
     /// The cursor is from before a restore, or from another company's feed.
@@ -211,6 +213,8 @@ refusals! {
     TakesNoAnswer { peer: Text, id: Text } = "rights-takes-no-answer", Conflict;
     /// The asker's identity is in doubt, so nothing is erased or corrected for it.
     AskerInDoubt { peer: Text } = "rights-asker-in-doubt", Conflict;
+    /// Records were to be included in an answer that hands over and erases none.
+    IncludesNothing { id: Text } = "rights-includes-nothing", Usage;
     /// These systems of the company have not given their part of the answer.
     PartsMissing { systems: Text, id: Text } = "rights-parts-missing", Conflict;
     /// The system was added without a say in answers.
@@ -287,6 +291,8 @@ refusals! {
     NotAsked { selector: Text } = "not-asked", Usage;
     /// The limit of open asks to this peer is reached.
     TooManyAsks { peer: Text, most: Number } = "too-many-asks", Conflict;
+    /// A round of asking all customers has not ended yet, and has asked this many.
+    StillAskingEverybody { count: Number } = "ask-everybody-busy", Conflict;
     /// The peer lends nothing there.
     NoGrantFrom { peer: Text, path: Text } = "no-grant", NoGrant;
     /// The field is lent for several purposes, and the read names none.
@@ -417,6 +423,23 @@ refusals! {
     NoSuchPairing { } = "no-such-pairing", NotFound;
     /// The invitation was cancelled here.
     PairingCancelled { } = "pairing-cancelled", Declined;
+    /// A person's node makes no counter code.
+    OnlyCompaniesHaveCodes { } = "code-only-companies", Usage;
+    TooManyCodes { most: Number } = "code-too-many", Conflict;
+    /// None of our counter codes has this id, or it was withdrawn.
+    NoSuchCode { id: Text } = "code-not-found", NotFound;
+    /// The company signed that it withdrew the counter code.
+    CodeWithdrawn { } = "code-withdrawn", Expired;
+    /// Whoever answered at a counter code's addresses says that it does not know the code.
+    CodeUnknownThere { } = "code-unknown-there", NotFound;
+    /// Whoever answered there did not sign with the code's key.
+    CodeNotProved { } = "code-not-proved", Declined;
+    /// Nobody answered there.
+    CounterSilent { } = "code-silent", Unreachable;
+    /// The counter's rate is used up, or the company's disk is nearly full.
+    CounterBusy { } = "code-busy", Unreachable;
+    /// Our person scanned a counter code, and then chose not to connect.
+    CodeDeclined { } = "code-declined", Declined;
     /// The disk is full, and nothing of the command was written.
     DiskFull { } = "disk-full", Failed;
     /// The store failed before the command was handled, and the node stops.

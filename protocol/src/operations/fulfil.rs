@@ -2,6 +2,7 @@
 //!
 //! The node hands over, erases or corrects the data, and signs what it did in the same step.
 
+pub mod clues;
 mod holdings;
 pub mod parts;
 
@@ -21,6 +22,7 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
+    operations::customer_list,
     peer::{case::Case, log, relationship::Relationship},
     record::{self, SOURCE_TYPED},
     sharing::{give_back, grant::Grant, systems::System},
@@ -300,6 +302,29 @@ impl Task for Fulfil {
         log::append_with(tx, &peer, &body, &request.answer_extras(), None)?;
         request.take(tx, body)?;
         view(tx, request)
+    }
+}
+
+/// Links records that are about nobody to the asker, and answers in the same step. A refused answer links nothing.
+#[derive(Debug)]
+pub struct Including {
+    /// Only for the answers `Done` and `Partly` to access, portability and erasure.
+    pub records: Vec<RecordPath>,
+    pub answer: Fulfil,
+}
+
+impl Task for Including {
+    type Output = View;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+        if !self.records.is_empty() {
+            let (reply, request) = (&self.answer.reply, self.answer.reply.checked(tx)?);
+            if !matches!(reply.step, Step::Done | Step::Partly) || !clues::takes_records(request.body.right) {
+                return Err(Refusal::IncludesNothing { id: request.shown.to_string() }.into());
+            }
+            customer_list::link(tx, &self.records, request.relationship)?;
+        }
+        self.answer.run(tx)
     }
 }
 

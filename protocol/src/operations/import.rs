@@ -174,7 +174,7 @@ impl Import {
         if let Some(row) = who.row.as_ref().filter(|_| before != whose && !self.is_me) {
             // A row that names nobody and has no new value changes nothing, so it is not reported.
             let is_idle = said.is_none() && holds_all(tx, row, &item)?;
-            if is_idle || before != Whose::Nobody || !matching::reveals_nothing(tx, row, &item)? {
+            if is_idle || before != Whose::Nobody || !matching::may_be_assigned(tx, row, &item)? {
                 if !is_idle {
                     let about = match before {
                         Whose::Peer(peer) => about::word_for(tx, peer)?,

@@ -14,12 +14,13 @@ use crate::{
         relationship::Relationship,
     },
     sharing::{
+        ask::Ask,
         feed::{self, Deed, Head, Listed},
         grant::Grant,
         systems::System,
     },
     step::{
-        command::{Direction, PeerState},
+        command::{AskDirection, Direction, PeerState},
         store::StoreFault,
         table::{Key, Table},
         tx::Tx,
@@ -74,6 +75,10 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
             Some(Table::Cases) if key.as_bytes().starts_with(requests.as_bytes()) && tx.is_changed(&key)? => {
                 changed.insert(RelationshipId::from_bytes(key.sixteen(2)));
             }
+            Some(Table::Asks) if tx.is_changed(&key)? => {
+                let ask = tx.get::<Ask>(&key)?.or(tx.before(&key)?);
+                changed.extend(ask.filter(|ask| ask.direction == AskDirection::Incoming).map(|_| person));
+            }
             Some(Table::TheirLogs | Table::Listed) if tx.is_changed(&key)? => drop(heard.insert(person)),
             _ => {}
         }
@@ -93,9 +98,10 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> Result<(), StoreFault> {
+    let now = tx.wall();
     let standing = |row: Option<Relationship>| {
         let row = row.filter(|row| row.state != PeerState::Pending);
-        row.map(|row| (row.state, row.frozen, row.doubts.paused_until, row.petname))
+        row.map(|row| (row.state, row.frozen, row.doubts.paused_until, row.doubts.shown(now).count(), row.petname))
     };
     match (standing(tx.before(key)?), standing(tx.get(key)?)) {
         (before, now) if before == now => return Ok(()),

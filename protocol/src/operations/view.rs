@@ -105,6 +105,7 @@ pub fn peer(
         words: by_code.map(|by_code| by_code.words).unwrap_or_default(),
         self_named: about::is_companys(tx)? && chosen.words().all(|word| word != relationship.petname),
         account: chosen.account,
+        customer: chosen.customer,
         id: relationship.id,
         peer: relationship.petname.clone(),
         kind: confirmed.then_some(relationship.their_profile.kind),
@@ -112,6 +113,7 @@ pub fn peer(
         domain: crate::peer::domain::standing(tx, relationship)?,
         since: relationship.since,
         online: sessions.is_live(relationship.id),
+        next_visit: dialler.next_visit(relationship.id),
         last_seen: their.last_seen,
         lease_until,
         theirs_seq: their.next - 1,
@@ -479,20 +481,6 @@ fn entry(
         grant: grant_id.map(|grant| grant.to_string()),
         selectors,
     })
-}
-
-/// Returns the number of paired peers, and the petnames of those that know a newer state of this home than it has
-/// itself.
-pub fn paired(tx: &Tx<'_>) -> Result<(u64, Vec<String>), StoreFault> {
-    let (mut paired, mut older_than) = (0, Vec::new());
-    for (_, row) in tx.scan::<Relationship>(&Key::table(Table::Relationships), None, usize::MAX)? {
-        paired += u64::from(matches!(row.state, PeerState::Paired | PeerState::Frozen | PeerState::Restored));
-        if row.state == PeerState::Frozen && row.frozen == Some(Freeze::WeAreOlder) {
-            older_than.push(row.petname);
-        }
-    }
-    older_than.sort();
-    Ok((paired, older_than))
 }
 
 /// Whether a grant may have delivered a field. A `*` from before this home's present rule covered every record.

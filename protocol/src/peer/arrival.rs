@@ -14,6 +14,7 @@ use crate::{
         purpose::Purpose,
         time::Timestamp,
     },
+    peer::relationship::{PeerRef, Relationship, Side},
     step::{command::Mode, store::StoreFault, table::Key, tx::Tx},
     wire::extras::Clause,
 };
@@ -56,6 +57,39 @@ impl Coded for Arrival {}
 impl Arrival {
     pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
         Ok(tx.get(&Key::arrival(id))?.unwrap_or_default())
+    }
+
+    /// The relationships that began when we scanned a code.
+    pub(crate) fn scanned(tx: &Tx<'_>, code: &[u8; 16]) -> Result<Vec<RelationshipId>, StoreFault> {
+        let rows = tx.scan::<PeerRef>(&Key::scanned(tx.invitation_tag(code)), None, usize::MAX)?;
+        Ok(rows.into_iter().map(|(_, PeerRef(id))| id).collect())
+    }
+
+    pub(crate) fn note_scanned(tx: &mut Tx<'_>, code: &[u8; 16], id: RelationshipId) {
+        tx.put(&Key::scanned(tx.invitation_tag(code)).and(id.as_bytes()), &PeerRef(id));
+    }
+
+    pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+        if let Some(by_code) = Self::of(tx, id)?.by_code {
+            tx.delete(&Key::scanned(tx.invitation_tag(&by_code.name)).and(id.as_bytes()));
+        }
+        tx.delete(&Key::arrival(id));
+        Ok(())
+    }
+
+    /// Notes an ask that has just come, and returns whether it is the first of a peer whose code we scanned.
+    pub(crate) fn is_request_of_code(tx: &mut Tx<'_>, peer: &Relationship, ask: AskId) -> Result<bool, StoreFault> {
+        let mut arrival = Self::of(tx, peer.id)?;
+        let is_first = |by_code: &&mut ByCode| by_code.request.is_none() && peer.side == Side::Scanner;
+        let Some(by_code) = arrival.by_code.as_mut().filter(is_first) else { return Ok(false) };
+        by_code.request = Some(ask);
+        arrival.save(tx, peer.id);
+        Ok(true)
+    }
+
+    /// Whether this peer scanned a code of ours, so that our side confirms as soon as its person has.
+    pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+        Ok(peer.side == Side::Inviter && !peer.confirmed_here && Self::of(tx, peer.id)?.by_code.is_some())
     }
 
     /// Writes the row, or deletes it if it says nothing.

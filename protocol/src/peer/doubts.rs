@@ -37,7 +37,7 @@ pub(crate) struct WaitingOffer {
 
 impl Doubts {
     /// The doubts to show, apart from a freeze.
-    pub(crate) fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
+    pub fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
         let is_recent = |at: &Timestamp| now.since(*at) < FORMER_KEYS_KEPT;
         let waiting = self.waiting.filter(|offer| !offer.is_accepted && is_recent(&offer.last_offered));
         let rival = if self.paused_until.is_some() { "doubt-rival-let-in" } else { "doubt-rival" };

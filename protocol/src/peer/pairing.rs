@@ -10,8 +10,13 @@
 //! The handshake lives in memory for a few seconds. The relationship is pending until both people have confirmed and
 //! both `Paired` entries are verified, and is erased after ten minutes otherwise. It is kept longer once our person has
 //! confirmed, since the other side may already be paired.
+//!
+//! A counter code yields an invitation for each scanner. The company's side confirms such a pairing by itself, but only
+//! after the scanner's person has, so one that is left unfinished is erased like any other.
 
 mod allowance;
+pub mod code;
+mod counter;
 pub mod invitation;
 mod inviter;
 mod roster;
@@ -27,6 +32,7 @@ use std::{
 use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, SecretKey, open, seal};
 
 use self::{
+    counter::Counter,
     invitation::{InvitationRow, InvitationState},
     roster::Roster,
     shelf::Shelf,
@@ -69,6 +75,7 @@ const LATE_AT_ONCE: usize = 64;
 pub struct Pairings {
     pairings: Roster,
     shelf: Shelf,
+    counter: Counter,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     firsts: Pace,
     more: Pace,
@@ -148,13 +155,19 @@ impl Pairings {
     /// Forgets a closed link.
     pub fn link_down(&mut self, link: Link) {
         self.tried.remove(&link);
+        self.counter.origins.remove(&link);
+    }
+
+    /// Counts a first message or a `Fetch`, and returns whether it may be looked at.
+    fn is_in_pace(&mut self, link: Link, running: Duration) -> bool {
+        let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
+        pace.allows(running)
     }
 
     /// Handles a failed dial or request, which ends a pairing that has not shown its words yet.
     pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
-        let before_words = self.pairings.get(id).is_some_and(|pairing| pairing.stage == PairingStage::Open);
-        if before_words {
-            self.end(tx, id, Refusal::InviterSilent {});
+        if let Some(pairing) = self.pairings.get(id).filter(|pairing| pairing.stage == PairingStage::Open) {
+            self.end(tx, id, pairing.silence());
         }
     }
 
@@ -212,8 +225,10 @@ impl Pairings {
             tx.put(&Key::invitation(id), &row);
         }
         // Whoever printed a counter code does not know who scans it, so an account would be a lie.
-        if pairing.role == Role::Scanner && pairing.code.is_none() {
-            pairing.account = extras.get();
+        match (pairing.role, pairing.code) {
+            (Role::Scanner, Some(code)) => Arrival::note_scanned(tx, &code, relationship.id),
+            (Role::Scanner, None) => pairing.account = extras.get(),
+            (Role::Inviter, _) => {}
         }
         pairing.relationship = Some(relationship.id);
         pairing.peer = Some(petname);
@@ -332,6 +347,7 @@ impl Pairings {
         let tell = pairing.link.zip(pairing.attempt);
         // Before the words are shown, this cancels the invitation.
         let why = match pairing.stage {
+            _ if pairing.code.is_some() => Refusal::CodeDeclined {},
             PairingStage::Open => Refusal::PairingCancelled {},
             _ => Refusal::WordsDiffer {},
         };
@@ -414,7 +430,7 @@ impl Pairings {
             let pairing = self.pairings.get(id).expect("it has a deadline");
             match pairing.stage {
                 PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
-                PairingStage::Open if pairing.role == Role::Scanner => self.end(tx, id, Refusal::InviterSilent {}),
+                PairingStage::Open if pairing.role == Role::Scanner => self.end(tx, id, pairing.silence()),
                 PairingStage::Open if pairing.attempt.is_none() => self.end(tx, id, Refusal::PairingTimedOut {}),
                 PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
                 PairingStage::Comparing => {

@@ -13,6 +13,10 @@ pub const EVERYBODY: &str = "everybody";
 
 pub const NOBODY: &str = "nobody";
 
+/// The longest stride in the search for a free number. Peers who name themselves after the numbers that are tried
+/// would otherwise push it beyond the length of a name.
+const NUMBERS_SKIPPED_MAX: u64 = 1_024;
+
 /// Whether a text is a valid petname: 1 to 64 bytes of trimmed NFC, without `/`, control or invisible characters. It
 /// must not look like an id or a command-line option, or be `everybody` or `nobody`.
 #[must_use]
@@ -99,11 +103,23 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFau
     if !is_own_name(&base) {
         base = "peer".to_owned();
     }
-    let mut name = base.clone();
-    let mut number = 2u64;
-    while tx.has(&Key::petname(tx.petname_tag(&name)))? || !Chosen::holders(tx, &name)?.is_empty() {
-        name = numbered(&base, number);
-        number += 1;
+    let name = |number| if number == 1 { base.clone() } else { numbered(&base, number) };
+    let is_taken = |number| -> Result<bool, StoreFault> {
+        let name = name(number);
+        Ok(tx.has(&Key::petname(tx.petname_tag(&name)))? || !Chosen::holders(tx, &name)?.is_empty())
+    };
+    // Thousands may call themselves the same, so a free number after a taken one is found by doubling and halving.
+    let (mut taken, mut free) = (0, 1);
+    while is_taken(free)? {
+        (taken, free) = (free, free + free.min(NUMBERS_SKIPPED_MAX));
     }
-    Ok(name)
+    while taken + 1 < free {
+        let middle = u64::midpoint(taken, free);
+        if is_taken(middle)? {
+            taken = middle;
+        } else {
+            free = middle;
+        }
+    }
+    Ok(name(free))
 }

@@ -4,6 +4,7 @@ use crate::{
     model::time::Timestamp,
     peer::{
         about,
+        arrival::Arrival,
         chosen::Chosen,
         relationship::{NewRelationship, PeerRef, Relationship},
     },
@@ -56,7 +57,7 @@ impl Relationship {
         crate::peer::domain::erase(tx, self.id);
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
-        tx.delete(&Key::arrival(self.id));
+        Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::relationship(self.id));

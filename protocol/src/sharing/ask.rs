@@ -172,6 +172,14 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> Result<Pla
     Ok(PlannedAsk { required, optional, purpose, reason, benefit, until, lasts, mode, clauses })
 }
 
+/// A planned ask as people see it. Its terms are named by their code, or as `own`.
+pub(crate) fn shown(planned: PlannedAsk) -> Asking {
+    let PlannedAsk { required, optional, purpose, reason, benefit, until, lasts, mode, clauses } = planned;
+    let [reason, benefit] = [reason, benefit].map(|text| Some(text).filter(|text| !text.is_empty()));
+    let terms = clauses.map(|clauses| sets::code_of(&clauses).unwrap_or_else(|| "own".to_owned()));
+    Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms }
+}
+
 fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> Option<Timestamp> {
     until.into_iter().chain(lasts.map(|lasts| now.after(lasts))).min()
 }
@@ -195,7 +203,8 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepEr
     }
 }
 
-fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> Result<(Ask, u64), StepError> {
+/// Sends a checked ask to one peer.
+pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> Result<(Ask, u64), StepError> {
     if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }

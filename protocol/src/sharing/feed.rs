@@ -280,7 +280,13 @@ pub(crate) fn did(
     };
     activity.selectors.truncate(SELECTORS_KEPT);
     tx.put(&key, &activity);
+    tx.put(&Key::last_deed(person), &activity);
     Ok(())
+}
+
+/// What a customer did last. `None` if that was before the company had a feed.
+pub fn last_deed(tx: &Tx<'_>, person: RelationshipId) -> Result<Option<Activity>, StoreFault> {
+    tx.get(&Key::last_deed(person))
 }
 
 /// Lists what a company's customers did last, newest first: at most 200 things.

@@ -1,12 +1,20 @@
 //! Tracks our unacknowledged entries ("flights") that carry keys or values of a grant.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, id::GrantId, limits::UNFETCHED_ANSWERS_MAX},
-    peer::{log, relationship::Relationship},
+    peer::{case::Case, log, relationship::Relationship},
     sharing::grant::Grant,
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{
+        command::Whose,
+        short_id::ShownRow,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,6 +35,27 @@ pub fn note_flight(
     let log = log::own(tx, relationship)?.log;
     tx.put(&Key::flight(log, sequence), &FlightRow { grant: grant.id });
     Ok(())
+}
+
+/// The open grants with a payload in flight that may hold a record about one of these. Records about single peers cost
+/// only a look at the grants of those peers.
+pub(crate) fn under_way(tx: &Tx<'_>, about: impl IntoIterator<Item = Whose>) -> Result<Vec<Grant>, StoreFault> {
+    let single = |whose| if let Whose::Peer(peer) = whose { Some(peer) } else { None };
+    let mut grants = Vec::new();
+    if let Some(peers) = about.into_iter().map(single).collect::<Option<BTreeSet<_>>>() {
+        for peer in peers {
+            grants.extend(Grant::open_with(tx, peer)?);
+        }
+    } else {
+        let flights = tx.scan::<FlightRow>(&Key::table(Table::Flights), None, usize::MAX)?;
+        for id in flights.into_iter().map(|(_, flight)| flight.grant).collect::<BTreeSet<_>>() {
+            if let Some(ShownRow { relationship, .. }) = tx.get(&Key::grant_id(id))? {
+                grants.extend(Grant::find(tx, relationship, id)?);
+            }
+        }
+    }
+    grants.retain(|grant| !grant.is_over() && grant.is_ours() && !grant.unacknowledged.is_empty());
+    Ok(grants)
 }
 
 /// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has stopped waiting.

@@ -16,6 +16,7 @@ use crate::{
     sharing::{
         ask,
         cell::{HeldCell, open_cell},
+        downloads,
         feed::{self, Deed},
         field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
         gift,
@@ -181,8 +182,10 @@ pub fn cells(
     grant.save(tx);
     feed::moved(tx, relationship.id)?;
     tell_feed(tx, grant, Deed::Changed, &replaced)?;
-    tell_feed(tx, grant, Deed::Removed, &Vec::from_iter(gone.iter().map(|cell| cell.selector)))?;
     if !gone.is_empty() {
+        let places = Vec::from_iter(gone.iter().map(|cell| cell.selector));
+        tell_feed(tx, grant, Deed::Removed, &places)?;
+        downloads::ended(tx, grant, &places)?;
         // The keys of removed single fields remain in the store's old bytes, sealed with the key of the grant's bucket.
         if gone.iter().any(|cell| cell.record.is_none()) {
             Job::reseal(tx, grant.id.as_bytes()[0])?;
@@ -248,6 +251,7 @@ fn drop_selectors(
         tx.delete(&Key::cell(grant.scoped(), *place, None));
     }
     grant.purge = Purge::Awaited;
+    downloads::ended(tx, grant, places)?;
     feed::moved(tx, relationship.id)?;
     Job::Purge { relationship: relationship.id, grant: grant.id, selectors: places.to_vec(), announce }.start(tx);
     Ok(())

@@ -8,18 +8,14 @@ use crate::{
         id::{GrantId, RelationshipId},
         path::{RecordPath, Selector},
     },
-    peer::{
-        about::{RuleRow, note, rule, whose},
-        case::Case,
-    },
+    peer::about::{RuleRow, note, rule, whose},
     record,
     sharing::{
         delivery::{Followers, withdraw_removed},
-        grant::Grant,
-        suspended,
+        flight, suspended,
     },
     step::{
-        command::{Direction, NodeKind, Whose, Written},
+        command::{NodeKind, Whose, Written},
         table::Key,
         tx::{StepError, Tx},
     },
@@ -37,8 +33,14 @@ pub(crate) fn records(
         return Ok(marked);
     }
     let mut followers = Followers::of(tx)?;
-    let mut under_way = Grant::all_open(tx)?;
-    under_way.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
+    // A record that this step made has been sent to nobody.
+    let made: BTreeSet<&RecordPath> =
+        written.iter().filter(|one| one.made_record).map(|one| &one.path.record).collect();
+    let mut losers = Vec::new();
+    for (record, now) in records.iter().filter(|(record, _)| !made.contains(record)) {
+        losers.extend(Some(whose(tx, record)?).filter(|before| before != now));
+    }
+    let mut under_way = flight::under_way(tx, losers)?;
     for (record, now) in records {
         let (before, all) = (whose(tx, record)?, record::all_of(tx, record)?);
         if before == *now {
@@ -48,12 +50,13 @@ pub(crate) fn records(
             record::changes_hands(tx, record, written)?;
         }
         note(tx, record, *now)?;
+        tx.note_changed(record);
         let loses = |peer, selector: &Selector| before.goes_to(peer, selector) && !now.goes_to(peer, selector);
         let gains = |peer, selector: &Selector| !before.goes_to(peer, selector) && now.goes_to(peer, selector);
         marked.extend(withdraw_removed(tx, &mut under_way, record, &all, loses)?);
         for one in &all {
-            marked.extend(followers.mark(tx, &one.path, Some(one.version), loses)?);
-            marked.extend(followers.mark(tx, &one.path, None, gains)?);
+            marked.extend(followers.mark(tx, &one.path, Some(one.version), before, loses)?);
+            marked.extend(followers.mark(tx, &one.path, None, *now, gains)?);
         }
     }
     Ok(marked)

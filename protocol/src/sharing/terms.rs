@@ -4,6 +4,7 @@
 //! the whole negotiation so far with all its signatures, so one entry also repairs a restored side. Once a text is
 //! accepted, grants name the agreement's hash, and every value is bound to it.
 
+mod awaited;
 pub mod choice;
 mod negotiation;
 pub mod receipt;
@@ -110,14 +111,14 @@ impl Proposal {
                 signed.map(|(by, signature)| DomainSignature { domain: by.domain, key: by.key, signature });
         }
         log::append(tx, peer, &self.body, None)?;
-        self.save_step(tx, peer);
-        Ok(())
+        Ok(self.save_step(tx, peer)?)
     }
 
-    fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
+    fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
         self.agreement = self.body.agreement(&Parties::of(peer, self.is_ours));
         self.kept_until = tx.wall().after(PROOF_KEPT);
         self.save(tx);
+        awaited::note(tx, self)
     }
 
     /// Whether the company has accepted the text in advance, either as one of its accepted sets or as the terms of its
@@ -235,6 +236,7 @@ impl Case for Proposal {
         loans.iter().for_each(|loan| tx.delete(&receipt::key(loan)));
         tx.delete(&Self::prefix(Shelf::Open).and(peer.id.as_bytes()).and(self.body.id().as_bytes()));
         tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
+        tx.delete(&awaited::key(&self));
         Ok(())
     }
 
@@ -288,7 +290,7 @@ impl EntryHandler for Negotiation {
             Some(known) => Proposal { body, ..known },
             None => Proposal::start(tx, peer, body)?,
         };
-        proposal.save_step(tx, peer);
+        proposal.save_step(tx, peer)?;
         let may_sign = !proposal.is_ours && proposal.is_our_turn() && peer.gets_values();
         if may_sign && proposal.is_accepted_in_advance(tx)? {
             unless_too_old(proposal.take(tx, peer, Verb::Accept))?;

@@ -26,6 +26,7 @@ use crate::{
         relationship::Relationship,
     },
     sharing::{
+        downloads,
         grant::{Grant, Kept},
         grant_history,
     },
@@ -37,7 +38,7 @@ use crate::{
     },
     wire::{
         body::{UseLine, Used},
-        extras::{Extras, ReadReason, UseNote, UseNotes},
+        extras::{DownloadedLines, Extras, ReadReason, UseNote, UseNotes},
     },
 };
 
@@ -68,6 +69,26 @@ const COUNTS_MAX: usize = 4_096;
 /// Once this many counts wait for one peer, further reads are counted without their reason, so that all still fit in
 /// one report.
 const REASONS_MAX: usize = SELECTORS_MAX / 2;
+
+/// The reason that a download's lines carry for a lender whose program does not know [`DownloadedLines`].
+const DOWNLOAD_REASON: &str = "downloaded as a file / téléchargé dans un fichier";
+/// It stands in the key of a download's count, in place of a reason's tag. No reason that a reader gives can have it.
+const DOWNLOAD_TAG: [u8; 16] = [0; 16];
+/// The key of a stored report has this byte more if it is about a download. Older releases still read the row.
+const DOWNLOAD_MARK: u8 = 1;
+
+/// One line of a report, with its note and whether it is about a download.
+type Line = (UseLine, UseNote, bool);
+
+/// Counts a download of these selectors. Unlike a read, it goes into the store at once.
+pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
+    for place in places {
+        let (key, now) = (Key::uses(grant.relationship, grant.id, *place, DOWNLOAD_TAG), tx.wall());
+        let before = tx.get(&key)?.unwrap_or(Count { count: 0, from: now, to: now, reason: DOWNLOAD_REASON.into() });
+        tx.put(&key, &Count { count: before.count + 1, to: before.to.max(now), ..before });
+    }
+    Ok(())
+}
 
 /// Counts in memory.
 #[derive(Debug, Default)]
@@ -144,7 +165,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepEr
                 from: count.from,
                 to: count.to,
             };
-            lines.push((line, UseNote { reason: count.reason, kept: false }));
+            lines.push((line, UseNote { reason: count.reason, kept: false }, key.last_id() == DOWNLOAD_TAG));
             grant.uses = grant.uses.saturating_add(count.count);
             grant.last_use = Some(count.to);
             grant.save(tx);
@@ -154,10 +175,13 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepEr
     if lines.is_empty() {
         return Ok(());
     }
-    let (counts, notes): (Vec<UseLine>, Vec<UseNote>) = lines.iter().cloned().unzip();
+    let (counts, notes): (Vec<UseLine>, Vec<UseNote>) =
+        lines.iter().cloned().map(|(line, note, _)| (line, note)).unzip();
+    let downloaded = Vec::from_iter((0..).zip(&lines).filter(|(_, line)| line.2).map(|(index, _)| index));
+    let downloaded = (!downloaded.is_empty()).then_some(DownloadedLines(downloaded));
     let notes = notes.iter().any(|note| *note != UseNote::default()).then_some(UseNotes(notes));
     let body = Used { lines: counts };
-    let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()), None)?;
+    let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()).with_some(downloaded), None)?;
     let log = log::own(tx, relationship)?.log;
     keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines);
     Ok(())
@@ -165,14 +189,14 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepEr
 
 /// Adds a line without a count for each field that a system has begun to keep. What does not fit goes into the next
 /// report.
-fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<(UseLine, UseNote)>) -> Result<(), StoreFault> {
+fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> Result<(), StoreFault> {
     for mut grant in Grant::open_with(tx, peer.id)? {
         let (places, at) = (grant.live_selectors(), tx.wall());
         if grant.kept == Kept::Untold && lines.len() + places.len() <= SELECTORS_MAX {
             lines.extend(places.into_iter().map(|selector| {
                 let purpose = grant.purpose.clone();
                 let line = UseLine { grant: grant.id, selector, purpose, count: 0, from: at, to: at };
-                (line, UseNote { reason: String::new(), kept: true })
+                (line, UseNote { reason: String::new(), kept: true }, false)
             }));
             grant.kept = Kept::Told;
             grant.save(tx);
@@ -188,11 +212,12 @@ fn keep(
     sequence: u64,
     direction: Direction,
     at: Timestamp,
-    lines: Vec<(UseLine, UseNote)>,
+    lines: Vec<Line>,
 ) {
-    for (index, (line, note)) in lines.into_iter().enumerate() {
+    for (index, (line, note, is_download)) in lines.into_iter().enumerate() {
         let index = u16::try_from(index).expect("lines are capped");
-        tx.put(&Key::use_report(relationship.id, log, sequence, index), &Report { at, direction, line, note });
+        let key = Key::use_report(relationship.id, log, sequence, index);
+        tx.put(&if is_download { key.and(&[DOWNLOAD_MARK]) } else { key }, &Report { at, direction, line, note });
     }
 }
 
@@ -209,7 +234,7 @@ pub(crate) fn answered(
     let at = tx.wall();
     let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
     let log = log::own(tx, relationship)?.log;
-    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note)]);
+    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note, false)]);
     grant_history::of_selectors(tx, relationship, "used", grant, &[usize::from(selector)].into(), at);
     Ok(())
 }
@@ -237,7 +262,9 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
         let sum = months.entry(month(report)).or_default();
         *sum = sum.saturating_add(report.line.count);
     }
-    for (_, report) in reports {
+    let unmarked_bytes = Key::use_report(relationship.id, relationship.my_log, 0, 0).as_bytes().len();
+    for (key, report) in reports {
+        let downloaded = key.as_bytes().len() > unmarked_bytes;
         if of.is_some_and(|of| of != report.line.grant) {
             continue;
         }
@@ -254,7 +281,8 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
             count: report.line.count,
             from: report.line.from,
             to: report.line.to,
-            reason: Some(report.note.reason).filter(|reason| !reason.is_empty()),
+            reason: Some(report.note.reason).filter(|reason| !reason.is_empty() && !downloaded),
+            downloaded,
             kept: report.note.kept,
         });
     }
@@ -264,7 +292,11 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
 
 impl EntryHandler for Used {
     type Row = ();
-    const LINES: Lines = &[("log-used", &["selectors", "count"])];
+    const LINES: Lines = &[
+        ("log-used", &["selectors", "count"]),
+        ("log-kept", &["selectors"]),
+        ("log-used-and-kept", &["selectors", "count", "kept"]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
@@ -274,17 +306,30 @@ impl EntryHandler for Used {
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let mut lines = Vec::new();
         let mut notes = said.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
-        for line in &said.body().lines {
+        let downloaded = said.extras().get::<DownloadedLines>().unwrap_or_default().0;
+        for (index, line) in (0..).zip(&said.body().lines) {
             let note = notes.next().unwrap_or_default();
             let grant = Grant::find(tx, peer.id, line.grant)?;
             let known =
                 grant.filter(|grant| grant.direction == Direction::Given && grant.lent(line.selector).is_some());
             let Some(mut grant) = known else { continue };
-            grant.uses = grant.uses.saturating_add(line.count);
-            grant.last_use = Some(line.to.min(tx.wall()));
-            grant.save(tx);
-            grant_history::of_selectors(tx, peer, "used", &grant, &[usize::from(line.selector)].into(), said.at());
-            lines.push((line.clone(), note));
+            let place = [usize::from(line.selector)].into();
+            if line.count > 0 {
+                grant.uses = grant.uses.saturating_add(line.count);
+                grant.last_use = Some(line.to.min(tx.wall()));
+                grant.save(tx);
+                grant_history::of_selectors(tx, peer, "used", &grant, &place, said.at());
+            }
+            // A line without a count says that a system keeps the value, whether or not its note says so too.
+            let note = UseNote { kept: note.kept || line.count == 0, ..note };
+            if note.kept {
+                grant_history::of_selectors(tx, peer, "kept", &grant, &place, said.at());
+            }
+            let is_download = downloaded.contains(&index);
+            if is_download {
+                downloads::heard(tx, &grant, line.selector);
+            }
+            lines.push((line.clone(), note, is_download));
         }
         let log = log::theirs(tx, peer)?.log;
         keep(tx, peer, log, said.sequence(), Direction::Given, said.at(), lines);
@@ -292,9 +337,20 @@ impl EntryHandler for Used {
     }
 
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        let places: Vec<_> = self.lines.iter().map(|line| (line.grant, line.selector)).collect();
+        let places = |is_counted: bool| {
+            let lines = self.lines.iter().filter(|line| (line.count > 0) == is_counted);
+            Vec::from_iter(lines.map(|line| (line.grant, line.selector)))
+        };
+        let kept = names.of_grants("log-kept", &places(false))?;
         let count = self.lines.iter().map(|line| line.count).fold(0, u64::saturating_add);
-        Ok(names.of_grants("log-used", &places)?.fact("count", count))
+        if count == 0 {
+            return Ok(kept);
+        }
+        let used = names.of_grants("log-used", &places(true))?.fact("count", count);
+        if kept.selectors.is_empty() {
+            return Ok(used);
+        }
+        Ok(LogLine { id: "log-used-and-kept", ..used }.fact("kept", kept.selectors.join(", ")))
     }
 
     fn concerns(&self, grant: GrantId) -> bool {

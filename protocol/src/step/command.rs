@@ -151,22 +151,6 @@ pub struct Lending {
     pub terms: Option<String>,
 }
 
-/// An ask for whoever pairs by an invitation or a counter code.
-#[derive(Clone, Debug)]
-pub struct Asking {
-    pub required: Vec<Selector>,
-    pub optional: Vec<Selector>,
-    pub purpose: Purpose,
-    pub reason: Option<String>,
-    pub benefit: Option<String>,
-    pub until: Option<Timestamp>,
-    /// How long the loan is to last from the moment of asking. With `until`, the earlier end counts.
-    pub lasts: Option<Duration>,
-    pub mode: Mode,
-    /// The name of the company's own terms.
-    pub terms: Option<String>,
-}
-
 /// Why a lent value is read.
 #[derive(Clone, Debug, Default)]
 pub struct Why {
@@ -278,6 +262,11 @@ commands! {
         customer: Option<String>,
         ask: Option<Box<Asking>>,
     } -> (InvitationId, String, Timestamp);
+    /// Makes a counter code with our present addresses. Whoever pairs by it gets the ask.
+    AddCode { ask: Option<Box<Asking>> } -> CodeView;
+    /// The counter codes that are not withdrawn, newest first.
+    Codes {} -> Vec<CodeView>;
+    /// Accepts an invitation or a counter code.
     Accept { text: String, petname: Option<String> } -> PairingView;
     /// Looks for a known peer at the addresses of an invitation. Returns its petname and these addresses.
     Moved { text: String, peer: String } -> (String, Vec<String>);

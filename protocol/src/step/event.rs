@@ -1,7 +1,7 @@
 //! The engine's input.
 
 use crate::{
-    model::id::{Exchange, Link, OutboundId},
+    model::id::{Exchange, Link, Origin, OutboundId},
     step::{
         command::{AnyCommand, Ticket},
         effect::Channel,
@@ -21,6 +21,8 @@ pub enum Event {
     NetworkChanged,
     /// A node is connected. `outbound_id` names our dial, if one led to it.
     LinkUp { link: Link, outbound_id: Option<OutboundId> },
+    /// Like `LinkUp`, for a node that called us from a known place.
+    Called { link: Link, origin: Origin },
     /// A link was closed.
     LinkDown { link: Link },
     /// A dial failed.

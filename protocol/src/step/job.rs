@@ -3,12 +3,16 @@
 //! A job is one row. Each step makes a limited number of writes, and then deletes the row or stores its cursor. The
 //! store is consistent after every step.
 
+use std::{collections::BTreeSet, time::Duration};
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
         codec::Coded,
         id::{GrantId, RelationshipId, Scoped},
+        limits::RESEAL_ROUND,
+        time::Timestamp,
     },
     step::{
         store::StoreFault,
@@ -32,6 +36,8 @@ pub enum Job {
     Reread { after: Option<RelationshipId> },
     /// Send the confirmations of purges that all systems of a company have followed, and then do it `again`.
     Release { after: Option<Vec<u8>>, again: bool },
+    /// Ask all customers. The question and the cursor have a row of their own, which outlasts the job.
+    AskEverybody,
 }
 
 /// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile makes it run `again`.
@@ -64,8 +70,13 @@ impl Job {
         tx.note_job();
     }
 
-    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable.
+    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A large company
+    /// leaves it to its [`Round`].
     pub(crate) fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
+        if Round::takes(tx, [bucket])? { Ok(()) } else { Self::reseal_now(tx, bucket) }
+    }
+
+    fn reseal_now(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
         let mut id = [0; 16];
         id[0] = bucket;
         let key = Key::job(id);
@@ -89,5 +100,72 @@ impl Job {
             next = tx.scan(&all, None, 1)?;
         }
         Ok(next.pop())
+    }
+}
+
+/// A large company's round through its buckets, which reseals each at most once in [`RESEAL_ROUND`].
+///
+/// While any bucket waits, the round passes one in each 256th of that time. It never catches up on time in which the
+/// node was off, so a clock that jumps either way moves it by one bucket at most.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Round {
+    /// Whether buckets wait for the round. Otherwise they are resealed at once.
+    is_paced: bool,
+    /// The bucket that was passed last, and when.
+    passed: (u8, Timestamp),
+    /// The buckets with deleted rows that still open.
+    pub waiting: BTreeSet<u8>,
+}
+
+impl Coded for Round {}
+
+impl Round {
+    /// The round of this home. A small one has no row.
+    pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::meta("round"))?.unwrap_or_default())
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Key::meta("round"), self);
+        tx.note_job();
+    }
+
+    /// Says whether further buckets wait for the round. Those that wait already keep their turn.
+    pub(crate) fn set_paced(tx: &mut Tx<'_>, is_paced: bool) -> Result<(), StoreFault> {
+        let round = Self::of(tx)?;
+        if round.is_paced != is_paced {
+            Self { is_paced, ..round }.save(tx);
+        }
+        Ok(())
+    }
+
+    /// Lets these buckets wait for their turn, if this home is paced. Returns whether it is.
+    pub(crate) fn takes(tx: &mut Tx<'_>, buckets: impl IntoIterator<Item = u8>) -> Result<bool, StoreFault> {
+        let mut round = Self::of(tx)?;
+        let before = round.waiting.len();
+        round.waiting.extend(buckets);
+        if round.is_paced && round.waiting.len() > before {
+            round.save(tx);
+        }
+        Ok(round.is_paced)
+    }
+
+    /// The time until the next bucket, which is none if the clock went back. `None` if no bucket waits.
+    pub(crate) fn next_in(&self, now: Timestamp) -> Option<Duration> {
+        let (_, at) = self.passed;
+        let left = if now < at { Duration::ZERO } else { (RESEAL_ROUND / 256).saturating_sub(now.since(at)) };
+        (!self.waiting.is_empty()).then_some(left)
+    }
+
+    /// Passes the next bucket, and starts its resealing if it waits.
+    pub(crate) fn advance(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        let mut round = Self::of(tx)?;
+        let bucket = round.passed.0.wrapping_add(1);
+        round.passed = (bucket, tx.wall());
+        if round.waiting.remove(&bucket) {
+            Job::reseal_now(tx, bucket)?;
+        }
+        round.save(tx);
+        Ok(())
     }
 }

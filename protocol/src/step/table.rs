@@ -5,7 +5,9 @@
 //! [`Scoped`], or comes with the id of its relationship.
 
 use crate::model::{
-    id::{AskId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
+    id::{
+        AskId, CodeId, DownloadId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped,
+    },
     time::Timestamp,
 };
 
@@ -197,6 +199,16 @@ tables! {
     Mirror = b')', Padded;
     /// The keys of a company's gateway, by the hash of their secret.
     ApiKeys = b'6', Tight;
+    /// A company's counter codes, with their keys.
+    Codes = b'x', Tight;
+    /// Index from a counter code that we scanned to its relationships.
+    Scanned = b'[', Tight;
+    /// The files that a company downloaded. Behind each stand its people (0), and when it is due for whom (1).
+    Downloads = b'z', Tight;
+    /// What these files hold of each customer (0). At a lender, the selectors that a holder downloaded (1).
+    Downloaded = b'!', Tight;
+    /// The proposals of terms that are neither accepted nor declined.
+    AwaitedTerms = b']', Tight;
 }
 
 impl Table {
@@ -417,10 +429,13 @@ keys! {
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
+    code(id: CodeId) = Codes[id.as_bytes()];
+    scanned(tag: [u8; 16]) = Scanned[&tag];
 
     // A company's feed and systems.
     feed(position: u64, person: RelationshipId) = Feed[&[0], &position.to_be_bytes(), person.as_bytes()];
     listed(person: RelationshipId) = Listed[person.as_bytes()];
+    last_deed(person: RelationshipId) = Listed[person.as_bytes(), &[0]];
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
     system(name: [u8; 16]) = Systems[&name];
     api_key(hash: [u8; 32]) = ApiKeys[&hash];
@@ -429,6 +444,16 @@ keys! {
     /// Page 0 says which pages there are.
     system_part(person: RelationshipId, request: [u8; 16], system: [u8; 16], page: u32) =
         SystemParts[person.as_bytes(), &request, &system, &page.to_be_bytes()];
+
+    // Downloads.
+    download(id: DownloadId) = Downloads[id.as_bytes()];
+    download_person(id: DownloadId, person: RelationshipId) = Downloads[id.as_bytes(), &[0], person.as_bytes()];
+    download_due(id: DownloadId, at: Timestamp, person: RelationshipId) =
+        Downloads[id.as_bytes(), &[1], &at.as_millis().to_be_bytes(), person.as_bytes()];
+    download_dues(id: DownloadId) = Downloads[id.as_bytes(), &[1]];
+    downloads_of(person: RelationshipId) = Downloaded[person.as_bytes(), &[0]];
+    downloaded(holder: RelationshipId, grant: GrantId, selector: u16) =
+        Downloaded[holder.as_bytes(), &[1], grant.as_bytes(), &selector.to_be_bytes()];
 }
 
 /// The parts of an entry, as they are kept.

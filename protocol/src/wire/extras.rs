@@ -76,6 +76,7 @@ extras! {
     15 => AnswerKey, on [15];
     17 => Outcome, on [16];
     19 => Covered, on [16];
+    21 => DownloadedLines, on [14];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -293,6 +294,16 @@ pub struct UseNote {
 impl WithinLimits for UseNotes {
     fn is_within_limits(&self) -> bool {
         self.0.len() <= SELECTORS_MAX && self.0.iter().all(|note| note.reason.len() <= SHORT_TEXT_MAX_BYTES)
+    }
+}
+
+/// The lines of a use report whose values went into a file, by their index, in ascending order.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DownloadedLines(pub Vec<u16>);
+
+impl WithinLimits for DownloadedLines {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() <= SELECTORS_MAX && self.0.is_sorted_by(|one, next| one < next)
     }
 }
 

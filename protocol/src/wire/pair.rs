@@ -1,6 +1,7 @@
 //! Messages of `/allod/pair/1` (`docs/PROTOCOL.md` §6.3).
 //!
-//! Three requests and their answers carry the five handshake messages. A fourth request declines.
+//! Three requests and their answers carry the five handshake messages. A fourth request declines, and
+//! another fetches the invitation of a counter code.
 
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +41,12 @@ pub enum PairRequest {
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
+    /// Asks for an invitation by the name of a counter code. `receiver` is a fresh X-Wing key, and also the nonce.
+    Fetch {
+        code: [u8; 16],
+        #[serde(with = "serde_bytes")]
+        receiver: Vec<u8>,
+    },
 }
 
 /// An answer on the pairing channel.
@@ -65,6 +72,24 @@ pub enum PairAnswer {
     Expired,
     /// The handshake failed, or the attempt is unknown.
     Failed,
+    /// An invitation for this connection, sealed to the receiver and signed by the code's key.
+    Issued {
+        #[serde(with = "serde_bytes")]
+        ciphertext: Vec<u8>,
+        #[serde(with = "serde_bytes")]
+        sealed: Vec<u8>,
+        #[serde(with = "serde_bytes")]
+        signature: Vec<u8>,
+    },
+    /// The company withdrew the code, as its key attests.
+    Withdrawn {
+        #[serde(with = "serde_bytes")]
+        signature: Vec<u8>,
+    },
+    /// This node has no such code.
+    NoSuchCode,
+    /// The counter takes nobody from this address now.
+    Busy,
 }
 
 impl Coded for PairRequest {

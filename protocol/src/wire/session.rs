@@ -11,6 +11,7 @@ use crate::{
     },
     wire::{
         body::Acknowledged,
+        dismissal::Dismissal,
         doubt::Objection,
         header::{SignedHead, WireEntry},
     },
@@ -113,6 +114,17 @@ pub struct Resumption {
     /// Set where the message was an objection instead; the other parts are empty then.
     #[serde(skip)]
     pub objection: Option<Objection>,
+    /// The same for a dismissal.
+    #[serde(skip)]
+    pub dismissal: Option<Dismissal>,
+}
+
+impl Resumption {
+    /// A message that is neither an objection nor a dismissal.
+    #[must_use]
+    pub fn of(offer: Option<Offer>, sync: Sync) -> Self {
+        Self { offer, sync, objection: None, dismissal: None }
+    }
 }
 
 impl Coded for Resumption {

@@ -6,8 +6,8 @@ use allod_protocol::{
     exchanges::rights::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
     model::path::{FieldName, Kind},
     wire::extras::{
-        AcceptedTerms, Account, AskTerms, Clause, DomainProof, Extra, Extras, ReadReason, Speaks, Spoken, UseNote,
-        UseNotes,
+        AcceptedTerms, Account, AskTerms, Clause, DomainProof, DownloadedLines, Extra, Extras, ReadReason, Speaks,
+        Spoken, UseNote, UseNotes,
     },
 };
 use serde_json::{Value as Json, json};
@@ -92,6 +92,8 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Read", &ReadReason(long.clone()), "malformed"),
         on("Used", &notes("order 7"), "read"),
         on("Used", &notes(&long), "malformed"),
+        on("Used", &DownloadedLines(vec![0, 2]), "read"),
+        on("Used", &DownloadedLines(vec![2, 2]), "malformed"),
     ];
     let many = |count: u8| [1, 0].into_iter().chain((0..count).flat_map(|n| [101 + 2 * n, 0])).collect();
     let cases: [(&str, u16, Vec<u8>, &str); 13] = [

@@ -186,7 +186,7 @@ fn lender_was_put_back() -> Value {
     let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else { panic!("no welcome") };
     let (keys, _) = initiator.finish(&noise).unwrap();
     let offer = Offer { log: LogId::from_bytes(bytes16("new log")), chain: bytes32("new chain") };
-    let says = Resumption { offer: Some(offer), sync: Sync::nothing(), objection: None };
+    let says = Resumption::of(Some(offer), Sync::nothing());
     let sealed = sealed(&keys, 0, &says.encode(), "request");
     let heard = sessions.open_request(live(), 0, &sealed).unwrap();
     assert_eq!(
@@ -335,6 +335,9 @@ fn requests(log: &Log) -> Vec<Value> {
         ("objection 1", 10_008, says(10_008, b"allod/objection/1\x01"), "taken"),
         ("objection 2", 10_009, says(10_009, b"allod/objection/1\x02"), "taken"),
         ("objection 3", 10_010, says(10_010, b"allod/objection/1\x03"), "malformed"),
+        ("a dismissal for an hour", 10_011, says(10_011, b"allod/dismissal/1\x10\x0e\x00\x00"), "taken"),
+        ("a dismissal that is a byte short", 10_012, says(10_012, b"allod/dismissal/1\x10\x0e\x00"), "malformed"),
+        ("a dismissal that is a byte long", 10_013, says(10_013, b"allod/dismissal/1\x10\x0e\0\0\0"), "malformed"),
     ];
     let mut shown = Vec::new();
     for (name, counter, sealed, outcome) in cases {

@@ -1,6 +1,8 @@
 //! The random actions of people and vendors in a run, whose results update the model.
 
 mod at_once;
+mod counter;
+mod downloading;
 mod giving;
 mod moving;
 mod rare;
@@ -117,7 +119,9 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("rights", 8, rights::act),
     ("terms", 12, terms::act),
     ("moving", 20, moving::act),
+    ("counter", 16, counter::act),
     ("systems", 6, systems::act),
+    ("downloading", 12, downloading::act),
 ];
 
 /// The context in which actions run.

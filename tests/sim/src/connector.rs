@@ -38,7 +38,12 @@ fn output<C: Command>(world: &mut World, node: NodeId, command: C) -> Option<C::
 impl Connector {
     /// Registers a system at a company's node. It has read nothing yet.
     pub fn register(world: &mut World, node: NodeId, name: &'static str) -> Self {
-        output(world, node, AddSystem { name: name.to_owned(), answers_rights: false, webhook: None });
+        Self::register_as(world, node, name, false)
+    }
+
+    /// The same for a system that may owe a part of each answer to a rights request.
+    pub fn register_as(world: &mut World, node: NodeId, name: &'static str, answers_rights: bool) -> Self {
+        output(world, node, AddSystem { name: name.to_owned(), answers_rights, webhook: None });
         Self { node, name, cursor: None, copy: BTreeMap::new() }
     }
 

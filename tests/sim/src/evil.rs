@@ -296,15 +296,20 @@ impl Evil {
 
     /// Seals a message under the next counter.
     pub fn sealed(&mut self, sync: &Sync) -> Vec<u8> {
-        let counter = self.counter;
-        self.counter += 1;
         let plain = if self.restored {
             let offer = self.offer.map(|(log, chain)| Offer { log, chain });
-            Resumption { offer, sync: sync.clone(), objection: None }.encode()
+            Resumption::of(offer, sync.clone()).encode()
         } else {
             sync.encode()
         };
-        let sealed = self.keys.seal_message(counter, MessageKind::Request, &plain, &mut self.rng);
+        self.sealed_bytes(&plain)
+    }
+
+    /// Seals any plaintext under the next counter.
+    pub fn sealed_bytes(&mut self, plain: &[u8]) -> Vec<u8> {
+        let counter = self.counter;
+        self.counter += 1;
+        let sealed = self.keys.seal_message(counter, MessageKind::Request, plain, &mut self.rng);
         SessionRequest::Sealed { session: self.session, counter, sealed }.encode()
     }
 

@@ -5,13 +5,16 @@ mod scenarios {
     mod alike;
     mod answering;
     mod asking;
+    mod asking_everybody;
     mod assistants;
     mod calling;
     mod clocks;
     mod companies;
     mod copied;
+    mod counter;
     mod crashing;
     mod customers;
+    mod downloading;
     mod feed;
     mod finding;
     mod giving;
@@ -41,4 +44,5 @@ mod scenarios {
     mod stolen_backup;
     mod terms;
     mod versions;
+    mod visits;
 }

@@ -225,6 +225,11 @@ impl Node {
         self.engine.wake_in(self.now()) == Some(Duration::ZERO)
     }
 
+    /// How long it may sleep.
+    pub fn wake_in(&self) -> Option<Duration> {
+        self.engine.wake_in(self.now())
+    }
+
     /// The store, for floors.
     pub fn store(&mut self) -> &mut dyn Store {
         &mut *self.store

@@ -8,6 +8,7 @@ fn main() -> ExitCode {
         // Memory and starts are measured in a process of their own: the benchmark starts itself for that.
         Some((first, rest)) if first == allod_tests::bench::memory::CHILD => allod_tests::bench::memory::child(rest),
         Some((first, rest)) if first == allod_tests::bench::start::CHILD => allod_tests::bench::start::child(rest),
+        Some((first, rest)) if first == allod_tests::bench::customers::NAME => allod_tests::bench::customers::run(rest),
         _ => allod_tests::bench::run(&arguments),
     };
     match outcome {

@@ -1,6 +1,6 @@
 //! Fuzz targets that decode wire and stored formats, and check that they encode to the same bytes.
 
-use allod_crypto::{Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES};
+use allod_crypto::{Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES, pairing::CounterCode};
 use allod_protocol::{
     dispatch::kinds::Body,
     model::{
@@ -13,6 +13,7 @@ use allod_protocol::{
     },
     peer::{
         log::{OwnLog, TheirLog},
+        pairing::invitation::read_invitation,
         relationship::{PeerRef, Relationship},
     },
     record::Counts,
@@ -48,6 +49,19 @@ pub fn invitation(bytes: &[u8]) {
     if let Ok(read) = found {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
+    }
+}
+
+/// A counter code, as raw bytes and as text, and whatever a person may paste.
+pub fn counter_code(bytes: &[u8]) {
+    if let Ok(read) = CounterCode::from_bytes(bytes) {
+        assert_eq!(read.as_bytes(), bytes);
+        assert_eq!(CounterCode::find(&read.to_text()), Ok(read), "what we write, we read");
+        assert!(Invitation::from_bytes(bytes).is_err(), "no code is an invitation");
+    }
+    if let Ok(read) = read_invitation(&String::from_utf8_lossy(bytes)) {
+        let again = read_invitation(&read.to_text()).expect("what we write, we read");
+        assert_eq!(again.to_text(), read.to_text());
     }
 }
 

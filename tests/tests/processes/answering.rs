@@ -79,7 +79,7 @@ impl Tab {
 
     pub fn post(&self, path: &str, form: &str) -> String {
         let headers = format!("{}Origin: http://{}\r\n", self.1, self.0.host);
-        self.0.post(&format!("{path}?token={}", token(&self.get("/move"))), &headers, form)
+        self.0.post(&format!("{path}?token={}", token(&self.get("/import"))), &headers, form)
     }
 }
 
@@ -89,8 +89,8 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
     let [alice, shop, rival] = three(&world);
     let (hers, its, id) = (Tab::of(&alice), Tab::of(&shop), asks(&alice, &shop, "access"));
     let (path, reply) = (format!("/requests/{id}"), format!("/requests/{id}/reply"));
-    assert!(its.get("/requests").contains("/requests/received") && its.get("/requests/received").contains(&path));
-    assert!(its.get("/").contains("One request waits"));
+    assert!(its.get("/requests").contains(&path) && its.get("/requests/received").contains(&path));
+    assert!(its.get("/").contains(&path));
     let again = its.post(&reply, "outcome=refuse&told=Carrier");
     assert!(again.contains("You must say why") && again.contains("value=\"Carrier\""));
     assert_eq!(status(&its.post(&reply, "outcome=done")), 303);
@@ -121,8 +121,8 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     shop.awaits("contact/me/city", "alice", "Lyon");
     shop.does("grant alice order/7/item --purpose care --mode give --yes");
     let its = Tab::of(&shop);
-    let (customer, stopping) = (its.get("/companies/alice"), its.get("/take-back?from=alice"));
-    assert!(customer.contains("They call themselves") && !customer.contains("your city"));
+    let (customer, stopping) = (its.get("/customers/alice"), its.get("/take-back?from=alice"));
+    assert!(customer.contains("lends you one thing") && !customer.contains("your city"));
     assert!(stopping.contains("gave for good stays") && !stopping.contains("must drop"));
     assert!(Tab::of(&alice).get("/companies/shop").contains("It calls itself"));
 }

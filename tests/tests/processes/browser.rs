@@ -2,12 +2,15 @@
 
 mod answers;
 mod assistant;
+mod counter;
+mod customer;
 mod gifts;
 mod letters;
 mod moved;
 mod other_screens;
 mod register;
 mod rules;
+mod shop;
 mod tables;
 mod terms;
 

@@ -5,13 +5,13 @@ use allod_tests::process::{Engine, Node, World};
 use super::answering::{Tab, asks, awaits};
 
 /// The shop invites somebody, and types no name for them.
-fn invites(shop: &Node, customer: &Node, options: &str) {
+pub fn invites(shop: &Node, customer: &Node, options: &str) {
     let mut waiting = shop.begins(&format!("invite --yes --json {options}"));
     customer.does(&format!("accept {} --yes", waiting.next_json()["invitation"].as_str().unwrap()));
     assert_eq!(waiting.end().0, 0);
 }
 
-fn file(world: &World, name: &str, text: &str) -> String {
+pub fn file(world: &World, name: &str, text: &str) -> String {
     let path = world.place().join(name);
     std::fs::write(&path, text).unwrap();
     path.display().to_string()
@@ -75,12 +75,13 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
     let (shop, eve) = (world.vendor("shop"), world.person("10042"));
     invites(&shop, &eve, "");
     let (tab, set) = (Tab::of(&shop), "set order/1/item=lamp --about 10042");
-    assert!(tab.get("/companies/10042").contains("name=\"chosen\" autocomplete=\"off\" value=\"\""));
+    let screen = format!("/customers/{}", shop.does("peers show 10042")["id"].as_str().unwrap());
+    assert!(tab.get(&screen).contains("name=\"chosen\" autocomplete=\"off\" value=\"\""));
     for form in ["chosen=", "name=10042"] {
-        tab.post("/companies/10042/name", form);
+        tab.post(&format!("{screen}/name"), form);
         assert_eq!(shop.refused(set).code, "not_found");
     }
-    tab.post("/companies/10042/name", "chosen=10042");
+    tab.post(&format!("{screen}/name"), "chosen=10042");
     shop.does(set);
     assert_eq!(shop.does("peers account 10042 K7")["account"], "K7");
     shop.does("set order/1/item=lamp --about K7");

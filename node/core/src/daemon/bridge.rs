@@ -91,13 +91,16 @@ impl Bridge {
                 Event::Listening { addresses: self.listening.told() }
             }
             NetworkEvent::Changed => Event::NetworkChanged,
-            NetworkEvent::LinkUp { link, dialled } => {
+            NetworkEvent::LinkUp { link, dialled, origin } => {
                 if !engine_runs {
                     self.send(NetworkCommand::Close { link });
                     return None;
                 }
                 self.links.insert(link);
-                Event::LinkUp { link, outbound_id: dialled.and_then(|outbound_id| self.ours(outbound_id)) }
+                match origin {
+                    Some(origin) => Event::Called { link, origin },
+                    None => Event::LinkUp { link, outbound_id: dialled.and_then(|outbound_id| self.ours(outbound_id)) },
+                }
             }
             NetworkEvent::LinkDown { link } => {
                 self.links.remove(&link);
@@ -190,7 +193,7 @@ mod tests {
     fn an_engine_that_ends_closes_the_links_that_are_there_and_no_others() {
         let (mut bridge, mut commands) = bridge();
         for link in [1, 2].map(Link) {
-            bridge.event(NetworkEvent::LinkUp { link, dialled: None }, true);
+            bridge.event(NetworkEvent::LinkUp { link, dialled: None, origin: None }, true);
         }
         bridge.event(NetworkEvent::LinkDown { link: Link(1) }, true);
         bridge.close_all();

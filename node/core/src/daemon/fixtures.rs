@@ -229,6 +229,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         kind: None,
         calls_itself: name.to_owned(),
         account: None,
+        customer: None,
         self_named: false,
         by_code: false,
         words: Vec::new(),
@@ -249,6 +250,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         addresses: Vec::new(),
         told_addresses: Vec::new(),
         last_problem: None,
+        next_visit: None,
         concerns: Vec::new(),
         untold: None,
     }

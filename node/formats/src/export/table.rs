@@ -55,7 +55,7 @@ const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
 
 /// Puts `'` before each part that a spreadsheet could run as a formula, but leaves amounts and phone numbers alone.
 /// Anybody who pays a cent can choose a text in a bank statement.
-fn no_formula(cell: &str) -> String {
+pub fn no_formula(cell: &str) -> String {
     let mut safe = String::with_capacity(cell.len());
     for part in cell.split_inclusive(SEPARATORS) {
         let may_run = match part.trim_start_matches(|c: char| c.is_whitespace() || c == '"').chars().next() {

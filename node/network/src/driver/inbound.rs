@@ -13,7 +13,7 @@ use tracing::debug;
 
 use super::{Open, SwarmLoop, dial_failure, without_key};
 use crate::{
-    Channel, Exchange, NetworkEvent, RequestFailure,
+    Channel, Exchange, NetworkEvent, Origin, RequestFailure, addresses,
     behaviour::BehaviourEvent,
     codec::{Frame, Received},
     dialling::Established,
@@ -36,8 +36,9 @@ impl SwarmLoop {
                 // libp2p only reports a failed ping. The link must be closed so that the engine redials.
                 self.swarm.close_connection(ping.connection);
             }
-            SwarmEvent::ConnectionEstablished { peer_id, connection_id, .. } => {
-                self.on_established(peer_id, connection_id);
+            SwarmEvent::ConnectionEstablished { peer_id, connection_id, endpoint, .. } => {
+                let origin = addresses::origin(endpoint.get_remote_address()).filter(|_| endpoint.is_listener());
+                self.on_established(peer_id, connection_id, origin);
             }
             SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => self.on_closed(peer_id),
             SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {
@@ -90,7 +91,7 @@ impl SwarmLoop {
         }
     }
 
-    fn on_established(&mut self, peer: PeerId, connection: ConnectionId) {
+    fn on_established(&mut self, peer: PeerId, connection: ConnectionId, origin: Option<Origin>) {
         let dialled = match self.dialling.established(connection) {
             Established::Won(outbound_id) => Some(outbound_id),
             Established::Foreign => None,
@@ -105,7 +106,7 @@ impl SwarmLoop {
         let announced = dialled.is_some() || !self.outbox.is_overfull();
         let link = self.links.add(peer, announced, Instant::now());
         if announced {
-            self.outbox.must(NetworkEvent::LinkUp { link, dialled });
+            self.outbox.must(NetworkEvent::LinkUp { link, dialled, origin });
         } else {
             let _ = self.swarm.disconnect_peer_id(peer);
         }

@@ -13,7 +13,7 @@ use allod_protocol::model::{
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::AskedJson;
+use super::{everybody, routes::AskedJson};
 use crate::{
     api::json::{AgentAskJson, AskDetailJson, AskJson, FieldJson},
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
@@ -40,6 +40,7 @@ pub struct AskArgs {
 #[derive(Subcommand, Debug)]
 pub enum AskAction {
     Withdraw { ask: String },
+    Everybody(Box<everybody::EverybodyArgs>),
 }
 
 #[derive(Args, Debug)]
@@ -66,9 +67,13 @@ pub struct NewAskArgs {
 
 pub async fn ask(session: &Session, args: AskArgs) -> Done {
     let screen = &session.screen;
-    if let Some(AskAction::Withdraw { ask }) = args.action {
-        let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
-        return screen.json_or_say(&answer, "ask-withdrawn", &Facts::none().text("ask", ask));
+    match args.action {
+        Some(AskAction::Withdraw { ask }) => {
+            let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
+            return screen.json_or_say(&answer, "ask-withdrawn", &Facts::none().text("ask", ask));
+        }
+        Some(AskAction::Everybody(args)) => return everybody::ask(session, *args).await,
+        None => {}
     }
     let Some(args) = args.request else { return Err(CliError::usage("cli-no-verb", Facts::none())) };
     if args.paths.is_empty() && args.optional.is_empty() {

@@ -18,6 +18,10 @@ not-asked = That request does not ask for { $selector }.
     .try = allod asks --in
 too-many-asks = { $peer } already has { $most } unanswered requests from you. That is the limit.
     .try = allod asks --out
+ask-everybody-busy = Allod is still asking all your customers for something, and has asked { $count } so far.
+    .try = the same in a minute
+ask-everybody-stopped = The disk is full, so Allod stopped after asking { $count } of your customers.
+    .try = make room, then the same again: nobody is asked twice
 cli-ask-no-value = You cannot lend { $missing } before you fill it in.
     .try = { $has-lent ->
         [yes] allod answer { $ask } { $lent }
@@ -44,6 +48,30 @@ asks-wait = { $count } requests wait for your answer: allod asks
 optional = { $selector } (your choice)
 ask-sent = { $peer } has your request ({ $ask }).
 ask-queued = { $peer } does not have your request { $ask } yet. It gets it when it is online.
+ask-everybody-counted = { $count ->
+    [0] Nobody would be asked.
+    [one] One customer would be asked.
+   *[other] { $count } customers would be asked.
+ }
+ask-everybody-done = { $count ->
+    [0] Nobody was asked.
+    [one] One customer was asked. Whoever is offline gets the request later.
+   *[other] { $count } customers were asked. Whoever is offline gets the request later.
+ }
+ask-everybody-lending = { $count ->
+    [one] One is left out, who already lends you this or the part of it that they chose.
+   *[other] { $count } are left out, who already lend you this or the part of it that they chose.
+ }
+ask-everybody-waiting = { $count ->
+    [one] One is left out, who was asked for this and has not answered yet.
+   *[other] { $count } are left out, who were asked for this and have not answered yet.
+ }
+ask-everybody-unable = { $count ->
+    [one] One can’t be asked now, for example because the connection is paused.
+   *[other] { $count } can’t be asked now, for example because the connection is paused.
+ }
+ask-everybody-confirm = Send the request?
+ask-everybody-goes-on = Allod is asking them one after the other. It goes on if you stop waiting, and after a restart.
 ask-withdrawn = You withdrew request { $ask }.
 decline-done = You said no to request { $ask }. Nothing is lent.
 ask-alike = { $selector } is empty, but you have "{ $value }" at { $there }. To copy it for { $peer }: allod set { $line }
@@ -79,6 +107,12 @@ help-ask-paths = What you need, like contact/me/email or transaction/*/amount
 help-ask-optional = Something that they may leave out; can be repeated
 help-ask-benefit = What they get in return
 help-ask-withdraw = Withdraws a request that you sent
+help-ask-everybody = For a company: asks all customers, except those who lend it or were asked for it
+help-ask-everybody-paths = What you need, like contact/me/email
+help-ask-everybody-optional = Something that they may leave out; can be repeated
+help-ask-everybody-benefit = What they get in return
+help-ask-everybody-terms = Your company’s own terms, by their name in allod terms
+help-ask-everybody-dry-run = Only say how many would be asked
 help-asks = Lists the requests that you received and sent
 help-asks-incoming = Only those that you received
 help-asks-outgoing = Only those that you sent

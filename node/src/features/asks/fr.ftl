@@ -18,6 +18,10 @@ not-asked = Cette demande ne porte pas sur { $selector }.
     .try = allod asks --in
 too-many-asks = { $peer } a déjà { $most } demandes de votre part en attente. C’est le maximum.
     .try = allod asks --out
+ask-everybody-busy = Allod envoie encore une demande à tous vos clients, et en est à { $count }.
+    .try = la même chose dans une minute
+ask-everybody-stopped = Le disque est plein : Allod s’est arrêté après avoir sollicité { $count } de vos clients.
+    .try = faites de la place, puis recommencez : personne ne reçoit la demande deux fois
 cli-ask-no-value = Avant de prêter, il vous faut renseigner { $missing }.
     .try = { $has-lent ->
         [yes] allod answer { $ask } { $lent }
@@ -44,6 +48,30 @@ asks-wait = { $count } demandes attendent votre réponse : allod asks
 optional = { $selector } (au choix)
 ask-sent = { $peer } a reçu votre demande ({ $ask }).
 ask-queued = { $peer } n’a pas encore reçu votre demande { $ask }, et la recevra dès son retour en ligne.
+ask-everybody-counted = { $count ->
+    [0] La demande ne partirait à personne.
+    [one] La demande partirait à un client.
+   *[other] La demande partirait à { $count } clients.
+ }
+ask-everybody-done = { $count ->
+    [0] La demande n’est partie à personne.
+    [one] La demande est partie à un client. Qui est hors ligne la recevra plus tard.
+   *[other] La demande est partie à { $count } clients. Qui est hors ligne la recevra plus tard.
+ }
+ask-everybody-lending = { $count ->
+    [one] Un client ne la reçoit pas : il vous prête déjà cela, ou la partie qu’il a choisie.
+   *[other] { $count } clients ne la reçoivent pas : ils vous prêtent déjà cela, ou la partie qu’ils ont choisie.
+ }
+ask-everybody-waiting = { $count ->
+    [one] Un client ne la reçoit pas : la même demande attend déjà sa réponse.
+   *[other] { $count } clients ne la reçoivent pas : la même demande attend déjà leur réponse.
+ }
+ask-everybody-unable = { $count ->
+    [one] Un client ne peut pas la recevoir pour l’instant, par exemple parce que la relation est en pause.
+   *[other] { $count } clients ne peuvent pas la recevoir pour l’instant, par exemple parce que la relation est en pause.
+ }
+ask-everybody-confirm = Envoyer la demande ?
+ask-everybody-goes-on = Allod l’envoie à un client après l’autre. Il continue si vous cessez d’attendre, et après un redémarrage.
 ask-withdrawn = Vous avez retiré la demande { $ask }.
 decline-done = Vous avez dit non à la demande { $ask }. Rien n’est prêté.
 ask-alike = { $selector } est vide, mais vous avez « { $value } » dans { $there }. Pour le recopier à l’intention de { $peer } : allod set { $line }
@@ -79,6 +107,12 @@ help-ask-paths = Ce qui vous est nécessaire, comme contact/me/email ou transact
 help-ask-optional = Une information laissée au choix ; peut être répété
 help-ask-benefit = Ce que vous offrez en échange
 help-ask-withdraw = Retire une demande que vous avez envoyée
+help-ask-everybody = Pour une entreprise : sollicite tous les clients, sauf ceux qui prêtent déjà cela ou ont déjà la demande
+help-ask-everybody-paths = Ce qu’il vous faut, par exemple contact/me/email
+help-ask-everybody-optional = Une information au choix du client ; peut être répété
+help-ask-everybody-benefit = Ce que le client reçoit en échange
+help-ask-everybody-terms = Les conditions de votre entreprise, par leur nom dans allod terms
+help-ask-everybody-dry-run = Dire seulement combien de clients recevraient la demande
 help-asks = Liste les demandes reçues et envoyées
 help-asks-incoming = Seulement les demandes reçues
 help-asks-outgoing = Seulement les demandes envoyées

@@ -24,7 +24,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("asks", [ask, asks, detail, answer, decline, withdraw])
+    routes!("asks", [ask, asks, detail, answer, decline, withdraw]).merge(super::everybody::routes())
 }
 
 /// What `POST /v1/asks` takes.

@@ -45,7 +45,7 @@ fn brief() -> Url {
 
 /// The companies that are not connected: contracts first and shops last.
 pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, Trouble> {
-    context.items(&brief()).await
+    if context.is_company() { Ok(Vec::new()) } else { context.items(&brief()).await }
 }
 
 /// A request of the person that a company has not answered yet.

@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use super::check;
 use crate::{
     api::{
-        Api, Body, DoneJson, Items, PathPart, Reply, Routes,
+        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes,
         json::{DomainJson, PeerJson},
         routes,
     },
@@ -53,11 +53,11 @@ pub struct LostDomainJson {
     pub domain: DomainJson,
 }
 
-async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
+async fn own(api: &Api, task: Ours, looks: bool) -> Reply<OwnDomainJson> {
     let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
     let (status, _) = api.run(command::Status {}).await?;
-    let (addresses, (found, listed)) = (usable(&status.addresses), check::fetch(&claim).await);
-    let listed = usable(&listed);
+    let (found, listed) = if looks { check::fetch(&claim).await } else { (Found::NoAnswer, Vec::new()) };
+    let (addresses, listed) = (usable(&status.addresses), usable(&listed));
     let is_outdated = found == Found::Named && !addresses.iter().all(|address| listed.contains(address));
     let state = match found {
         Found::Named => "proven",
@@ -73,13 +73,14 @@ async fn own(api: &Api, task: Ours) -> Reply<OwnDomainJson> {
 #[utoipa::path(post, path = "/v1/domain", request_body = DomainRequest,
     responses((status = 200, body = OwnDomainJson)))]
 async fn prove_domain(api: Api, Body(request): Body<DomainRequest>) -> Reply<OwnDomainJson> {
-    own(&api, Ours::Prove(request.domain)).await
+    own(&api, Ours::Prove(request.domain), true).await
 }
 
 /// Our domain, and whether its file is in place.
-#[utoipa::path(get, path = "/v1/domain", responses((status = 200, body = OwnDomainJson)))]
-async fn show_domain(api: Api) -> Reply<OwnDomainJson> {
-    own(&api, Ours::Show).await
+#[utoipa::path(get, path = "/v1/domain", responses((status = 200, body = OwnDomainJson)),
+    params(("unchecked" = Option<bool>, Query, description = "Answers at once, without looking at the web site")))]
+async fn show_domain(api: Api, parameters: Parameters) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Show, !parameters.flag("unchecked")?).await
 }
 
 /// Drops our domain and its key.

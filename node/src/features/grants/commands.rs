@@ -272,7 +272,7 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-purge", purge(screen, &grant)),
         ("column-last-delivery", screen.time(&grant.last_delivery)),
         ("column-last-use", screen.time(&grant.last_use)),
-        ("column-uses", times(screen, &grant.direction, grant.uses)),
+        ("column-uses", uses(screen, &grant.direction, grant.uses, used.iter().any(|report| report.kept))),
         ("column-agreement", forms::text(&grant.agreement)),
     ])?;
     if !entries.is_empty() {
@@ -291,8 +291,8 @@ fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
     let mut read: Vec<(&UsedJson, u64)> = Vec::new();
     for report in reports {
         let same = |other: &UsedJson| {
-            (&other.peer, &other.direction, &other.path, &other.reason, other.kept)
-                == (&report.peer, &report.direction, &report.path, &report.reason, report.kept)
+            (&other.peer, &other.direction, &other.path, &other.reason, other.kept, other.downloaded)
+                == (&report.peer, &report.direction, &report.path, &report.reason, report.kept, report.downloaded)
         };
         let count = report.count;
         match read.iter_mut().find(|(other, _)| same(other)) {
@@ -303,13 +303,27 @@ fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
     }
     let mut table = Table::new(screen, &["column-peer", "column-path", "column-uses", "column-last-use"]);
     for (last, count) in read {
-        let mut times = if last.kept { screen.word("used-kept") } else { times(screen, &last.direction, count) };
+        let mut times = uses(screen, &last.direction, count, last.kept);
+        if last.downloaded {
+            times = screen.text("used-downloaded", &Facts::none().number("count", count));
+        }
         if last.reason.is_some() {
             times = format!("{times} ({})", forms::text(&last.reason));
         }
-        table.row([forms::text(&last.peer), forms::text(&last.path), times, screen.time(&last.to)]);
+        let last_use = if count == 0 { String::new() } else { screen.time(&last.to) };
+        table.row([forms::text(&last.peer), forms::text(&last.path), times, last_use]);
     }
     table
+}
+
+/// Who read how often, and whether a system keeps it.
+fn uses(screen: &Screen, direction: &str, count: u64, is_kept: bool) -> String {
+    let kept = || screen.word(if direction == "held" { "used-kept-by-us" } else { "used-kept" });
+    match (count, is_kept) {
+        (0, true) => kept(),
+        (_, true) => format!("{}, {}", times(screen, direction, count), kept()),
+        (_, false) => times(screen, direction, count),
+    }
 }
 
 /// Who read how often.

@@ -130,6 +130,14 @@ revoke-untold = { $peer } can't be told: your data is an older copy than the one
  }
     .try = allod forget { $peer }, and ask the other side to do the same
 revoke-limits = { $peer } may remember what it read before.
+revoke-downloaded = { $peer } downloaded some of this as a file, which may remain. Its Allod asks it to delete that file, but can’t do so itself.
+used-downloaded = { $count ->
+        [one] downloaded as a file, once
+       *[other] downloaded as a file, { $count } times
+    }
+page-downloaded = { $peer } downloaded { $things } as a file, last on { $day }.
+page-downloaded-remains = Such a file may remain after you take back. Its Allod then asks it to delete it, but can’t do so itself.
+page-happened-downloaded = { $peer } downloaded { $things } as a file.
 no-grants = Nothing is lent, by you or to you.
 no-use = No use has been reported.
 no-access = Nobody gets { $thing } now.
@@ -151,7 +159,8 @@ used-by-them = read { $count } { $count ->
     [1] time
    *[other] times
  }
-used-kept = kept in their own database, where reads are not counted
+used-kept = kept in its own database; what is read there is not counted
+used-kept-by-us = kept in your own database; what is read there is not counted
 used-by-us = you read it { $count } { $count ->
     [1] time
    *[other] times
@@ -193,6 +202,12 @@ event-revoked = taken back between you and { $peer }: { $selectors } ({ $grant }
 event-gave-back = given back between you and { $peer }: { $selectors } ({ $grant })
 event-purged = { $peer } says that it dropped its copy ({ $grant })
 event-used = { $peer } read { $path } ({ $grant })
+event-kept = { $peer } keeps { $path } in its own database; what is read there is not counted ({ $grant })
+log-kept = kept in its own database: { $selectors }; what is read there is not counted
+log-used-and-kept = used { $selectors } ({ $count } { $count ->
+    [1] time
+   *[other] times
+ }), and kept in its own database: { $kept }; what is read there is not counted
 log-granted = lent { $selectors }, for { $purpose }, { $mode ->
     [follow] with later changes
     [once] as it is now

@@ -130,6 +130,14 @@ revoke-untold = Impossible d’avertir { $peer } : vos données sont une copie p
  }
     .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant
 revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
+revoke-downloaded = { $peer } en a téléchargé une partie dans un fichier, qui peut subsister. Son Allod lui demande de supprimer ce fichier, mais ne peut pas le faire à sa place.
+used-downloaded = { $count ->
+        [one] téléchargé dans un fichier, une fois
+       *[other] téléchargé dans un fichier, { $count } fois
+    }
+page-downloaded = { $peer } a téléchargé { $things } dans un fichier, la dernière fois le { $day }.
+page-downloaded-remains = Un tel fichier peut subsister après une reprise. Son Allod lui demande alors de le supprimer, mais ne peut pas le faire à sa place.
+page-happened-downloaded = { $peer } a téléchargé { $things } dans un fichier.
 no-grants = Vous ne prêtez rien, et on ne vous prête rien.
 no-use = Aucune utilisation n’a été signalée.
 no-access = Personne ne reçoit { $thing } en ce moment.
@@ -148,7 +156,8 @@ access-untold = { $peer } ne sait pas encore que le prêt de { $thing } est fini
 access-ended-early = { $peer } a eu { $thing } et peut s’en souvenir. L’horloge de cet ordinateur a pris de l’avance, ce qui a mis fin au prêt avant le { $until }. Vous pouvez le prêter de nouveau.
 access-held = { $peer } vous prête { $thing }.
 used-by-them = lu { $count } fois
-used-kept = conservé dans sa propre base, où les lectures ne sont pas comptées
+used-kept = conservé dans sa propre base ; ce qui y est lu n’est pas compté
+used-kept-by-us = conservé dans votre propre base ; ce qui y est lu n’est pas compté
 used-by-us = vous l’avez lu { $count } fois
 purge-confirmed = supprimée, nous dit-on
 purge-said = { $peer } a dit le { $at } avoir supprimé sa copie.
@@ -187,6 +196,9 @@ event-revoked = repris entre vous et { $peer } : { $selectors } ({ $grant })
 event-gave-back = rendu entre vous et { $peer } : { $selectors } ({ $grant })
 event-purged = { $peer } dit avoir supprimé sa copie ({ $grant })
 event-used = { $peer } a lu { $path } ({ $grant })
+event-kept = { $peer } conserve { $path } dans sa propre base ; ce qui y est lu n’est pas compté ({ $grant })
+log-kept = conserve { $selectors } dans sa propre base ; ce qui y est lu n’est pas compté
+log-used-and-kept = a utilisé { $selectors } ({ $count } fois), et conserve { $kept } dans sa propre base ; ce qui y est lu n’est pas compté
 log-granted = a prêté { $selectors }, pour { $purpose }, { $mode ->
     [follow] avec les changements à venir
     [once] sans les changements à venir

@@ -1,16 +1,16 @@
 //! Screens that confirm a revocation and show its progress.
 
 use axum::Router;
-use maud::html;
+use maud::{Markup, html};
 use serde_json::json;
 
 use super::routes::RevokedJson;
 use crate::{
-    api::json::{FieldJson, GrantJson, Text},
+    api::json::{FieldJson, GrantJson, Text, UsedJson},
     client::Url,
     page::{
-        LINES, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get, get_post, go,
-        mention, mention_own, texts,
+        LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get,
+        get_post, go, mention, mention_own, texts,
         things::{gather, selectors_of, text_field},
         time,
     },
@@ -18,6 +18,25 @@ use crate::{
 
 pub fn routes() -> Router<Page> {
     super::gift_page::routes().route("/take-back", get_post(first, take_back)).route("/taken-back", get(taken_back))
+}
+
+/// Says what a company downloaded, if it did, and that the file may remain.
+pub fn downloads<'u>(locale: &Locale, peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -> Markup {
+    let lines = Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == "given"));
+    let Some(last) = lines.last() else { return Markup::default() };
+    let paths = Vec::from_iter(std::collections::BTreeSet::from_iter(lines.iter().map(|used| used.path.as_str())));
+    let parts =
+        [("peer", peer.into()), ("things", mention_own(locale, &paths).into()), ("day", locale.day(&last.to).into())];
+    html! {
+        div.note #downloaded {
+            p { b { (locale.say("page-downloaded", parts)) } }
+            p { (locale.word("page-downloaded-remains")) }
+        }
+    }
+}
+
+async fn used_by(context: &PageContext, peer: &str) -> Result<Vec<UsedJson>, Trouble> {
+    context.all(&Url::new("/v1/used").with("peer", peer), usize::MAX).await
 }
 
 async fn first(context: PageContext, asked: Sent) -> Shown {
@@ -33,7 +52,7 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
     if taken.is_empty() {
         return Ok(go(&company_path(peer)));
     }
-    let selectors = selectors_of(&taken);
+    let (selectors, used) = (selectors_of(&taken), used_by(&context, peer).await?);
     let title =
         locale.say("page-take-back-title", [("things", mention_own(locale, &selectors).into()), ("peer", peer.into())]);
     let mut hidden = vec![("from", peer)];
@@ -56,6 +75,7 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
             @if ends(true) { li { span { (locale.about("page-gift-stays", peer)) } } }
             li { span { (locale.word("page-may-remember")) } }
         }
+        (downloads(locale, peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
         @if !kept.is_empty() {
             p {
                 (locale.say(
@@ -94,7 +114,7 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
     for id in asked.all("grant") {
         grants.push(context.get(&Url::new("/v1/grants").part(id)).await?);
     }
-    let view = context.peer(peer).await?;
+    let (view, used) = (context.peer(peer).await?, used_by(&context, peer).await?);
     let context = context.about(peer).await;
     let locale = &context.locale;
     let dropped = grants.iter().all(|grant| grant.purge != "awaited");
@@ -127,6 +147,7 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
                 }
             }
         }
+        (downloads(locale, peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
         div.actions {
             a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } }
             @if !dropped { a href=(context.here.to_string()) { (locale.word("page-look-again")) } }

@@ -89,6 +89,9 @@ fn say(screen: &Screen, answer: &RevokedJson) -> Done {
         return Ok(());
     }
     super::commands::say_heard(screen, &answer.told, Some(answer))?;
+    if answer.downloaded {
+        screen.say("revoke-downloaded", &peer)?;
+    }
     screen.say("revoke-limits", &peer)
 }
 

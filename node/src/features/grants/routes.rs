@@ -118,6 +118,7 @@ impl From<UsedView> for UsedJson {
             to: known_time(used.to),
             reason: used.reason,
             kept: used.kept,
+            downloaded: used.downloaded,
             unusual: used.unusual.map(|month| UnusualJson { count: month.count, usual: month.usual }),
         }
     }
@@ -146,6 +147,9 @@ pub struct RevokedJson {
     pub purge: String,
     /// Until when an honest node that hears nothing may still read.
     pub lease_until: Option<String>,
+    /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub downloaded: bool,
 }
 
 /// One grant that was taken back, in whole or in part.
@@ -212,6 +216,7 @@ pub fn revoked((view, who): Answer<RevokedView>) -> Reply<RevokedJson> {
         told: told(who),
         purge: view.purge.as_str().into(),
         lease_until: view.lease_until.and_then(time),
+        downloaded: view.downloaded,
     }))
 }
 

@@ -191,6 +191,7 @@ impl<'c> Batch<'c> {
             .with_some("kind", args.kind.as_deref().filter(|_| answered.is_none()))
             .with_some("map", answered.or(given.as_deref()))
             .with_some("about", args.about.as_deref())
+            .with_some("number", args.number.as_deref())
             .with_some("import", import);
         for (name, is_set) in [("dry_run", dry_run), ("me", args.me), ("yes", yes), ("ask", ask)] {
             if is_set {
@@ -271,6 +272,8 @@ pub struct ImportArgs {
     pub ask: bool,
     #[arg(long, value_name = "COLUMN")]
     pub about: Option<String>,
+    #[arg(long, value_name = "COLUMN", conflicts_with_all = ["about", "undo"])]
+    pub number: Option<String>,
     #[arg(long, conflicts_with = "undo")]
     pub how: bool,
     #[arg(long)]

@@ -43,6 +43,9 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
     };
     if !screen.is_json() {
         show(screen, &args, &all)?;
+        if let Some(count) = all.numbered {
+            screen.say("customer-list-numbered", &Facts::none().number("count", count))?;
+        }
     }
     // No confirmation can release these, so there is no prompt. They were listed with the skipped parts.
     let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
@@ -101,9 +104,13 @@ fn typed_again(args: &ImportArgs) -> String {
     again.extend(args.file.iter().map(|path| for_shell(&plain(&path.display().to_string()))));
     again.extend(args.me.then(|| "--me".to_owned()));
     let map = args.map.as_ref().map(|path| path.display().to_string());
-    for (option, word) in
-        [("--kind", &args.kind), ("--format", &args.format), ("--map", &map), ("--about", &args.about)]
-    {
+    for (option, word) in [
+        ("--kind", &args.kind),
+        ("--format", &args.format),
+        ("--map", &map),
+        ("--about", &args.about),
+        ("--number", &args.number),
+    ] {
         again.extend(word.iter().map(|word| format!("{option} {}", for_shell(&plain(word)))));
     }
     again.join(" ")

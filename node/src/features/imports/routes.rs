@@ -4,7 +4,10 @@
 //! changes nothing, so one that was interrupted between two pages is simply run again.
 
 mod me;
+pub mod number;
 mod tables;
+#[cfg(test)]
+mod tests;
 mod unknown;
 
 use std::collections::{BTreeSet, HashMap};
@@ -76,6 +79,12 @@ pub struct ImportedJson {
     /// How a table of payments was understood, or one that was read by a map.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub table: Option<Understood>,
+    /// With `number`: how many rows have the number of a connected customer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub numbered: Option<u64>,
+    /// With `ask_number`: the columns of a table of contacts. Nothing was written then.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub columns: Vec<number::ListColumnJson>,
     /// The command adds how many mails it read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mails: Option<u64>,
@@ -100,6 +109,7 @@ impl ImportedJson {
         self.held_back.extend(more.held_back);
         self.held_back_more += more.held_back_more;
         self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
+        self.numbered = self.numbered.into_iter().chain(more.numbered).reduce(u64::saturating_add);
         self.mails = self.mails.into_iter().chain(more.mails).reduce(u64::saturating_add);
     }
 }
@@ -269,6 +279,9 @@ impl From<Skipped> for SkippedJson {
             description = "Refuses a table of payments as if it were unsure, to show how it is understood"),
         ("about" = Option<String>, Query,
             description = "The column that says whom each record is about, as `about` of `/v1/set` does"),
+        ("number" = Option<String>, Query,
+            description = "The column with customer numbers. Unlike with `about`, other rows come in unlinked"),
+        ("ask_number" = Option<bool>, Query, description = "Writes no table of contacts, and lists its columns"),
         ("me" = Option<bool>, Query,
             description = "One card is the person's own: it goes to `contact/me`, where no other one goes"),
         ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
@@ -283,10 +296,14 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     };
     let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
     let (has_mine, yes, dry_run) = (parameters.flag("me")?, parameters.flag("yes")?, parameters.flag("dry_run")?);
+    let asks_number = parameters.flag("ask_number")?;
     let import = parameters.one("import")?.map(whole_id).transpose()?;
     let map = parameters.one("map")?.map(|text| TableMap::parse(&text)).transpose();
     let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
-    let about = parameters.one("about")?;
+    let (about, number) = (parameters.one("about")?, parameters.one("number")?);
+    if about.is_some() && number.is_some() {
+        return Err(bad_parameter("number", "does not go with about").into());
+    }
 
     let wants_reserved = has_mine || kind.as_ref().is_some_and(allod_protocol::model::path::Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
@@ -313,7 +330,14 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     if !wants_reserved {
         skipped.extend(leave_out_reserved(&mut records));
     }
+    if let Some(columns) = number::columns(format, &records).filter(|_| asks_number) {
+        return Ok(Json(ImportedJson { format: format.as_str().to_owned(), columns, ..ImportedJson::default() }));
+    }
     skipped.extend(unknown::leave_out(&api, &mut records).await?);
+    let numbered = match number {
+        Some(column) => Some(number::link(&api, &column, &mut records).await?),
+        None => None,
+    };
 
     let mine = match has_mine {
         true => Some(records.remove(me::own_card(format, &records, &own_details(&api).await?)?)),
@@ -324,7 +348,7 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
         tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
     }
     let skipped = skipped.into_iter().map(SkippedJson::from).chain(imported.skipped).collect();
-    Ok(Json(ImportedJson { table, skipped, ..imported }))
+    Ok(Json(ImportedJson { table, skipped, numbered, ..imported }))
 }
 
 /// Drops records of reserved kinds. Any file may be a stranger's renamed export, made to change a rule or the address
@@ -549,43 +573,4 @@ fn pages(records: Vec<ImportItem>) -> impl Iterator<Item = Vec<ImportItem>> {
 fn record_bytes(record: &ImportItem) -> usize {
     let path = record.record.to_string().len();
     path + record.fields.iter().map(|(name, value)| name.as_str().len() + value.encode().len()).sum::<usize>()
-}
-
-#[cfg(test)]
-mod tests {
-    use allod_formats::import::Identity;
-    use allod_protocol::model::{path::FieldName, value::Value};
-
-    use super::*;
-
-    fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
-        let field = |field| (FieldName::parse(&format!("f{field}")).unwrap(), Value::text("x".repeat(value_bytes)));
-        ImportItem {
-            record: format!("contact/{number}").parse().unwrap(),
-            fields: (0..fields).map(field).collect(),
-            identity: Identity::default(),
-            about: None,
-        }
-    }
-
-    fn sizes(records: Vec<ImportItem>) -> Vec<usize> {
-        pages(records).map(|page| page.len()).collect()
-    }
-
-    #[test]
-    fn a_page_has_at_most_a_thousand_writes() {
-        assert_eq!(sizes((0..7).map(|number| record(number, 300, 1)).collect()), [3, 3, 1]);
-    }
-
-    #[test]
-    fn a_page_has_at_most_200_kib_unless_one_record_has_more() {
-        let records = [(1, 80), (1, 80), (1, 80), (2, 250), (1, 10)];
-        let records = records.iter().enumerate().map(|(number, (fields, kib))| record(number, *fields, kib * 1024));
-        assert_eq!(sizes(records.collect()), [2, 1, 1, 1]);
-    }
-
-    #[test]
-    fn no_records_are_no_page() {
-        assert!(sizes(Vec::new()).is_empty());
-    }
 }

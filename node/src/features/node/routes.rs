@@ -20,7 +20,10 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::{
-    api::{Api, Body, Reply, Routes, bad_parameter, errors::facts, json::ProblemJson, routes, server::GatewayUrl},
+    api::{
+        Api, Body, Parameters, Reply, Routes, bad_parameter, errors::facts, json::ProblemJson, routes,
+        server::GatewayUrl,
+    },
     messages::{self, Facts},
     page::Page,
 };
@@ -105,13 +108,15 @@ pub struct StoreJson {
 }
 
 /// Is it up, where, with whom, how much is in it.
-#[utoipa::path(get, path = "/v1/status", responses((status = 200, body = StatusJson)))]
-async fn status(api: Api) -> Reply<StatusJson> {
-    let node = api.node();
-    let counts = match api.run(command::Status {}).await {
-        Ok((counts, _)) => Some(counts),
-        Err(failure) if failure.code == Code::Locked => None,
-        Err(failure) => return Err(failure.into()),
+#[utoipa::path(get, path = "/v1/status", responses((status = 200, body = StatusJson)),
+    params(("brief" = Option<bool>, Query, description = "Leaves out the counts, which read all relationships")))]
+async fn status(api: Api, parameters: Parameters) -> Reply<StatusJson> {
+    let (node, is_brief) = (api.node(), parameters.flag("brief")?);
+    let counted = if is_brief { None } else { Some(api.run(command::Status {}).await) };
+    let counts = match counted {
+        Some(Ok((counts, _))) => Some(counts),
+        Some(Err(failure)) if failure.code != Code::Locked => return Err(failure.into()),
+        _ => None,
     };
     let store = node.engine().store().await.ok_or(NodeRefusal::Stopping {})?;
     let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
@@ -138,7 +143,7 @@ async fn status(api: Api) -> Reply<StatusJson> {
         grants: counts.as_ref().map(|c| GrantCounts { given: c.grants_given, held: c.grants_held }),
         due: count(|c| c.due),
         older_than: counts.as_ref().map(|counts| counts.older_than.clone()).unwrap_or_default(),
-        vault: if counts.is_some() { "open".into() } else { "sealed".into() },
+        vault: if counts.is_some() || is_brief && !store.locked { "open".into() } else { "sealed".into() },
         store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
         rss_bytes: process::resident_bytes(),
         index_bytes: api.index().try_lock().ok().and_then(|index| index.as_ref()?.bytes().ok()),
@@ -201,6 +206,7 @@ pub async fn lock(api: Api) -> Reply<VaultJson> {
         node.lock().await?;
         api.shown().clear();
         *api.index().lock().await = None;
+        crate::features::customers::roster::forget(&api).await;
         Page::beside(&api).forget().await;
         Ok(())
     });
@@ -251,6 +257,7 @@ async fn unlock(api: Api, Body(request): Body<UnlockRequest>) -> Reply<VaultJson
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     crate::features::collect::watcher::wake(&api);
+    tokio::spawn(crate::features::customers::roster::prepare(api.clone()));
     tokio::spawn(crate::features::records::search::prepare(api));
     Ok(Json(VaultJson { vault: "open" }))
 }

@@ -5,26 +5,24 @@
 //! invitation is valid while the command runs, and Ctrl-C withdraws it.
 
 use std::{
-    io::{self, Read, Write},
+    io::{self, Read},
     path::{Path, PathBuf},
 };
 
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
-use allod_platform::file;
 use allod_protocol::{
-    model::{
-        address::multiaddr,
-        refusal::{Code, Refusal},
-    },
+    model::refusal::{Code, Refusal},
     peer::pairing::invitation::read_invitation,
 };
 use clap::{Args, Subcommand};
 use serde_json::json;
 use tokio::{fs::File, io::AsyncReadExt};
-use unicode_width::UnicodeWidthStr;
 
-use super::routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson};
+use super::{
+    pictures::Pictures,
+    routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson},
+};
 use crate::{
     api::json::PeerJson,
     cli::{CliError, Consent, Done, Page, Pages, Screen, Session, answers, asking, error::Failure, forms},
@@ -161,13 +159,7 @@ async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
 fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool) -> Done {
     let screen = &session.screen;
     let text = forms::text(&answer.invitation);
-    let code = qr::Code::of(&text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
-    if let Some(file) = &args.png {
-        write_picture(file, &code.png())?;
-    }
-    if let Some(file) = &args.svg {
-        write_picture(file, code.svg().as_bytes())?;
-    }
+    let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     if screen.is_json() {
         return screen.json(&json!({ "invitation": text, "expires": answer.expires }));
     }
@@ -177,41 +169,7 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, f
         said.push_str(&screen.word("invite-here"));
         said.push('\n');
     }
-    for file in [&args.png, &args.svg].into_iter().flatten() {
-        said.push_str(&screen.text("invite-picture", &Facts::none().text("file", file.display().to_string())));
-        said.push('\n');
-    }
-    let window = terminal_size::terminal_size_of(io::stdout());
-    let Some((columns, rows)) = window.filter(|_| args.png.is_none() && args.svg.is_none() && !screen.is_accessible())
-    else {
-        return screen.write(said.as_bytes());
-    };
-    let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
-    // With both colours set, the code scans on any background. Without colour, the background is a guess.
-    let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
-    // The text below the code and the cursor's line need rows too.
-    let below = 1 + said.lines().map(|line| UnicodeWidthStr::width(line).div_ceil(columns).max(1)).sum::<usize>();
-    let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
-    let margins = [qr::Margin::Standard, qr::Margin::Narrow];
-    if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
-        screen.write(format!("{}{said}", code.terminal(margin, paint)).as_bytes())
-    } else if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, 1)) {
-        screen.write(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
-    } else {
-        screen.write(said.as_bytes())?;
-        screen.say("invite-too-small", &Facts::none())
-    }
-}
-
-/// Writes a picture that only its owner can read, since it holds a secret while the invitation lasts.
-fn write_picture(path: &Path, bytes: &[u8]) -> Done {
-    let write = || {
-        let mut file = file::private().truncate(true).open(path)?;
-        // `mode` applies only to a new file, and an existing one may be readable by all.
-        file::make_private(&file)?;
-        file.write_all(bytes)
-    };
-    write().map_err(|error: io::Error| CliError::file(path, &error))
+    pictures.show(screen, said, "invite-too-small")
 }
 
 #[derive(Args, Debug)]
@@ -236,7 +194,7 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let consent = asking::consent(args.yes);
     // The node gets the invitation without the message around it.
     let text = match read_invitation(&text) {
-        Ok(invitation) => invitation.to_text().to_string(),
+        Ok(scanned) => scanned.to_text(),
         Err(refusal) if consent == Consent::Missing => return Err(refusal.into()),
         Err(_) => text,
     };
@@ -270,7 +228,7 @@ async fn recall_missed(session: &Session) {
 /// inviter.
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/peers").part(name));
-    let addresses: Vec<String> = read_invitation(text)?.addresses().iter().map(multiaddr).collect();
+    let addresses = read_invitation(text)?.addresses();
     let known: PeerJson = session.fetch(&url).await?;
     let facts = Facts::none().text("peer", &known.peer).text("addresses", forms::texts(&addresses));
     if consent == Consent::Asked {
@@ -358,19 +316,29 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
     let screen = &session.screen;
     let url = Url::new("/v1/pairings").part(id).word("confirm");
     if view.stage == "comparing" {
-        or_give_up(session, show_words(screen, &view, consent)).await?;
+        if !view.by_code {
+            or_give_up(session, show_words(screen, &view, consent)).await?;
+        }
         if consent == Consent::Asked {
             screen.note(&introduced(session, "pairing-with", &view).await);
+            if view.by_code {
+                screen.note(&screen.word("pairing-by-code"));
+            }
         }
+        let (question, refusal) = if view.by_code {
+            ("pairing-by-code-ask", Refusal::CodeDeclined {})
+        } else {
+            ("pairing-ask", Refusal::WordsDiffer {})
+        };
         let same = consent == Consent::Given
-            || or_give_up(session, asking::confirm(session, "pairing-ask", &Facts::none()).await).await?;
+            || or_give_up(session, asking::confirm(session, question, &Facts::none()).await).await?;
         let answer = session.post(&url, json!({ "same": same })).await;
         if !same {
-            return Err(Refusal::WordsDiffer {}.into());
+            return Err(refusal.into());
         }
         view = answers::read(&answer?)?;
     }
-    if view.stage == "waiting" {
+    if view.stage == "waiting" && !view.by_code {
         screen.remark("pairing-waiting", &Facts::none());
     }
     let view = await_stage(session, id, "waiting", Some(view)).await?;
@@ -382,11 +350,17 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         if let Some(account) = view.account {
             paired["account"] = account.into();
         }
+        if view.by_code {
+            paired["by_code"] = true.into();
+        }
         return screen.json(&paired);
     }
     let peer = Facts::none().text("peer", forms::text(&view.peer));
     screen.print(&introduced(session, "pairing-done", &view).await)?;
     warn_of_others(screen, &view);
+    if view.by_code {
+        return screen.say("pairing-by-code-next", &peer.text("words", numbered(view.words.iter().map(forms::text))));
+    }
     screen.say("pairing-next", &peer)
 }
 

@@ -97,6 +97,12 @@ pairing-others = { $count ->
     [one] Someone else tried this invitation once.
    *[other] Someone else tried this invitation, { $count } times.
  } If that was not you, ask for a new one, sent in another way.
+pairing-by-code = Anybody can print a code, or stick one over another. Connecting lends nothing, and a request will wait for your answer.
+pairing-by-code-ask = Do you want to connect?
+pairing-by-code-next = Nothing is lent yet. If it asks for something, you find that with: allod asks
+    Before it links you to your account there, it compares these six words with you:
+      { $words }
+    You find them again with: allod peers show { SHELL($peer) }
 invitations-cancelled = All open invitations are cancelled.
 no-invitations = There are no invitations.
 invitation-state-open = open
@@ -108,6 +114,7 @@ invitation-state-cancelled = cancelled
 
 event-paired = you are connected with { $peer }
 event-pairing = connecting with someone
+log-paired-by-code = connected by a counter code; calls itself { $name } (not checked)
 log-paired = confirmed the words; calls itself { $name } (not checked)
 
 ## Help.
@@ -123,9 +130,18 @@ help-any-welcome = Something that they may leave out; can be repeated
 help-any-in-return = What they get in return
 help-any-lasts = For how long you ask, from the day on which they connect: 30d, 1y [default: until they take it back]
 help-any-own-terms = Your company’s own terms, by their name in allod terms
-help-accept = Accepts an invitation
+help-accept = Accepts an invitation, or the code at a company’s counter
 help-accept-text = The invitation, or a link or a message that holds it [default: ask, or read stdin]
 help-accept-image = A photo or screenshot of the QR code
 help-accept-moved = The invitation is from this company, which you know and which has moved
 help-invitations = Lists your recent invitations
 help-invitations-cancel = Cancels all open invitations
+
+## The page, for somebody who scanned a counter code.
+
+page-by-code-title = Connect with { $peer }?
+page-by-code-sticker = Anybody can print a code, or stick one over another. Connecting lends nothing, and a request will wait for your answer.
+page-by-code-yes = Yes, connect
+page-by-code-no = No, don’t connect
+page-by-code-nothing-lent = Nothing was lent.
+page-by-code-again = Try again

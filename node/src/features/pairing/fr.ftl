@@ -97,6 +97,12 @@ pairing-others = { $count ->
     [one] Quelqu’un d’autre a essayé cette invitation une fois.
    *[other] Quelqu’un d’autre a essayé cette invitation, { $count } fois.
  } Si ce n’était pas vous, demandez-en une nouvelle par un autre moyen.
+pairing-by-code = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et une demande attendra votre réponse.
+pairing-by-code-ask = Voulez-vous vous relier ?
+pairing-by-code-next = Rien n’est encore prêté. Si l’entreprise vous demande quelque chose, vous le verrez avec : allod asks
+    Avant de vous rattacher à votre compte chez elle, elle comparera avec vous ces six mots :
+      { $words }
+    Pour les retrouver : allod peers show { SHELL($peer) }
 invitations-cancelled = Toutes les invitations ouvertes sont annulées.
 no-invitations = Il n’y a pas d’invitations.
 invitation-state-open = ouverte
@@ -108,6 +114,7 @@ invitation-state-cancelled = annulée
 
 event-paired = vous voilà en relation avec { $peer }
 event-pairing = mise en relation en cours
+log-paired-by-code = mise en relation par un code de comptoir ; se nomme { $name } (non vérifié)
 log-paired = a confirmé les mots ; se nomme { $name } (non vérifié)
 
 ## Aide.
@@ -123,9 +130,18 @@ help-any-welcome = Une information laissée au choix ; peut être répété
 help-any-in-return = Ce que vous offrez en échange
 help-any-lasts = La durée demandée, à partir de la mise en relation : 30d, 1y [par défaut : jusqu’à la reprise]
 help-any-own-terms = Les conditions de votre entreprise, par leur nom dans allod terms
-help-accept = Accepte une invitation
+help-accept = Accepte une invitation, ou le code du comptoir d’une entreprise
 help-accept-text = L’invitation, ou un lien ou un message qui la contient [par défaut : au clavier ou sur l’entrée standard]
 help-accept-image = Une photo ou une capture d’écran du code QR
 help-accept-moved = L’invitation vient de cette entreprise, que vous connaissez et qui a déménagé
 help-invitations = Liste vos invitations récentes
 help-invitations-cancel = Annule toutes les invitations en cours
+
+## La page, pour qui a scanné un code de comptoir.
+
+page-by-code-title = Vous relier à { $peer } ?
+page-by-code-sticker = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et une demande attendra votre réponse.
+page-by-code-yes = Oui, me relier
+page-by-code-no = Non, ne pas me relier
+page-by-code-nothing-lent = Rien n’a été prêté.
+page-by-code-again = Réessayer

@@ -202,9 +202,15 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>) -> Show
     }
     match context.try_post_for::<PairingJson>(&Url::new("/v1/accept"), json!({ "text": typed })).await {
         Ok(view) => Ok(go(&format!("/connect/{}", view.id))),
+        Err(ClientError::Answered(error)) if error.id == "connected-already" => {
+            let peer = error.facts.get("peer").and_then(serde_json::Value::as_str).unwrap_or_default();
+            Ok(context.tell(&company_path(peer), bdi(&context.reason(&error))))
+        }
         Err(ClientError::Answered(error)) if error.code != "locked" => {
             let why = match error.code.as_str() {
-                "usage" | "invalid" => context.locale.text("page-connect-not-a-code", []),
+                "usage" | "invalid" if error.id != "invitation-newer" => {
+                    context.locale.text("page-connect-not-a-code", [])
+                }
                 "unreachable" => context.locale.text("page-connect-no-answer", []),
                 _ => context.reason(&error),
             };
@@ -244,6 +250,13 @@ async fn stop(context: PageContext, id: String) -> Shown {
 #[derive(Default)]
 struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
+/// Draws a text as a QR code.
+pub fn drawn(text: &str) -> Markup {
+    let code = qr::Code::of(text).map(|code| code.svg()).unwrap_or_default();
+    // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in HTML.
+    PreEscaped(code.find("<svg").map(|start| code[start..].to_owned()).unwrap_or_default())
+}
+
 async fn shown(context: PageContext, id: String) -> Shown {
     let invited = locked(&context.page.kept::<Codes>().0).iter().find(|code| code.id == id).cloned();
     let Some(invited) = invited else { return Ok(go("/connect")) };
@@ -252,9 +265,6 @@ async fn shown(context: PageContext, id: String) -> Shown {
         return Ok(go(&format!("/connect/{id}")));
     }
     let (locale, invitation) = (&context.locale, &invited.invitation);
-    let code = qr::Code::of(invitation).map(|code| code.svg()).unwrap_or_default();
-    // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in HTML.
-    let code = code.find("<svg").map(|start| code[start..].to_owned()).unwrap_or_default();
     let until = time(&invited.expires).map(|at| locale.clock(at)).unwrap_or_default();
     let content = html! {
         (back("/connect", locale.word("page-connect-title")))
@@ -262,7 +272,7 @@ async fn shown(context: PageContext, id: String) -> Shown {
             h1 { (locale.word("page-connect-scan")) }
             p.lead { (locale.say("page-connect-until", [("time", until.into())])) }
         }
-        div.qr role="img" aria-label=(locale.text("page-connect-code", [])) data-wait { (PreEscaped(code)) }
+        div.qr role="img" aria-label=(locale.text("page-connect-code", [])) data-wait { (drawn(invitation)) }
         details { summary { (locale.word("page-connect-as-text")) } p.opened.code { (invitation) } }
         div.actions {
             a.button href={ "/connect/" (id) "/code" } { (locale.word("page-look-again")) }
@@ -300,18 +310,18 @@ async fn stage(context: PageContext, id: String, renamed: Sent) -> Shown {
             let company = crate::features::domain::page::checked(&context, view.peer.as_text()).await?;
             html! { (compare(&context, &id, &view, &company)) (missed(&context, "").await?) }
         }
-        "waiting" => waiting(locale, &context.here.to_string(), peer),
+        "waiting" if !view.by_code => waiting(locale, &context.here.to_string(), peer),
         "paired" => return Ok(context.done(&company_path(peer), locale.about("page-connected", peer))),
         "ended" => {
             let error = client::read(view.error.unwrap_or_default()).map_err(|error| context.trouble(&error))?;
-            stopped(locale, "page-connect-failed", &html! { b { (context.reason(&error)) } })
+            stopped(locale, "page-connect-failed", &html! { b { (context.reason(&error)) } }, view.by_code)
         }
         _ => html! {
             div.top {
                 h1 { (locale.word("page-connect-calling")) } p.lead { (locale.word("page-connect-calling-how")) }
             }
             div.actions data-wait {
-                a.button href={ "/connect/" (id) } { (locale.word("page-look-again")) }
+                a.button href=(context.here.to_string()) { (locale.word("page-look-again")) }
                 a href="/connect" { (locale.word("page-stop")) }
             }
         },
@@ -322,13 +332,21 @@ async fn stage(context: PageContext, id: String, renamed: Sent) -> Shown {
 fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson) -> Markup {
     let (locale, peer) = (&context.locale, view.peer.as_text());
     let others = view.others_tried;
+    let [yes, no] =
+        if view.by_code { ["page-by-code-yes", "page-by-code-no"] } else { ["page-words-same", "page-words-differ"] };
+    let identity = crate::features::domain::page::identity(locale, company);
     html! {
         (back("/connect", locale.word("page-connect-title")))
-        div.top { h1 { (locale.about("page-words-title", peer)) } p.lead { (locale.word("page-words-how")) } }
-        @if let Some(account) = &view.account {
-            div.note { p { (locale.say("page-words-account", [("account", account.into())])) } }
+        @if view.by_code {
+            div.top { h1 { (locale.about("page-by-code-title", peer)) } p.lead { (identity) } }
+            div.note { p { (locale.word("page-by-code-sticker")) } }
+        } @else {
+            div.top { h1 { (locale.about("page-words-title", peer)) } p.lead { (locale.word("page-words-how")) } }
+            @if let Some(account) = &view.account {
+                div.note { p { (locale.say("page-words-account", [("account", account.into())])) } }
+            }
+            ol.words lang="en" { @for word in &view.words { li { (word) } } }
         }
-        ol.words lang="en" { @for word in &view.words { li { (word) } } }
         @if others > 0 {
             div.note.bad role="alert" { p { (locale.say("page-words-others", [("count", others.into())])) } }
         }
@@ -337,14 +355,14 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
             (Field::text(
                 "name",
                 html! {
-                    (locale.word("page-company-call")) " "
-                    span.hint { (crate::features::domain::page::identity(locale, company)) }
+                    (locale.word("page-company-call"))
+                    @if !view.by_code { " " span.hint { (identity) } }
                 },
                 peer,
             ))
             div.actions {
-                button name="same" value="yes" { (locale.word("page-words-same")) }
-                button.second name="same" value="no" { (locale.word("page-words-differ")) }
+                button name="same" value="yes" { (locale.word(yes)) }
+                button.second name="same" value="no" { (locale.word(no)) }
             }
         }
     }
@@ -356,7 +374,10 @@ async fn words(context: PageContext, id: String, sent: Sent) -> Shown {
     let answer = context.try_post_for::<PairingJson>(&url, json!({ "same": same })).await;
     if !same {
         let locale = &context.locale;
-        let content = stopped(locale, "page-words-stopped", &locale.word("page-words-stopped-why"));
+        if answer.is_ok_and(|view| view.by_code) {
+            return Ok(go(&format!("/connect/{id}")));
+        }
+        let content = stopped(locale, "page-words-stopped", &locale.word("page-words-stopped-why"), false);
         return Ok(context.question(Tab::Companies, &locale.text("page-connect-title", []), &content));
     }
     let view = answer.map_err(|error| context.trouble(&error))?;
@@ -382,13 +403,17 @@ fn waiting(locale: &Locale, here: &str, peer: &str) -> Markup {
     }
 }
 
-fn stopped(locale: &Locale, title: &str, why: &Markup) -> Markup {
+fn stopped(locale: &Locale, title: &str, why: &Markup, by_code: bool) -> Markup {
     html! {
         div.top { h1 { (locale.word(title)) } }
-        div.note.bad role="alert" { p { (why) " " (locale.word("page-connect-nothing-lent")) } }
-        p { (locale.word("page-connect-new-code")) }
+        @if by_code {
+            div.note.bad role="alert" { p { (why) " " (locale.word("page-by-code-nothing-lent")) } }
+        } @else {
+            div.note.bad role="alert" { p { (why) " " (locale.word("page-connect-nothing-lent")) } }
+            p { (locale.word("page-connect-new-code")) }
+        }
         div.actions {
-            a.button href="/connect" { (locale.word("page-connect-again")) }
+            a.button href="/connect" { (locale.word(if by_code { "page-by-code-again" } else { "page-connect-again" })) }
             a href="/companies" { (locale.word("page-place-companies")) }
         }
     }

@@ -13,10 +13,8 @@ use allod_core::{
     daemon::limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
     failure::Failure,
 };
-use allod_crypto::pairing::Invitation;
 use allod_protocol::{
     model::{
-        address::multiaddr,
         id::InvitationId,
         limits::{INVITATION_LIFETIME, LASTS_MAX},
         refusal::Refusal,
@@ -32,7 +30,7 @@ use crate::api::{
     Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
     errors::{ErrorBody, ErrorJson},
     input::{read_mode, read_purpose, selectors},
-    known_time, read_time, routes,
+    known_time, read_time, routes, time,
 };
 
 /// How long a caller waits for `POST /v1/peers/{name}/moved`: a dial and two hellos may each run into their own limit.
@@ -78,6 +76,23 @@ pub struct PlannedAskJson {
     pub mode: Option<String>,
     /// The name of the company's own terms.
     pub terms: Option<String>,
+}
+
+impl From<Asking> for PlannedAskJson {
+    fn from(ask: Asking) -> Self {
+        let texts = |selectors: Vec<_>| selectors.iter().map(ToString::to_string).collect();
+        Self {
+            selectors: texts(ask.required),
+            optional: texts(ask.optional),
+            purpose: ask.purpose.as_str().to_owned(),
+            reason: ask.reason,
+            benefit: ask.benefit,
+            until: ask.until.and_then(time),
+            lasts_s: ask.lasts.map(|lasts| lasts.as_secs()),
+            mode: Some(ask.mode.as_str().to_owned()),
+            terms: ask.terms,
+        }
+    }
 }
 
 impl PlannedAskJson {
@@ -129,7 +144,7 @@ impl From<InvitationView> for InvitationJson {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct AcceptRequest {
-    /// The invitation, `ALLOD:…`, or a link or a message that holds it.
+    /// The invitation or counter code, `ALLOD:…`, or a link or a message that holds it.
     text: String,
     /// What the peer is to be called here.
     name: Option<String>,
@@ -307,8 +322,8 @@ async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
 #[utoipa::path(post, path = "/v1/accept", request_body = AcceptRequest, responses((status = 200, body = PairingJson)))]
 async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
     // The engine refuses a text that is no invitation.
-    if let Ok(invitation) = Invitation::find(&request.text) {
-        api.node().expect(invitation.addresses().iter().map(multiaddr).collect()).await;
+    if let Ok(scanned) = read_invitation(&request.text) {
+        api.node().expect(scanned.addresses()).await;
     }
     let command = command::Accept { text: request.text, petname: request.name };
     view(&api, api.run(command).await?)
@@ -337,7 +352,7 @@ pub struct MovedJson {
 #[utoipa::path(post, path = "/v1/peers/{name}/moved", request_body = MovedRequest,
     responses((status = 200, body = MovedJson)))]
 async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequest>) -> Reply<MovedJson> {
-    api.node().expect(read_invitation(&request.text)?.addresses().iter().map(multiaddr).collect()).await;
+    api.node().expect(read_invitation(&request.text)?.addresses()).await;
     let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: name }).await?;
     Ok(Json(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() }))
 }

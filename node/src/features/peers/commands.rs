@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{doubts, shown, untold::UntoldPeerJson};
 use crate::{
     api::json::PeerJson,
-    cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
+    cli::{Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     messages::Facts,
 };
@@ -35,6 +35,15 @@ pub enum PeersAction {
         #[arg(long, conflicts_with = "account")]
         remove: bool,
     },
+    Customer {
+        peer: String,
+        #[arg(required_unless_present = "remove")]
+        number: Option<String>,
+        #[arg(long, conflicts_with = "number")]
+        remove: bool,
+        #[arg(long, short)]
+        yes: bool,
+    },
 }
 
 pub async fn peers(session: &Session, args: PeersArgs) -> Done {
@@ -53,6 +62,18 @@ pub async fn peers(session: &Session, args: PeersArgs) -> Done {
             let facts = Facts::none().text("peer", now.peer).text("account", now.account.unwrap_or_default());
             session.screen.say("peer-account-set", &facts)
         }
+        Some(PeersAction::Customer { peer, number, yes, .. }) => {
+            let known: PeerJson = session.fetch(&Url::new("/v1/peers").part(&peer)).await?;
+            if known.by_code && number.is_some() {
+                let facts = Facts::none().text("peer", &known.peer).text("words", known.words.join(" "));
+                asking::confirm_or_end(session, asking::consent(yes), "peer-customer-words", &facts).await?;
+            }
+            let url = Url::new("/v1/peers").part(&known.id).word("customer");
+            let answer = session.post(&url, forms::without_nulls(json!({ "customer": number }))).await?;
+            let Some(now) = session.screen.json_or::<PeerJson>(&answer)? else { return Ok(()) };
+            let facts = Facts::none().text("peer", now.peer).text("number", now.customer.unwrap_or_default());
+            session.screen.say("peer-customer-set", &facts)
+        }
     }
 }
 
@@ -67,7 +88,8 @@ fn online(screen: &Screen, peer: &PeerJson) -> String {
 fn state(screen: &Screen, peer: &PeerJson) -> String {
     let state = match peer.state.as_str() {
         _ if peer.knows_newer => "older",
-        "paired" if peer.online && peer.untold.is_some() => "unanswered",
+        "paired" if peer.is_within_reach() && peer.untold.is_some() => "unanswered",
+        "paired" if !peer.online && peer.next_visit.is_some() => "visited",
         "paired" if !peer.online && peer.last_problem.is_some() => "unreached",
         "paired" if !peer.online => "offline",
         state => state,
@@ -106,11 +128,13 @@ async fn show(session: &Session, name: &str) -> Done {
         ("column-peer", forms::text(&peer.peer)),
         ("peer-column-id", forms::short(&peer.id)),
         ("peer-column-account", forms::text(&peer.account)),
+        ("peer-column-customer", forms::text(&peer.customer)),
         ("column-calls-itself", shown::calls_itself(screen, &peer)),
         ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
         ("column-state", state(screen, &peer)),
         ("column-since", screen.time(&peer.since)),
         ("column-seen", online(screen, &peer)),
+        ("peer-column-next-visit", screen.time(&peer.next_visit)),
         ("column-readable", screen.time(&peer.lease_until)),
         ("column-queued", (peer.queued + peer.due).to_string()),
         ("column-log-mine", peer.mine.seq.to_string()),
@@ -118,7 +142,10 @@ async fn show(session: &Session, name: &str) -> Done {
         ("column-addresses", forms::texts(&peer.addresses)),
         ("column-last-problem", shown::last_problem(screen, peer.last_problem.as_ref())),
     ])?;
-    if peer.self_named && peer.account.is_none() {
+    if peer.by_code {
+        screen.say("peer-by-code", &Facts::none().text("words", peer.words.join(" ")))?;
+    }
+    if peer.self_named && peer.account.is_none() && peer.customer.is_none() {
         let facts = Facts::none().text("peer", &peer.peer).text("id", forms::short(&peer.id));
         forms::say_with_try(screen, "peer-self-named", &facts)?;
     }

@@ -90,6 +90,16 @@ peer-self-named = Ce client a pu choisir lui-même le nom { $peer } : --about ne
     .try = allod peers account { $id } COMPTE
 peer-column-account = Compte
 peer-column-id = Identifiant
+peer-column-customer = Numéro de client
+peer-customer-set = { $has-number ->
+    [yes] { $peer } a désormais le numéro de client { $number }.
+   *[no] { $peer } n’a plus de numéro de client.
+ }
+peer-customer-words = { $peer } a utilisé le code de votre comptoir, que tout le monde peut scanner. Le client auquel vous pensez voit-il ces six mots : { $words } ?
+help-peers-customer = Pour une entreprise : rattache un client à l’un de vos numéros de client, qu’il ne voit jamais
+help-peers-customer-peer = L’identifiant ou le nom du client
+help-peers-customer-number = Le numéro, tel que vos fichiers et vos logiciels l’écrivent
+help-peers-customer-remove = Retirer le numéro ; ses fiches restent les siennes
 page-company-account = Son compte chez vous est { $account }.
 page-company-self-named = Son nom actuel vient peut-être de son propre choix. Les fiches ne sont classées que sous un compte, ou sous un nom saisi par vous.
 help-peers-account = Pour une entreprise : attribue à un client son compte, que --about accepte
@@ -103,6 +113,8 @@ sync-started = { $has-peer ->
  }
 no-grants-with = Rien n’est prêté entre vous et { $peer }.
 peer-state-paired = en relation
+peer-state-visited = en contact dès qu’il y a du nouveau
+peer-column-next-visit = Prochain contact d’ici le
 peer-state-offline = hors ligne
 peer-state-unreached = injoignable
 peer-state-unanswered = n’a pas répondu
@@ -130,6 +142,7 @@ concern-false-claim = { $peer } a affirmé sans preuve que vos données ici sont
     .try = demandez une explication à { $peer } ; si vous n’avez plus confiance, allod forget { $peer }
 concern-old-keys = Les clés que vous partagez avec { $peer } datent de { $count } jours. Elles devraient changer chaque mois.
     .try = allod sync { $peer } ; si les clés ne changent pas, demandez-lui de mettre son programme à jour
+peer-by-code = Cette relation est née d’un code de comptoir. Avant que l’entreprise y rattache un compte, les deux côtés comparent ces six mots : { $words }
 concern-over-quota = Le disque est presque plein et { $peer } a épuisé sa part. Ses prochains envois devront attendre.
     .try = libérez de la place sur ce disque
 concern-older = { $peer } utilise un Allod trop ancien pour lire un de vos messages. Il sera lu après une mise à jour.

@@ -3,7 +3,7 @@
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
 use allod_protocol::{
     operations::view::AllUntold,
-    peer::naming::SetAccount,
+    peer::naming::{SetAccount, SetCustomer},
     step::command::{self, Direction, GrantView, Page, PeerView},
 };
 use axum::Json;
@@ -21,7 +21,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("peers", [peers, untold, changes, peer, rename, peer_account, sync])
+    routes!("peers", [peers, untold, changes, peer, rename, peer_account, peer_customer, sync])
 }
 
 impl ProblemJson {
@@ -31,6 +31,12 @@ impl ProblemJson {
 }
 
 impl PeerJson {
+    /// Whether news goes to it at once: it is connected, or hung up only because it has many customers.
+    #[must_use]
+    pub fn is_within_reach(&self) -> bool {
+        self.online || self.next_visit.is_some()
+    }
+
     /// Whether it is a company that the node tried and failed to reach.
     #[must_use]
     pub fn is_missed(&self) -> bool {
@@ -47,12 +53,14 @@ impl From<PeerView> for PeerJson {
             kind: peer.kind.map(|kind| kind.as_str()).map(Into::into),
             calls_itself: peer.calls_itself,
             account: peer.account,
+            customer: peer.customer,
             self_named: peer.self_named,
             by_code: peer.by_code,
             words: peer.words,
             domain: peer.domain.map(Into::into),
             since: known_time(peer.since),
             online: peer.online,
+            next_visit: peer.next_visit.and_then(time),
             last_seen: peer.last_seen.and_then(time),
             lease_until: peer.lease_until.and_then(time),
             theirs: PositionJson { seq: peer.theirs_seq },
@@ -84,6 +92,14 @@ pub struct RenameRequest {
 pub struct PeerAccountRequest {
     /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no account.
     account: Option<String>,
+}
+
+/// What `POST /v1/peers/{name}/customer` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PeerCustomerRequest {
+    /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no customer number.
+    customer: Option<String>,
 }
 
 /// What `POST /v1/sync` takes.
@@ -141,6 +157,19 @@ async fn rename(api: Api, PathPart(name): PathPart, Body(request): Body<RenameRe
     responses((status = 200, body = PeerJson)))]
 async fn peer_account(api: Api, PathPart(name): PathPart, Body(request): Body<PeerAccountRequest>) -> Reply<PeerJson> {
     let id = api.run(SetAccount { peer: name, account: request.account }).await?.0;
+    peer(api, PathPart(id.long())).await
+}
+
+/// On a company's node: links a customer to one of its customer numbers, or takes the number away. Records stay about
+/// whom they are.
+#[utoipa::path(post, path = "/v1/peers/{name}/customer", request_body = PeerCustomerRequest,
+    responses((status = 200, body = PeerJson)))]
+async fn peer_customer(
+    api: Api,
+    PathPart(name): PathPart,
+    Body(request): Body<PeerCustomerRequest>,
+) -> Reply<PeerJson> {
+    let id = api.run(SetCustomer { peer: name, customer: request.customer }).await?.0;
     peer(api, PathPart(id.long())).await
 }
 

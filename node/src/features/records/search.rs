@@ -9,6 +9,7 @@ use allod_protocol::{
         limits::EXPORT_PAGE_MAX_BYTES,
         path::{FieldName, RecordPath},
     },
+    peer::about,
     record,
     sharing::gift::acceptance,
     step::{
@@ -148,7 +149,8 @@ impl Task for ReadAgain {
                 Err(StepError::Refused(_)) => Vec::new(),
                 fields => fields?.into_iter().filter_map(named).collect(),
             };
-            let mut exported = ExportedRecord::new(record, fields);
+            let about = about::named(tx, &record)?;
+            let mut exported = ExportedRecord { about, ..ExportedRecord::new(record, fields) };
             acceptance::mark(tx, &mut exported)?;
             bytes += exported.bytes();
             records.push(exported);

@@ -11,7 +11,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("peers", [forget, resume, accept_backup, revoke])
+    routes!("peers", [forget, resume, accept_backup, revoke]).merge(super::dealings::routes())
 }
 
 /// What `POST /v1/peers/{name}/revoke` takes.

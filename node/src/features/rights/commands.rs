@@ -101,6 +101,7 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
                 keep: company.keep,
                 until: forms::end(session, company.until.as_deref())?,
                 by_hand: company.by_hand,
+                include: company.include,
             };
             if letters::file_answer(session, &request, &answer, &filing).await? {
                 return Ok(());
@@ -120,6 +121,7 @@ fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
     let facts = facts(screen, &sent.request);
     screen.say(done, &facts)?;
     outcome_commands::say(screen, &sent.request, &facts)?;
+    outcome_commands::say_left_out(screen, &sent)?;
     match sent.told.first().and_then(|told| told.because.as_deref()) {
         None if sent.told.is_empty() => screen.say("rights-not-told", &facts),
         None => screen.say("rights-delivered", &facts),

@@ -177,7 +177,7 @@ page-queue-is-partly = You did part of what { $peer } asked
 page-queue-is-refused = You refused the request from { $peer }
 page-queue-is-withdrawn = { $peer } withdrew the request
 page-queue-answer = Your answer
-page-queue-elsewhere = Allod does this for the records that are marked as being about this person. Your other systems are up to you.
+page-queue-elsewhere = Allod does this for the records that are linked to this person. Your other systems are up to you.
 page-queue-only-words = Allod can’t do this for you. Do it in your own systems, then answer here.
 page-queue-done = Yes, all of it
 page-queue-partly = Only a part
@@ -191,6 +191,49 @@ page-queue-text = A message, if you like
 page-queue-by-hand = We did it ourselves. Allod only signs the answer.
 page-queue-final = An answer is signed and final. What it deletes is gone, and what it hands over belongs to the person.
 page-queue-send = Sign and send the answer
+
+## Records that are not linked.
+
+rights-includes-nothing = You can include records only when you hand over or delete records, so nothing was done.
+    .try = allod rights answer { $id } without --include
+rights-probable = Left out, though they may be about this person (a guess)
+rights-probable-how = To include one, add --include RECORD to the answer. To find others: allod search WORDS
+rights-probable-more = At least { $count } more may fit. Search to find them.
+rights-included = You link these to this person, and the answer covers them too
+rights-left-out = The answer left these out, though they may be about this person (a guess)
+rights-same-number = Same customer number,
+rights-same-email = Same email,
+rights-same-phone = Same phone,
+rights-same-name-and-postcode = Same name and postcode,
+rights-same-name = Same name,
+rights-same-part-of-name = A part of the name is the same,
+rights-by-own-word = only by this person’s own word.
+rights-by-our-records = by what you noted about this person.
+rights-own-word-warning = Anybody can call themselves anything, and lend any address, to get another customer’s record or have it removed. Before you rely on their own word, check it: write to the address in the record, for example.
+help-rights-answer-include = A record that is linked to no customer and is about this person. No other is ever included
+page-probable-title = { $count ->
+    [0] Is there more about this person?
+    [one] One more record may be about this person
+   *[other] { $count } more records may be about this person
+ }
+page-probable-guess = This is Allod’s guess, among the records that are linked to no customer.
+page-probable-goes = A record that you tick is linked to this person, and your answer deletes it too. The others stay, and the person hears nothing of them.
+page-probable-given = A record that you tick is linked to this person, and your answer hands it over too, with its earlier values if they ask for access. The person hears nothing of the others.
+page-probable-see = See all of it
+page-probable-search = Search the records that are linked to no customer
+page-probable-search-why = Allod can’t compare what this person has taken back. Try a name, an email, a phone or a number.
+page-probable-no-other = No other record fits these words.
+page-probable-new = Nothing was sent: there are records that you have not seen yet. Look at them, then sign.
+page-probable-left = { $count ->
+    [one] The answer left out one record that may be about this person.
+   *[other] The answer left out { $count } records that may be about this person.
+ }
+page-queue-lead = A customer can ask to see, correct or delete what you have about them. You have one month to answer.
+page-queue-earlier = Earlier requests
+page-queue-no-earlier = There are no earlier requests
+page-queue-number = Customer number { $number }.
+page-queue-unidentified = You gave this person no customer number, and they chose their name themselves.
+page-queue-customer = See this customer
 
 ## The parts of a company's systems.
 

@@ -177,7 +177,7 @@ page-queue-is-partly = Vous avez fait une partie de ce que demandait { $peer }
 page-queue-is-refused = Vous avez refusé la demande de { $peer }
 page-queue-is-withdrawn = { $peer } a retiré sa demande
 page-queue-answer = Votre réponse
-page-queue-elsewhere = Allod le fait pour les fiches marquées comme concernant cette personne. À vous de le faire dans vos autres systèmes.
+page-queue-elsewhere = Allod le fait pour les fiches rattachées à cette personne. À vous de le faire dans vos autres systèmes.
 page-queue-only-words = Allod ne peut pas le faire à votre place. Faites-le dans vos systèmes, puis répondez ici.
 page-queue-done = Oui, en entier
 page-queue-partly = En partie seulement
@@ -191,6 +191,49 @@ page-queue-text = Un message, si vous le souhaitez
 page-queue-by-hand = Nous l’avons fait nous-mêmes. Allod ne fait que signer la réponse.
 page-queue-final = Une réponse est signée et définitive. Ce qu’elle supprime disparaît, et ce qu’elle remet appartient à la personne.
 page-queue-send = Signer et envoyer la réponse
+
+## Records that are not linked.
+
+rights-includes-nothing = Vous ne pouvez inclure des fiches que si vous en remettez ou en supprimez. Rien n’a été fait.
+    .try = allod rights answer { $id } sans --include
+rights-probable = Laissées de côté, bien qu’elles concernent peut-être cette personne (supposition)
+rights-probable-how = Pour en inclure une, ajoutez --include FICHE à la réponse. Pour en trouver d’autres : allod search MOTS
+rights-probable-more = Au moins { $count } de plus pourraient convenir. Faites une recherche pour les trouver.
+rights-included = Vous rattachez ces fiches à cette personne, et la réponse les couvre aussi
+rights-left-out = La réponse a laissé ces fiches de côté, bien qu’elles concernent peut-être cette personne (supposition)
+rights-same-number = Même numéro de client,
+rights-same-email = Même e-mail,
+rights-same-phone = Même téléphone,
+rights-same-name-and-postcode = Même nom et même code postal,
+rights-same-name = Même nom,
+rights-same-part-of-name = Une partie du nom est la même,
+rights-by-own-word = sur la seule parole de cette personne.
+rights-by-our-records = d’après ce que vous avez noté sur cette personne.
+rights-own-word-warning = N’importe qui peut se donner un nom et prêter une adresse pour obtenir la fiche d’un autre client ou la faire retirer. Avant de vous fier à sa parole, vérifiez-la : écrivez par exemple à l’adresse de la fiche.
+help-rights-answer-include = Une fiche sans client qui concerne cette personne. Aucune autre n’est jamais incluse
+page-probable-title = { $count ->
+    [0] Avez-vous autre chose sur cette personne ?
+    [one] Une autre fiche concerne peut-être cette personne
+   *[other] { $count } autres fiches concernent peut-être cette personne
+ }
+page-probable-guess = C’est une supposition d’Allod, parmi les fiches qui ne sont rattachées à aucun client.
+page-probable-goes = Une fiche cochée est rattachée à cette personne, et votre réponse la supprime aussi. Les autres restent, et la personne n’en saura rien.
+page-probable-given = Une fiche cochée est rattachée à cette personne, et votre réponse la lui remet aussi, avec ses anciennes valeurs pour une demande d’accès. La personne ne saura rien des autres.
+page-probable-see = Voir toute la fiche
+page-probable-search = Chercher parmi les fiches sans client
+page-probable-search-why = Allod ne peut pas comparer ce que cette personne a repris. Essayez un nom, un e-mail, un téléphone ou un numéro.
+page-probable-no-other = Aucune autre fiche ne correspond à ces mots.
+page-probable-new = Rien n’a été envoyé : il y a des fiches que vous n’avez pas encore vues. Regardez-les, puis signez.
+page-probable-left = { $count ->
+    [one] La réponse a laissé de côté une fiche qui concerne peut-être cette personne.
+   *[other] La réponse a laissé de côté { $count } fiches qui concernent peut-être cette personne.
+ }
+page-queue-lead = Un client peut demander à voir, corriger ou supprimer ce que vous avez sur lui. Vous avez un mois pour répondre.
+page-queue-earlier = Demandes passées
+page-queue-no-earlier = Il n’y a pas de demande passée
+page-queue-number = Numéro de client { $number }.
+page-queue-unidentified = Vous n’avez pas donné de numéro de client à cette personne, et elle a choisi son nom elle-même.
+page-queue-customer = Voir ce client
 
 ## The parts of a company's systems.
 

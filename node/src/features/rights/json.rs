@@ -9,7 +9,7 @@ use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{letters::proceeding::LetterJson, right::RightWord};
+use super::{letters::proceeding::LetterJson, probable::UnlinkedJson, right::RightWord};
 use crate::api::reply::{ToldJson, known_time};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
@@ -60,6 +60,11 @@ pub struct RightAnswerRequest {
     /// The company did it in another way, and its node only signs the answer.
     #[serde(default)]
     pub by_hand: bool,
+    /// With `done` or `partly` to `access`, `port` or `erase`: unlinked records that are about the person. They are
+    /// linked first. No other unlinked record is ever included.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 256)]
+    pub include: Vec<String>,
 }
 
 /// One request.
@@ -124,6 +129,12 @@ pub struct SentRequestJson {
     /// The letters that were written; none when it goes by Allod.
     pub files: Vec<String>,
     pub told: Vec<ToldJson>,
+    /// The unlinked records that may be about the person, and that an answer left out. They are not told.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub left_out: Vec<UnlinkedJson>,
+    /// At least so many more are not listed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub left_out_more: Option<u64>,
 }
 
 impl From<View> for RequestJson {

@@ -4,16 +4,23 @@ use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_protocol::{
     exchanges::rights::{self, COMPANY_LOG, CONCLUDED, Explanation, FORMER_VALUE, LENT_COPY, Step, View},
-    operations::fulfil,
+    model::limits::SELECTORS_MAX,
+    operations::fulfil::{self, clues::Gather},
     step::command::DeliveryStatus,
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, SystemPartJson, tallies};
+use super::{
+    json::{OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, SystemPartJson, tallies},
+    probable::{self, GuessesJson, Sought},
+};
 use crate::{
-    api::{Api, Items, PathPart, Reply, Routes, bad_parameter, json::FieldJson, read_time, routes},
+    api::{
+        Api, Items, Parameters, PathPart, Reply, Routes, bad_parameter, input::record_path, json::FieldJson, read_time,
+        routes,
+    },
     page::things::parts,
 };
 
@@ -33,6 +40,13 @@ pub struct RightPreviewJson {
     /// Those that have not. Until they have, `done` and `partly` are refused.
     #[serde(default)]
     pub waiting_for: Vec<String>,
+    /// The asker's customer number, or else their account.
+    pub customer: Option<String>,
+    /// The company gave the asker no number, account or name, so it has only their word for who they are.
+    #[serde(default)]
+    pub unidentified: bool,
+    /// Only for `access`, `port` and `erase`. None of these is included unless the answer names it.
+    pub unlinked: Option<GuessesJson>,
 }
 
 impl RightPreviewJson {
@@ -104,19 +118,32 @@ pub async fn answer(
     let explanation = Explanation { ground: answer.ground, text: answer.text, told: answer.told };
     let reply = rights::Reply { request, step, explanation };
     if answer.by_hand {
-        if !answer.keep.is_empty() || answer.until.is_some() {
-            return Err(bad_parameter("by_hand", "does not go with keep or until"));
+        if !answer.keep.is_empty() || answer.until.is_some() || !answer.include.is_empty() {
+            return Err(bad_parameter("by_hand", "does not go with keep, until or include"));
         }
         return api.run(reply).await;
     }
     let until = answer.until.as_deref().map(read_time);
-    api.run(fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? }).await
+    if answer.include.len() > SELECTORS_MAX {
+        return Err(bad_parameter("include", &format!("has more than {SELECTORS_MAX} records")));
+    }
+    let records = answer.include.iter().map(|record| record_path(record)).collect::<Result<_, _>>()?;
+    let answer = fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? };
+    api.run(fulfil::Including { records, answer }).await
 }
 
 /// What the answer `done` to a request would give, erase or correct now.
-#[utoipa::path(get, path = "/v1/rights/{id}/preview", responses((status = 200, body = RightPreviewJson)))]
-async fn preview_right(api: Api, PathPart(id): PathPart) -> Reply<RightPreviewJson> {
-    let Some(plan) = api.run(fulfil::Preview(id)).await?.0 else { return Ok(Json::default()) };
+#[utoipa::path(get, path = "/v1/rights/{id}/preview", responses((status = 200, body = RightPreviewJson)),
+    params(
+        ("q" = Option<String>, Query, description = "Also finds the unlinked records with these words"),
+        ("record" = Option<Vec<String>>, Query, description = "Also shows these records")))]
+async fn preview_right(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Reply<RightPreviewJson> {
+    let sought = Sought { words: parameters.one("q")?, records: parameters.all("record") };
+    let Some(plan) = api.run(fulfil::Preview(id.clone())).await?.0 else { return Ok(Json::default()) };
+    let asker = api.run(Gather(id)).await?.0;
+    let customer = asker.chosen.clone().number();
+    let unidentified = customer.is_none() && asker.chosen.name.is_none();
+    let unlinked = probable::guess(&api, asker, sought).await?;
     let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
         path: one.path.to_string(),
         old: one.old.as_ref().map(json::to_json),
@@ -127,6 +154,9 @@ async fn preview_right(api: Api, PathPart(id): PathPart) -> Reply<RightPreviewJs
         corrections: corrections.collect(),
         systems: plan.systems.iter().map(Into::into).collect(),
         waiting_for: plan.waiting_for,
+        customer,
+        unidentified,
+        unlinked,
     }))
 }
 

@@ -8,8 +8,11 @@ use clap::Args;
 use serde_json::json;
 
 use super::{
-    json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, SystemPartJson},
+    json::{
+        NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, RightTallyJson, SentRequestJson, SystemPartJson,
+    },
     outcome::{RightPreviewJson, is_annex, lendable},
+    probable::UnlinkedJson,
     right::RightWord,
 };
 use crate::{
@@ -21,7 +24,7 @@ use crate::{
         peers::shown,
     },
     messages::Facts,
-    page::things::parts,
+    page::{records::name_in, things::parts},
 };
 
 #[derive(Args, Debug)]
@@ -30,7 +33,9 @@ pub struct CompanyOptions {
     pub keep: Vec<String>,
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
-    #[arg(long, conflicts_with_all = ["keep", "until"])]
+    #[arg(long, value_name = "RECORD")]
+    pub include: Vec<String>,
+    #[arg(long, conflicts_with_all = ["keep", "until", "include"])]
     pub by_hand: bool,
 }
 
@@ -81,6 +86,26 @@ fn systems(screen: &Screen, systems: &[SystemPartJson], waiting_for: &[String]) 
     (lines.len() > 1).then(|| lines.join("\n  "))
 }
 
+/// Unlinked records with their evidence, and how many more there are. `None` if there are none.
+fn unlinked(screen: &Screen, heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String> {
+    let mut lines = vec![screen.text("rights-heading", &Facts::none().text("heading", screen.word(heading)))];
+    for one in records {
+        lines.push(forms::text(&format!("{}  {}", one.record, name_in(&one.fields))).trim_end().to_owned());
+        let evidence = one.evidence.iter().map(|one| one.messages().map(|id| screen.word(id)).join(" "));
+        lines.extend(evidence.map(|line| format!("  {line}")));
+    }
+    lines.extend((more > 0).then(|| screen.text("rights-probable-more", &Facts::none().number("count", more))));
+    let is_claimed = records.iter().flat_map(|one| &one.evidence).any(|one| one.own_word);
+    lines.extend(is_claimed.then(|| screen.word("rights-own-word-warning")));
+    (!records.is_empty()).then(|| lines.join("\n  "))
+}
+
+/// Prints the probable records that an answer left out.
+pub fn say_left_out(screen: &Screen, sent: &SentRequestJson) -> Done {
+    let text = unlinked(screen, "rights-left-out", &sent.left_out, sent.left_out_more.unwrap_or(0));
+    text.map_or(Ok(()), |text| screen.print(&text))
+}
+
 /// Prints what the answer did.
 pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     let outcome = &request.outcome;
@@ -99,7 +124,7 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
     let (screen, url) = (&session.screen, Url::new("/v1/rights").part(&request.request));
     say(screen, request, facts)?;
     if request.direction == "in" && request.next.is_some() {
-        preview(session, request).await?.map_or(Ok(()), |text| screen.print(&text))?;
+        preview(session, request, &[]).await?.map_or(Ok(()), |text| screen.print(&text))?;
     } else if request.direction == "out" && request.outcome.given.is_some() {
         let values: Vec<FieldJson> = answers::items(&session.get(&url.word("values")).await?)?;
         for criteria in values.iter().filter(|one| one.path.ends_with(CONCLUDED)) {
@@ -121,11 +146,22 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
 }
 
 /// The records that the answer `done` would hand over, erase or correct now.
-async fn preview(session: &Session, request: &RequestJson) -> Done<Option<String>> {
+async fn preview(session: &Session, request: &RequestJson, include: &[String]) -> Done<Option<String>> {
     let (screen, url) = (&session.screen, Url::new("/v1/rights").part(&request.request));
-    let preview: RightPreviewJson = session.fetch(&url.word("preview")).await?;
+    let url = include.iter().fold(url.word("preview"), |url, record| url.with("record", record));
+    let mut preview: RightPreviewJson = session.fetch(&url).await?;
+    let guesses = preview.unlinked.take().unwrap_or_default();
+    let (included, others): (Vec<_>, Vec<_>) =
+        guesses.probable.into_iter().chain(guesses.found).partition(|one| include.contains(&one.record));
     let partial = preview.is_partial().then(|| screen.word("rights-system-makes-partial"));
-    let all = [touched(screen, request, &preview), systems(screen, &preview.systems, &preview.waiting_for), partial];
+    let all = [
+        touched(screen, request, &preview),
+        unlinked(screen, "rights-included", &included, 0),
+        unlinked(screen, "rights-probable", &others, guesses.more),
+        (!others.is_empty()).then(|| screen.word("rights-probable-how")),
+        systems(screen, &preview.systems, &preview.waiting_for),
+        partial,
+    ];
     Ok(all.into_iter().flatten().reduce(|text, more| format!("{text}\n{more}")))
 }
 
@@ -152,7 +188,7 @@ pub async fn confirm(session: &Session, id: &str, answer: &RightAnswerRequest) -
     let facts = Facts::none().text("peer", &request.who).text("paths", answer.keep.join(", "));
     screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(&request.who)).await?));
     if !answer.by_hand
-        && let Some(text) = preview(session, &request).await?
+        && let Some(text) = preview(session, &request, &answer.include).await?
     {
         screen.note(&text);
         if !answer.keep.is_empty() {

@@ -49,6 +49,9 @@ pub async fn open_requests(context: &PageContext) -> Result<Vec<OpenRequest>, Tr
 }
 
 async fn all(context: PageContext) -> Shown {
+    if context.is_company() {
+        return super::queue_page::queue(context).await;
+    }
     let mut requests: Vec<RequestJson> =
         context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
     requests.reverse();
@@ -64,7 +67,6 @@ async fn all(context: PageContext) -> Shown {
         div.top {
             h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests"))
         }
-        (super::queue_page::link(&context).await?)
         @if requests.is_empty() { p { (locale.word("page-requests-none")) } }
         @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
             section.part {

@@ -6,46 +6,43 @@ use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use super::{
-    json::RequestJson,
+    json::{RequestJson, SentRequestJson},
     outcome::RightPreviewJson,
     outcome_page::{outcome, systems, tallies},
+    probable_page,
     right::RightWord,
-    shown::last_day,
+    shown::{last_day, path},
 };
 use crate::{
     client::{ClientError, Url},
     page::{
-        Choice, Field, Item, Locale, NEAR, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, get,
-        go, post,
+        Choice, Field, Item, Locale, NEAR, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi,
+        customer_path, get, go, indexed, post,
         things::{self, kind_label},
     },
 };
 
 const QUEUE: &str = "/requests/received";
-/// The most requests that the queue loads. The open ones come first.
+const EARLIER: &str = "/requests/earlier";
+/// The most requests that a list loads.
 const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Router<Page> {
-    Router::new().route(QUEUE, get(queue)).route("/requests/{id}/reply", post(reply))
+    Router::new().route(QUEUE, get(queue)).route(EARLIER, get(earlier)).route("/requests/{id}/reply", post(reply))
 }
 
-async fn received(context: &PageContext) -> Result<Vec<RequestJson>, Trouble> {
-    context.all(&Url::new("/v1/rights").with("direction", "in"), LISTED_MAX).await
+fn waiting() -> Url {
+    Url::new("/v1/rights").with("waiting", "true")
 }
 
 fn title(locale: &Locale, requests: &[RequestJson]) -> Markup {
     locale.say("page-queue-title", [("count", requests.iter().filter(|one| one.next.is_some()).count().into())])
 }
 
-/// Renders a link to the queue, if a customer has ever made a request.
-pub async fn link(context: &PageContext) -> Result<Markup, Trouble> {
-    let requests = received(context).await?;
-    Ok(html! { @if !requests.is_empty() { p.lead { a href=(QUEUE) { (title(&context.locale, &requests)) } } } })
-}
-
 /// Returns news items for the most urgent incoming request, and for the answers received in the last days.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (locale, listed) = (&reader.locale, reader.all::<RequestJson>(&Url::new("/v1/rights")).await?);
+    let url = if reader.locale.for_company { waiting() } else { Url::new("/v1/rights") };
+    let (locale, listed) = (&reader.locale, reader.all::<RequestJson>(&url).await?);
     let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(|one| one.direction == "out");
     let urgent = theirs.iter().filter(|one| one.next.is_some()).min_by_key(|one| &one.due).map(|one| {
         let rank = if one.state == "overdue" { Rank::Overdue } else { Rank::Due };
@@ -67,36 +64,69 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(urgent.into_iter().chain(answers).collect())
 }
 
-fn standing(locale: &Locale, request: &RequestJson) -> Markup {
+/// The state of a customer's request in one line.
+pub fn standing(locale: &Locale, request: &RequestJson) -> Markup {
     let state = if request.state == "extended" { "waiting" } else { &request.state };
     let parts = [("peer", (&request.who).into()), ("day", last_day(locale, request).into())];
     locale.say(&format!("page-queue-is-{state}"), parts)
 }
 
-async fn queue(context: PageContext) -> Shown {
-    let (locale, requests) = (&context.locale, received(&context).await?);
+/// Lists the requests that wait for the company's answer, the most urgent first.
+pub async fn queue(context: PageContext) -> Shown {
+    let (locale, requests) = (&context.locale, context.all::<RequestJson>(&waiting(), LISTED_MAX).await?);
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
-        div.top { h1 { (title(locale, &requests)) } }
+        div.top { h1 { (title(locale, &requests)) } p.lead { (locale.word("page-queue-lead")) } }
+        (ledger(&context, &requests))
+        p { a href=(EARLIER) { (locale.word("page-queue-earlier")) } }
+    };
+    Ok(context.screen(Tab::Requests, &locale.text("page-queue", []), &content))
+}
+
+async fn earlier(context: PageContext) -> Shown {
+    let (locale, url) = (&context.locale, Url::new("/v1/rights").with("direction", "in"));
+    let mut requests: Vec<RequestJson> = context.all(&url, LISTED_MAX).await?;
+    requests.retain(|request| request.next.is_none());
+    requests.reverse();
+    let content = html! {
+        (back(QUEUE, locale.word("page-queue")))
+        div.top {
+            h1 { (locale.word(if requests.is_empty() { "page-queue-no-earlier" } else { "page-queue-earlier" })) }
+        }
+        (ledger(&context, &requests))
+    };
+    Ok(context.screen(Tab::Requests, &locale.text("page-queue-earlier", []), &content))
+}
+
+fn ledger(context: &PageContext, requests: &[RequestJson]) -> Markup {
+    let locale = &context.locale;
+    html! {
         ul.ledger {
-            @for request in context.paged(&requests) {
+            @for request in context.paged(requests) {
                 li {
-                    h2.name {
-                        a href={ "/requests/" (request.request) } { (locale.word(&request.right.message("right"))) }
+                    div.row {
+                        h2.name { a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) } }
+                        @if let Some(answer) = &request.answer { p.end.soft { (locale.day(&answer.at)) } }
                     }
                     p.late[request.state == "overdue"] { (standing(locale, request)) }
                 }
             }
         }
         (context.pager(requests.len()))
-    };
-    Ok(context.screen(Tab::Companies, &locale.text("page-queue", []), &content))
+    }
+}
+
+/// What the answer would do, with the unlinked records that the form searched for or ticked.
+async fn preview(context: &PageContext, id: &str, typed: Option<&Sent>) -> Result<RightPreviewJson, Trouble> {
+    let url = Url::new("/v1/rights").part(id).word("preview");
+    let Some(sent) = typed else { return indexed(context, &url).await };
+    let url = sent.all("include").iter().fold(url, |url, record| url.with("record", record));
+    context.get(&url.with_some("q", sent.some("q"))).await
 }
 
 /// Shows one incoming request. `typed` is a rejected answer, which refills the form.
 pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Sent>) -> Shown {
     let (locale, is_open) = (&context.locale, request.next.is_some());
-    let preview: RightPreviewJson = context.get(&Url::new("/v1/rights").part(&request.request).word("preview")).await?;
+    let preview = preview(context, &request.request, typed).await?;
     let outcome = outcome(context, request).await?;
     let value = |value: &Value| bdi(&things::shortened(&things::read(locale, value)));
     let content = html! {
@@ -108,6 +138,15 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
                 p { (locale.say("rights-only", [("paths", request.paths.join(", ").into())])) }
             }
             @if !request.text.is_empty() { p { q { (bdi(&request.text)) } } }
+            p {
+                @if let Some(number) = &preview.customer {
+                    (locale.say("page-queue-number", [("number", number.into())])) " "
+                }
+                @if preview.unidentified { b { (locale.word("page-queue-unidentified")) } " " }
+                @if let Some(id) = &request.person {
+                    a href=(customer_path(id)) { (locale.word("page-queue-customer")) }
+                }
+            }
         }
         @if is_open && request.in_doubt { section.note { p { (locale.about("rights-in-doubt", &request.who)) } } }
         @for said in request.extension.iter().chain(&request.answer) {
@@ -147,7 +186,7 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
         @if preview.is_partial() { p { b { (locale.word("rights-system-makes-partial")) } } }
         @if is_open { (form(context, request, &preview, typed)) }
     };
-    Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))
+    Ok(context.screen(Tab::Requests, &locale.text(&request.right.message("right"), []), &content))
 }
 
 fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson, typed: Option<&Sent>) -> Markup {
@@ -167,6 +206,9 @@ fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson
     let kinds: std::collections::BTreeSet<&str> = kinds.filter(|kind| !super::outcome::is_annex(kind)).collect();
     html! {
         form.stack method="post" action=(context.to(&format!("/requests/{}/reply", request.request))) {
+            @if let Some(guesses) = &preview.unlinked {
+                (probable_page::fieldset(locale, request.right, guesses, typed))
+            }
             fieldset.part {
                 legend { (locale.word("page-queue-answer")) }
                 p {
@@ -204,18 +246,40 @@ fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson
 }
 
 async fn reply(mut context: PageContext, id: String, sent: Sent) -> Shown {
+    if sent.some("search").is_none() {
+        match sign(&context, &id, &sent).await? {
+            Ok(0) => return Ok(go(&path(&id))),
+            Ok(count) => {
+                return Ok(
+                    context.tell(&path(&id), context.locale.say("page-probable-left", [("count", count.into())]))
+                );
+            }
+            Err(why) => context.said = Some(why),
+        }
+    }
+    let request = context.get(&Url::new("/v1/rights").part(&id)).await?;
+    one(&context, &request, Some(&sent)).await
+}
+
+/// Sends the answer. Returns how many probable records it left out, or why it was not sent.
+async fn sign(context: &PageContext, id: &str, sent: &Sent) -> Result<Result<u64, Markup>, Trouble> {
+    let (is_yes, by_hand) = (matches!(sent.one("outcome"), "done" | "partly"), sent.one("by_hand") == "yes");
+    if is_yes {
+        let (guesses, seen) = (preview(context, id, Some(sent)).await?.unlinked.unwrap_or_default(), sent.all("seen"));
+        if guesses.probable.iter().any(|one| !seen.contains(&one.record.as_str())) {
+            return Ok(Err(context.locale.word("page-probable-new")));
+        }
+    }
     let told: Vec<&str> = sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
+    let include = if is_yes && !by_hand { sent.all("include") } else { Vec::new() };
     let answer = json!({
         "outcome": sent.one("outcome"), "ground": sent.one("ground"), "text": sent.one("text"), "told": told,
         "keep": sent.all("keep"), "until": context.locale.end_of_day(sent.one("until")),
-        "by_hand": sent.one("by_hand") == "yes",
+        "by_hand": by_hand, "include": include,
     });
-    let url = || Url::new("/v1/rights").part(&id);
-    let Err(error) = context.try_post(&url().word("answer"), answer).await else {
-        return Ok(go(Url::new("/requests").part(&id).as_str()));
-    };
-    let request = context.get(&url()).await?;
-    let ClientError::Answered(error) = &error else { return Err(context.trouble(&error)) };
-    context.said = Some(html! { (context.reason(error)) });
-    one(&context, &request, Some(&sent)).await
+    match context.try_post_for::<SentRequestJson>(&Url::new("/v1/rights").part(id).word("answer"), answer).await {
+        Ok(answered) => Ok(Ok(answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0))),
+        Err(ClientError::Answered(error)) => Ok(Err(html! { (context.reason(&error)) })),
+        Err(error) => Err(context.trouble(&error)),
+    }
 }

@@ -2,14 +2,16 @@
 
 use allod_protocol::{
     exchanges::rights::{self, Explanation, Step, View},
+    operations::fulfil::clues::Gather,
     step::command::DeliveryStatus,
 };
 use axum::Json;
 
 use super::{
-    json::{NewRightRequest, RequestJson, RightAnswerRequest, SentRequestJson},
+    json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
     letters::routes as letters,
     outcome, parts,
+    probable::{self, GuessesJson, Sought},
 };
 use crate::{
     api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told},
@@ -24,7 +26,8 @@ pub fn routes() -> Routes {
 }
 
 fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> Json<SentRequestJson> {
-    Json(SentRequestJson { request: view.into(), via: "allod".to_owned(), files: Vec::new(), told: told(peers) })
+    let (via, files, left_out) = ("allod".to_owned(), Vec::new(), Vec::new());
+    Json(SentRequestJson { request: view.into(), via, files, told: told(peers), left_out, left_out_more: None })
 }
 
 /// Asks a company for access or erasure. This also works after the relationship has ended.
@@ -37,10 +40,14 @@ async fn request_right(api: Api, Body(new): Body<NewRightRequest>) -> Reply<Sent
 
 /// Requests both ways, oldest first.
 #[utoipa::path(get, path = "/v1/rights", responses((status = 200, body = Items<RequestJson>)),
-    params(("direction" = Option<String>, Query, description = "`in` or `out`"), Paged))]
+    params(("direction" = Option<String>, Query, description = "`in` or `out`"),
+        ("waiting" = Option<bool>, Query, description = "Only those that wait for our answer, by due date"), Paged))]
 async fn list_rights(api: Api, parameters: Parameters) -> Reply<Items<RequestJson>> {
     let ours = parameters.word("direction", &[("in", false), ("out", true)])?;
     let page = parameters.page()?;
+    if parameters.flag("waiting")? {
+        return Ok(Json(Items::of(api.run(rights::ListWaiting(page)).await?.0)));
+    }
     Ok(letters::list(&api, ours, page).await.map(Json)?)
 }
 
@@ -59,7 +66,15 @@ async fn answer_right(
     PathPart(request): PathPart,
     Body(answer): Body<RightAnswerRequest>,
 ) -> Reply<SentRequestJson> {
-    Ok(outcome::answer(&api, request, answer).await.map(sent)?)
+    let mut guesses = GuessesJson::default();
+    if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
+        let asker = api.run(Gather(request.clone())).await?.0;
+        guesses = probable::guess(&api, asker, Sought::default()).await?.unwrap_or_default();
+        guesses.probable.retain(|one| !answer.include.contains(&one.record));
+    }
+    let Json(answered) = sent(outcome::answer(&api, request, answer).await?);
+    let (left_out, left_out_more) = (guesses.probable, Some(guesses.more).filter(|more| *more > 0));
+    Ok(Json(SentRequestJson { left_out, left_out_more, ..answered }))
 }
 
 /// Withdraws a request of ours.

@@ -13,7 +13,7 @@ use super::{
     letter, receipt,
 };
 use crate::{
-    api::json::{AskDetailJson, AskJson, ClauseJson, GrantJson, TermsChangeJson},
+    api::json::{AskDetailJson, AskJson, ClauseJson, GrantJson, TermsChangeJson, TermsChoiceJson},
     client::{ClientError, Url},
     features::{
         companies::{page as register, recipient::Who},
@@ -43,7 +43,8 @@ pub fn routes() -> Router<Page> {
         .route("/receipts/{id}", get(download_receipt))
 }
 
-fn path(id: &str) -> String {
+/// The screen of a proposal.
+pub fn path(id: &str) -> String {
     Url::new("/terms").part(id).as_str().to_owned()
 }
 
@@ -53,7 +54,8 @@ fn sentence(locale: &Locale, clause: &ClauseJson) -> Markup {
     html! { @if clause.is_own() { q { (bdi(&said)) } } @else { (said) } }
 }
 
-fn numbered(locale: &Locale, clauses: &[ClauseJson]) -> Markup {
+/// Renders clauses as a numbered list.
+pub fn numbered(locale: &Locale, clauses: &[ClauseJson]) -> Markup {
     html! { ol.terms { @for clause in clauses { li { span { (sentence(locale, clause)) } } } } }
 }
 
@@ -454,20 +456,28 @@ pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
 
 /// Whether an ask cannot be answered because its terms are not signed.
 pub fn holds_back(detail: &AskDetailJson) -> bool {
-    let state = detail.under.as_ref().map(|under| under.state.as_str());
-    matches!(state, Some("proposed" | "countered" | "declined" | "differs" | "cannot_sign"))
+    detail.under.as_ref().is_some_and(is_unsigned)
+}
+
+fn is_unsigned(under: &TermsChoiceJson) -> bool {
+    matches!(under.state.as_str(), "proposed" | "countered" | "declined" | "differs" | "cannot_sign")
 }
 
 /// The part of an ask's form that shows the terms.
 pub fn in_ask(locale: &Locale, detail: &AskDetailJson) -> Markup {
-    let Some(under) = &detail.under else { return html! {} };
-    let say = |id: &str| locale.about(id, &detail.ask.peer);
+    detail.under.as_ref().map(|under| going_with(locale, under, &detail.ask.peer)).unwrap_or_default()
+}
+
+/// The part of a form that shows the terms of a loan. Where they are not signed, its input `terms` offers the basic
+/// ones.
+pub fn going_with(locale: &Locale, under: &TermsChoiceJson, peer: &str) -> Markup {
+    let say = |id: &str| locale.about(id, peer);
     html! {
         section.part {
             h2 { (locale.word("terms-page-go-with")) }
             (numbered(locale, &under.clauses))
             p { b { (say(&under.standing())) } }
-            @if holds_back(detail) {
+            @if is_unsigned(under) {
                 (choice(
                     "checkbox",
                     "terms",

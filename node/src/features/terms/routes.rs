@@ -22,8 +22,8 @@ use super::{
 };
 use crate::{
     api::{
-        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, json::TermsChoiceJson, read_time,
-        routes, told,
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, input::read_purpose,
+        json::TermsChoiceJson, read_time, routes, told,
     },
     features::companies::who,
     letter::Letter,
@@ -45,6 +45,7 @@ pub fn routes() -> Routes {
             show_proposal,
             answer_proposal,
             list_agreements,
+            terms_for_loan,
             show_receipt
         ]
     )
@@ -229,6 +230,14 @@ async fn answer_proposal(
         _ => return Err(bad_parameter("terms", "goes with counter, and only with it").into()),
     };
     sent(&api, api.run(terms::Reply { id, response }).await?).await
+}
+
+/// The terms that a loan to this peer would go under, if it did not ask for it. Nothing is proposed.
+#[utoipa::path(get, path = "/v1/peers/{name}/terms", responses((status = 200, body = TermsChoiceJson)),
+    params(("purpose" = String, Query)))]
+async fn terms_for_loan(api: Api, PathPart(peer): PathPart, parameters: Parameters) -> Reply<TermsChoiceJson> {
+    let loan = Loan::Unasked { peer, purpose: read_purpose(&parameters.required("purpose")?)? };
+    Ok(Json(api.run(Choose { loan, named: None, propose: false }).await?.0.into()))
 }
 
 /// What both sides signed, oldest first.

@@ -25,7 +25,7 @@ fn table_at(context: &PageContext, place: &str, sent: Option<&Sent>) -> Option<(
     sent.is_none_or(is_it).then_some((place, outcome, table))
 }
 
-fn keep(context: &PageContext, place: usize, outcome: Outcome) {
+pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
     if let Some(known) = locked(&context.page.kept::<Brought>().outcomes).get_mut(place) {
         *known = outcome;
     }

@@ -62,9 +62,15 @@ impl Live {
         let mut followers = Followers::among(ours.iter().filter(|grant| !grant.is_over()).map(|grant| grant.id));
         let mut marked = BTreeSet::new();
         for one in written.iter().filter(|one| !one.unchanged) {
-            marked.extend(followers.mark(tx, &one.path, None, |_, _| true)?);
+            marked.extend(followers.mark(tx, &one.path, None, Whose::Peer(peer.id), |_, _| true)?);
             if one.made_record {
-                marked.extend(followers.mark(tx, &record.field(FieldName::id()), None, |_, _| true)?);
+                marked.extend(followers.mark(
+                    tx,
+                    &record.field(FieldName::id()),
+                    None,
+                    Whose::Peer(peer.id),
+                    |_, _| true,
+                )?);
             }
             tx.happened(WatchEvent { path: Some(one.path.text()), ..WatchEvent::new("field_changed", tx.wall()) });
         }

@@ -1,12 +1,22 @@
-//! The commands that invite, accept an invitation, and confirm a pairing.
+//! The commands that invite, make counter codes, accept an invitation, and confirm a pairing.
 
 use crate::{
     engine::Live,
-    model::{id::InvitationId, limits::INVITATION_LIFETIME_MAX, refusal::Refusal},
-    peer::{pairing::invitation::Invitee, relationship::Relationship},
+    model::{
+        address::{dial_address, multiaddr},
+        id::InvitationId,
+        limits::INVITATION_LIFETIME_MAX,
+        refusal::Refusal,
+    },
+    peer::{
+        pairing::{code::CodeRow, invitation::Invitee},
+        relationship::Relationship,
+    },
     sharing::ask,
     step::{
-        command::{self, AnyOutput, Command, InviteCustomer, PairingStage, PeerState, Ticket, WordsAre},
+        command::{
+            self, AnyOutput, Asking, CodeView, Command, InviteCustomer, PairingStage, PeerState, Ticket, WordsAre,
+        },
         effect::Effect,
         tx::{StepError, Tx},
     },
@@ -21,6 +31,28 @@ impl Live {
         let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime))).transpose()?.map(Box::new);
         let invitee = Invitee { account, customer, ask };
         Ok(InviteCustomer::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
+    }
+
+    pub(super) fn add_code(&self, tx: &mut Tx<'_>, ask: Option<Box<Asking>>) -> Result<CodeView, StepError> {
+        let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall())).transpose()?.map(Box::new);
+        self.code_view(CodeRow::add(tx, &self.reachable(), ask)?)
+    }
+
+    pub(super) fn codes(&self, tx: &Tx<'_>) -> Result<Vec<CodeView>, StepError> {
+        CodeRow::in_use(tx)?.into_iter().map(|row| self.code_view(row)).collect()
+    }
+
+    fn code_view(&self, row: CodeRow) -> Result<CodeView, StepError> {
+        let code = row.code()?;
+        let ours: Vec<_> = self.listening.iter().filter_map(|address| dial_address(address)).collect();
+        Ok(CodeView {
+            id: row.id,
+            text: code.to_text(),
+            made: row.made,
+            addresses: code.addresses().iter().map(multiaddr).collect(),
+            still_ours: code.addresses().iter().filter(|address| ours.contains(address)).map(multiaddr).collect(),
+            ask: row.ask.map(|planned| ask::shown(*planned)),
+        })
     }
 
     pub(super) fn accept(

@@ -11,6 +11,7 @@ use crate::{
     },
     peer::{about, case::Case, chosen::Chosen, log, relationship::Relationship},
     sharing::{
+        downloads,
         grant::Kept,
         reading::{
             self, ReadOutcome,
@@ -44,7 +45,7 @@ impl Live {
         let (mut views, mut spent_bytes) = (Vec::new(), 0);
         for id in people.iter().take(PEOPLE_MAX) {
             // Each person has a whole budget, so that what is left out does not depend on who came before.
-            let mut budget = Budget::default();
+            let mut budget = Budget { is_small: *usage == Usage::Indexed, ..Budget::default() };
             views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);
             spent_bytes += budget.spent_bytes;
             if spent_bytes > Budget::MAX_BYTES / 8 {
@@ -103,20 +104,35 @@ impl Live {
         let mut view = PersonView { id, name, customer, state, since, loans, is_cut: false };
         let Some(peer) = Relationship::find(tx, id)? else { return Ok(view) };
         let (heard, mut is_untold) = (self.sessions.time_at_least(id, tx.now.running), false);
+        let (mut downloaded, mut ends) = (Vec::new(), Vec::new());
         for (mut grant, mut loan) in loans::readable(tx, &peer, purposes, heard)? {
             if *usage != Usage::NoValues {
                 let places = loans::fill(tx, &peer, &grant, &mut loan, budget)?;
-                if let Usage::Counted { reason } = usage {
-                    places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
-                } else if !places.is_empty() && grant.kept == Kept::No {
-                    grant.kept = Kept::Untold;
-                    grant.save(tx);
-                    is_untold = true;
+                match usage {
+                    Usage::Counted { reason } => {
+                        places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
+                    }
+                    Usage::Kept if !places.is_empty() && grant.kept == Kept::No => {
+                        grant.kept = Kept::Untold;
+                        grant.save(tx);
+                        is_untold = true;
+                    }
+                    Usage::Downloaded(_) if !places.is_empty() => {
+                        usage::count_download(tx, &grant, &places)?;
+                        downloaded.extend(places.into_iter().map(|place| (grant.id, place)));
+                        ends.extend(grant.not_after);
+                    }
+                    _ => {}
                 }
             }
             view.loans.push(loan);
         }
-        if is_untold && peer.state == PeerState::Paired && self.sessions.takes_report(id) {
+        // The report of a download is never held back, or a confirmation of a purge could overtake it.
+        let is_urgent = !downloaded.is_empty() && self.sessions.is_live(id);
+        if let Usage::Downloaded(download) = usage {
+            downloads::add(tx, *download, id, downloaded, ends.into_iter().min())?;
+        }
+        if peer.state == PeerState::Paired && (is_urgent || is_untold && self.sessions.takes_report(id)) {
             usage::report(tx, &peer)?;
         }
         Ok(PersonView { name: peer.petname, state: peer.state, since: peer.since, is_cut: budget.is_cut, ..view })

@@ -73,6 +73,13 @@ impl Live {
                 }
                 Ok(())
             }
+            Err(StepError::Refused(Refusal::NoLiveAnswer { .. }))
+                if can_be_asked && self.may_be_visiting(id) && self.first_word.has_room() =>
+            {
+                self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
+                self.dialler.hurry(id, tx.now.running);
+                self.dial(tx)
+            }
             other => other,
         }
     }

@@ -15,13 +15,13 @@ use crate::{
         relationship::{Freeze, Relationship},
     },
     record,
-    sharing::{delivery, grant::Grant, reassign},
+    sharing::{delivery, flight, grant::Grant, reassign},
     step::{
         command::{
             self, Command, Consent, Direction, Gone, Hindrance, ImportPage, ImportedView, PeerState, Removed, SetItem,
             Ticket, UndoneView, WatchEvent, Whose, Written, WrittenView,
         },
-        job::Job,
+        job::{Job, Round},
         tx::{StepError, Tx},
     },
 };
@@ -75,7 +75,7 @@ impl Live {
         for one in gone {
             let whose = about::whose(tx, &one.path.record)?;
             let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
-            marked.extend(followers.mark(tx, &one.path, Some(one.version), has_it)?);
+            marked.extend(followers.mark(tx, &one.path, Some(one.version), whose, has_it)?);
         }
         self.wait_for_all(tx, &marked)?;
         self.cut_marked(tx, marked)?;
@@ -95,10 +95,10 @@ impl Live {
         for one in written.iter().filter(|one| !one.unchanged) {
             let whose = about::whose(tx, &one.path.record)?;
             let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
-            marked.extend(followers.mark(tx, &one.path, None, has_it)?);
+            marked.extend(followers.mark(tx, &one.path, None, whose, has_it)?);
             // A record's id can be lent too, and it exists as soon as the record has a field.
             if one.made_record {
-                marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, has_it)?);
+                marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, whose, has_it)?);
             }
             tx.happened(WatchEvent { path: Some(one.path.text()), ..WatchEvent::new("field_changed", tx.wall()) });
         }
@@ -122,7 +122,7 @@ impl Live {
         for (id, grant) in marked {
             let relationship = Relationship::load(tx, id)?;
             let mut sequence = None;
-            if self.sessions.is_live(id)
+            if self.is_within_reach(id)
                 && let Some(mut grant) = Grant::find(tx, id, grant)?
             {
                 sequence = delivery::cut(tx, &relationship, &mut grant)?;
@@ -173,8 +173,7 @@ impl Live {
         if removed.is_empty() {
             return Ok(Vec::new());
         }
-        let mut given = Grant::all_open(tx)?;
-        given.retain(|grant| grant.direction == Direction::Given && !grant.unacknowledged.is_empty());
+        let mut given = flight::under_way(tx, removed.iter().map(|gone| gone.whose))?;
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
         let (mut paths, mut columns) = (BTreeSet::new(), BTreeSet::new());
@@ -186,7 +185,7 @@ impl Live {
             }
             marked.extend(delivery::withdraw_removed(tx, &mut given, &record, &fields, had_it)?);
             for one in fields {
-                marked.extend(followers.mark(tx, &one.path, Some(one.version), had_it)?);
+                marked.extend(followers.mark(tx, &one.path, Some(one.version), whose, had_it)?);
                 columns.insert((record.kind.clone(), one.path.field.clone()));
                 paths.insert(one.path);
             }
@@ -196,7 +195,10 @@ impl Live {
         self.wait_for_all(tx, &marked)?;
         let telling = self.cut_marked(tx, marked)?;
         // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain values that open
-        // them.
+        // them. A large company has too many grants to look for those, so its round reseals every bucket.
+        if Round::takes(tx, 0..=u8::MAX)? {
+            return Ok(telling);
+        }
         let is_gone = |selector: &Selector| match selector {
             Selector::Field(path) => paths.contains(path),
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),

@@ -114,9 +114,13 @@ impl Live {
         let heard = seen.map(|at| (at, Timestamp::NEVER));
         let lease_until = revoked.iter().filter_map(|(grant, _)| grant.readable_until(heard)).max();
         let lease_until = lease_until.filter(|end| *end != Timestamp::NEVER);
+        let mut downloaded = false;
         for (grant, one) in &revoked {
             // A grant names each selector once.
             let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
+            for (place, _) in (0..).zip(&grant.selectors).filter(|(_, lent)| taken(lent)) {
+                downloaded |= crate::sharing::downloads::was_heard(tx, grant, place)?;
+            }
             let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
             grant_history::of_selectors(tx, relationship, "revoked", grant, &places.collect(), tx.wall());
         }
@@ -136,6 +140,7 @@ impl Live {
             still_lent: still,
             purge: Purge::Awaited,
             lease_until,
+            downloaded,
         });
         let telling = vec![self.telling(relationship, sequence)];
         self.waits.tell(tx, ticket, answer, telling);

@@ -269,3 +269,19 @@ impl Task for List {
         Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
     }
 }
+
+/// Lists the incoming requests that wait for an answer, by due date. It reads no request that has ended.
+#[derive(Debug)]
+pub struct ListWaiting(pub Page);
+
+impl Task for ListWaiting {
+    type Output = Listing<View>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
+        let mut all = Request::all_open(tx)?;
+        all.retain(|request| !request.is_ours);
+        all.sort_by_key(|request| (request.answer_due(), request.body.asked, request.shown));
+        let Listing { items, next } = self.0.of(all, |request| request.shown.long());
+        Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
+    }
+}

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_crypto::{ReplayWindow, Role, SessionInitiator, SessionKeys, session};
 
-use super::{Session, Sessions};
+use super::{Leaving, Session, Sessions};
 use crate::{
     model::{
         codec::Coded,
@@ -25,6 +25,10 @@ const UNPROVED_MAX: usize = 4;
 
 /// Most sessions of one peer. This exceeds a peer's links, and beyond it a peer evicts only its own sessions.
 const OF_ONE_PEER_MAX: usize = 8;
+
+/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn
+/// for ever.
+const PLACE_KEPT: Duration = Duration::from_secs(300);
 
 /// A hello of ours that waits for its answer.
 #[derive(Debug)]
@@ -186,7 +190,14 @@ impl Sessions {
             floor: 0,
             is_asked: false,
             is_probed: false,
+            leaving: Leaving::default(),
         };
         self.live.insert(id, session);
+    }
+}
+
+impl Session {
+    fn keeps_its_place(&self, running: Duration) -> bool {
+        self.proved && !self.leaving.is_told && running < self.since + PLACE_KEPT
     }
 }

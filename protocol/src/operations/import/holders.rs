@@ -12,7 +12,7 @@ use crate::{
     peer::{about, case::Case, relationship::Relationship},
     sharing::{delivery::Followers, grant::Grant},
     step::{
-        command::{Direction, Mode, PeerState},
+        command::{Direction, Mode, PeerState, Whose},
         store::StoreFault,
         tx::Tx,
     },
@@ -38,18 +38,19 @@ impl Holders {
         has_value: bool,
         most: usize,
     ) -> Result<Vec<String>, StoreFault> {
-        let live = match &mut self.live {
-            Some(live) => live,
-            unread => unread.insert(live_readers(tx)?),
-        };
         let whose = about::whose(tx, &path.record)?;
+        let live = match (whose, &mut self.live) {
+            (Whose::Peer(peer), _) => &live_readers(tx, Grant::open_with(tx, peer)?),
+            (_, Some(live)) => &*live,
+            (_, unread) => &*unread.insert(live_readers(tx, Grant::all_open(tx)?)),
+        };
         let concerned = |peer, selector: &Selector| {
             (has_value || matches!(selector, Selector::Field(_))) && whose.goes_to(peer, selector)
         };
         let reads =
             |(peer, selector): &&(RelationshipId, Selector)| selector.covers(path) && concerned(*peer, selector);
         let mut peers: BTreeSet<RelationshipId> = live.iter().filter(reads).map(|(peer, _)| *peer).take(most).collect();
-        peers.extend(self.followers.of_field(tx, path, concerned)?.into_iter().take(most));
+        peers.extend(self.followers.of_field(tx, path, whose, concerned)?.into_iter().take(most));
         let mut names = Vec::new();
         for peer in peers.into_iter().take(most) {
             let relationship = Relationship::load(tx, peer)?;
@@ -62,13 +63,13 @@ impl Holders {
     }
 }
 
-fn live_readers(tx: &Tx<'_>) -> Result<Vec<(RelationshipId, Selector)>, StoreFault> {
+fn live_readers(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipId, Selector)> {
     let mut live = Vec::new();
-    for grant in Grant::all_open(tx)? {
+    for grant in grants {
         if grant.direction == Direction::Given && grant.mode == Mode::Reference && grant.is_active(tx.wall()) {
             let lent = grant.selectors.into_iter().filter(|lent| lent.taken_back.is_none());
             live.extend(lent.map(|lent| (grant.relationship, lent.selector)));
         }
     }
-    Ok(live)
+    live
 }

@@ -13,15 +13,16 @@ use super::{payment::is_another, places::Place};
 use crate::{
     model::{
         codec::Coded,
-        path::{RecordId, RecordPath},
+        path::{FieldName, RecordId, RecordPath},
         schema::Schema,
         value::Value,
     },
+    operations::customer_list::NUMBER,
     peer::{
         about,
         petname::{EVERYBODY, NOBODY},
     },
-    record::{RecordRow, import_digests::ImportDigests, load, row_of},
+    record::{RecordRow, import_digests::ImportDigests, load, present_in, row_of},
     sharing::grant::hex,
     step::{
         command::{Identity, ImportItem, Whose},
@@ -193,6 +194,19 @@ impl Who {
             common.sort_by_key(|(_, count)| Reverse(*count));
             candidates.extend(common.into_iter().map(|(record, _)| (record, false)));
         }
+        if candidates.is_empty() && around.said.is_some() && number_of(item).is_some() {
+            // A row of a customer list came in without a scope if its customer had not connected yet.
+            for text in &identity.likely {
+                for Known { record, .. } in rows(&tx.identity_tag(kind, b"", text))? {
+                    let who = found(record, false)?;
+                    let is_it = match &who.row {
+                        None => true,
+                        Some(row) => !around.is_anothers(tx, &who.record)? && may_be_assigned(tx, row, item)?,
+                    };
+                    candidates.extend((is_it && !(around.is_taken)(record)).then_some((record, false)));
+                }
+            }
+        }
         candidates.retain(|(record, _)| *record != me);
         for (record, by_identifier) in &candidates {
             let who = found(*record, *by_identifier)?;
@@ -273,9 +287,20 @@ fn within(said: Option<Whose>) -> Vec<u8> {
     }
 }
 
-/// Whether the item repeats all of a record's values, and the record has no history. Only then may an import assign a
-/// record about nobody to a customer, because it could belong to another customer who has not paired.
-pub(super) fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+fn number_of(item: &ImportItem) -> Option<&Value> {
+    item.fields.iter().find(|(name, _)| name.as_str() == NUMBER).map(|(_, value)| value)
+}
+
+/// Whether an import may give a record about nobody to the item's customer. It may if both carry the same customer
+/// number, or if the customer would learn nothing beyond the item.
+pub(super) fn may_be_assigned(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    let number = present_in(tx, row, &FieldName::known(NUMBER))?.map(|present| present.value);
+    Ok(number.is_some() && number.as_ref() == number_of(item) || reveals_nothing(tx, row, item)?)
+}
+
+/// Whether the item repeats all of a record's values, and the record has no history. Any other record about nobody
+/// could belong to another customer who has not paired.
+fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
     let path = row.path();
     for field in &row.fields {
         let value = load(tx, &path.field(field.name.clone()), field)?;

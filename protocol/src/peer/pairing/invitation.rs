@@ -1,10 +1,21 @@
 //! Storage and parsing of invitations (`docs/PROTOCOL.md` §5).
 
-use allod_crypto::pairing::{Invitation, InvitationError};
+use std::mem::discriminant;
+
+use allod_crypto::{
+    limits::INVITATION_V1_ADDRESSES_MAX,
+    pairing::{CounterCode, DialAddress, Invitation, InvitationError, Transport},
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::RelationshipId, refusal::Refusal, time::Timestamp},
+    model::{
+        address::{dial_address, multiaddr},
+        codec::Coded,
+        id::RelationshipId,
+        refusal::Refusal,
+        time::Timestamp,
+    },
     peer::arrival::PlannedAsk,
     wire::extras::Account,
 };
@@ -51,16 +62,65 @@ impl Drop for InvitationRow {
     }
 }
 
-/// Parses an invitation.
+/// What a person scanned or pasted.
+#[derive(Debug)]
+pub enum Scanned {
+    Invitation(Invitation),
+    Code(CounterCode),
+}
+
+impl Scanned {
+    /// Where its maker can be dialled, as multiaddrs.
+    #[must_use]
+    pub fn addresses(&self) -> Vec<String> {
+        let addresses = match self {
+            Self::Invitation(invitation) => invitation.addresses(),
+            Self::Code(code) => code.addresses(),
+        };
+        addresses.iter().map(multiaddr).collect()
+    }
+
+    /// Its text, without whatever stood around it.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        match self {
+            Self::Invitation(invitation) => invitation.to_text().to_string(),
+            Self::Code(code) => code.to_text(),
+        }
+    }
+}
+
+/// Finds an invitation in a text, or else a counter code.
 ///
 /// # Errors
 /// A refusal that says whether the text is no invitation, cut short, damaged, or from a newer version.
-pub fn read_invitation(text: &str) -> Result<Invitation, Refusal> {
-    Invitation::find(text).map_err(|error| match error {
+pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
+    let found = Invitation::find(text).map(Scanned::Invitation).or_else(|error| match CounterCode::find(text) {
+        Ok(code) => Ok(Scanned::Code(code)),
+        Err(InvitationError::CutShort) if error == InvitationError::Damaged => Err(InvitationError::CutShort),
+        Err(_) => Err(error),
+    });
+    found.map_err(|error| match error {
         InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
         InvitationError::CutShort => Refusal::InvitationCut {},
         InvitationError::Damaged => Refusal::InvitationDamaged {},
         InvitationError::Newer { version } => Refusal::InvitationNewer { version: u64::from(version) },
         InvitationError::TooLong => Refusal::NotAnInvitation { begins: text.trim().chars().take(12).collect() },
     })
+}
+
+/// Picks the addresses to print: the first name, IPv4 and IPv6 address of each transport, since the scanner
+/// may be able to use only one of them. If that gives only one, the next address is added.
+pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
+    let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
+    let (mut chosen, mut others) = (Vec::new(), Vec::new());
+    for address in addresses.iter().filter_map(|text| dial_address(text)) {
+        let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
+        if is_first { &mut chosen } else { &mut others }.push(address);
+    }
+    others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
+    chosen.extend(others);
+    // QUIC comes first, because its handshake is hybrid.
+    chosen.sort_by_key(|address| address.transport != Transport::Quic);
+    chosen
 }

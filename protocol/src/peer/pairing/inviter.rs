@@ -1,22 +1,20 @@
 //! The inviter's side of a pairing: it makes invitations and answers the scanner's messages.
 
-use std::{mem::discriminant, time::Duration};
+use std::time::Duration;
 
 use allod_crypto::{
     Role,
-    limits::INVITATION_V1_ADDRESSES_MAX,
-    pairing::{BundleSecrets, DialAddress, Invitation, Inviter, Transport},
+    pairing::{BundleSecrets, Invitation, Inviter},
 };
 
 use super::{
     Pairings, STEP_DEADLINE,
-    invitation::{InvitationRow, InvitationState, Invitee},
+    invitation::{InvitationRow, InvitationState, Invitee, to_name},
     open_profile, seal_profile, shelf,
     state::{Handshake, Load, take_keys},
 };
 use crate::{
     model::{
-        address::dial_address,
         codec::Coded,
         id::{InvitationId, Link},
         limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
@@ -32,26 +30,11 @@ use crate::{
     },
     wire::{
         body::Profile,
+        counter::Fetch,
         extras::{Account, Extras},
         pair::{Attempt, PairAnswer, PairRequest},
     },
 };
-
-/// Picks the addresses for an invitation: the first name, IPv4 and IPv6 address of each transport, since the scanner
-/// may be able to use only one of them. If that gives only one, the next address is added.
-fn to_name(addresses: &[String]) -> Vec<DialAddress> {
-    let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
-    let (mut chosen, mut others) = (Vec::new(), Vec::new());
-    for address in addresses.iter().filter_map(|text| dial_address(text)) {
-        let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
-        if is_first { &mut chosen } else { &mut others }.push(address);
-    }
-    others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
-    chosen.extend(others);
-    // QUIC comes first, because its handshake is hybrid.
-    chosen.sort_by_key(|address| address.transport != Transport::Quic);
-    chosen
-}
 
 impl Pairings {
     /// Opens an invitation, and returns its id, text and expiry.
@@ -112,6 +95,7 @@ impl Pairings {
         match request {
             PairRequest::First { noise } => self.first(tx, link, None, &noise),
             PairRequest::Named { name, noise } => self.first(tx, link, Some(name), &noise),
+            PairRequest::Fetch { code, receiver } => Ok(self.issue(tx, link, &Fetch { code, receiver: &receiver })?),
             PairRequest::Third { attempt, noise } => {
                 let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
                 let pairing = self.pairings.get_mut(id).expect("found by its attempt");
@@ -177,7 +161,7 @@ impl Pairings {
         Ok(Some(PairAnswer::Failed))
     }
 
-    /// Handles the first message. This is the only place where an invitation is marked used.
+    /// Handles the first message. This is the only place where an invitation is used up.
     fn first(
         &mut self,
         tx: &mut Tx<'_>,
@@ -185,12 +169,24 @@ impl Pairings {
         name: Option<[u8; 16]>,
         noise: &[u8],
     ) -> Result<Option<PairAnswer>, StepError> {
-        let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
-        if !pace.allows(tx.now.running) {
+        let named: Option<InvitationId> = name.map(|name| tx.invitation_tag(&name).into());
+        // The counter has limited this attempt already, so a flood of first messages must not hold it up.
+        if let Some(id) = named
+            && let Some(pairing) = self.pairings.get_mut(id)
+            && pairing.link == Some(link)
+        {
+            match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
+                Handshake::InviterIssued { secrets, invitation } => {
+                    return self.second(tx, (id, link), &invitation, *secrets, noise);
+                }
+                other => pairing.handshake = other,
+            }
+        }
+        if !self.is_in_pace(link, tx.now.running) {
             return Ok(None);
         }
-        let found = match name {
-            Some(name) => shelf::fits(tx, tx.invitation_tag(&name).into(), noise)?,
+        let found = match named {
+            Some(id) => shelf::fits(tx, id, noise)?,
             None => self.shelf.search(tx, noise)?,
         };
         let Some((id, mut row, invitation)) = found else { return Ok(None) };

@@ -1,32 +1,34 @@
 //! The scanner's side of a pairing: it dials the inviter and sends messages 1, 3 and 5.
 
 use allod_crypto::{
-    Role,
-    pairing::{BundleSecrets, Scanner},
+    Role, XWingSecret,
+    pairing::{BundleSecrets, CounterCode, Invitation, Scanner},
 };
 
 use super::{
     Pairings, STEP_DEADLINE,
-    invitation::read_invitation,
+    code::CodeRow,
+    invitation::{Scanned, read_invitation},
     open_profile, seal_profile,
     state::{Handshake, Load, Pairing, take_keys},
 };
 use crate::{
     model::{
-        address::multiaddr,
         codec::Coded,
         id::{InvitationId, Link},
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::domain,
+    peer::{arrival::Arrival, domain, relationship::Relationship},
     step::{
+        command::PeerState,
         store::StoreFault,
         table::Key,
         tx::{StepError, Tx},
     },
     wire::{
         body::Profile,
+        counter::fetched,
         extras::Extras,
         pair::{PairAnswer, PairRequest},
     },
@@ -35,9 +37,48 @@ use crate::{
 /// The request to send next, and the link to send it over.
 type Next = Option<(Link, PairRequest)>;
 
+fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
+    Handshake::ScannerDials {
+        secrets: Box::new(BundleSecrets::generate(&mut *tx.rng)),
+        invitation: Box::new(invitation),
+    }
+}
+
+/// Refuses an invitation that is our own or has expired.
+fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> Result<(), StepError> {
+    if let Some(name) = invitation.name()
+        && tx.has(&Key::invitation(tx.invitation_tag(&name).into()))?
+    {
+        return Err(Refusal::InvitationOwn {}.into());
+    }
+    match (tx.wall().as_millis() / 1_000).checked_sub(invitation.expires_unix_s()) {
+        Some(seconds) => Err(Refusal::InvitationExpired { seconds }.into()),
+        None => Ok(()),
+    }
+}
+
+/// Refuses a counter code that is our own, or by which we are connected already, unless another petname is wished.
+/// Erases what an earlier scan left if our person never confirmed it.
+fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Result<(), StepError> {
+    if CodeRow::named(tx, &code.name())?.is_some() {
+        return Err(Refusal::InvitationOwn {}.into());
+    }
+    for id in Arrival::scanned(tx, &code.name())? {
+        let known = Relationship::load(tx, id)?;
+        match known.state {
+            PeerState::Closed => {}
+            PeerState::Pending if !known.confirmed_here => known.erase(tx)?,
+            _ if petname.is_some_and(|wished| wished != known.petname) => {}
+            PeerState::Pending => return Err(Refusal::PeerPending { peer: known.petname }.into()),
+            _ => return Err(Refusal::ConnectedAlready { peer: known.petname }.into()),
+        }
+    }
+    Ok(())
+}
+
 impl Pairings {
-    /// Accepts an invitation, and returns the addresses to dial. `connected_at` names a connected peer that has these
-    /// addresses.
+    /// Accepts an invitation or a counter code, and returns the addresses to dial. `connected_at` names a connected peer
+    /// that has these addresses.
     ///
     /// # Errors
     /// [`StepError::Refused`] if the invitation is invalid, expired or our own, or if too many pairings are open.
@@ -48,29 +89,31 @@ impl Pairings {
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
     ) -> Result<(InvitationId, Vec<String>), StepError> {
-        let invitation = read_invitation(text)?;
-        let now_s = tx.wall().as_millis() / 1_000;
-        if let Some(name) = invitation.name()
-            && tx.has(&Key::invitation(tx.invitation_tag(&name).into()))?
-        {
-            return Err(Refusal::InvitationOwn {}.into());
-        }
-        if invitation.expires_unix_s() <= now_s {
-            return Err(Refusal::InvitationExpired { seconds: now_s - invitation.expires_unix_s() }.into());
+        let scanned = read_invitation(text)?;
+        match &scanned {
+            Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
+            Scanned::Code(code) => check_code(tx, code, petname.as_deref())?,
         }
         if self.pairings.count(Load::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
         }
-        let addresses: Vec<String> = invitation.addresses().iter().map(multiaddr).collect();
+        let addresses = scanned.addresses();
         let id = InvitationId::random(&mut *tx.rng);
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
         // A different petname means that this is another node at the same address.
         pairing.connected_as =
             connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
         pairing.wished_petname = petname;
-        pairing.handshake = Handshake::ScannerDials {
-            secrets: Box::new(BundleSecrets::generate(&mut *tx.rng)),
-            invitation: Box::new(invitation),
+        pairing.handshake = match scanned {
+            Scanned::Invitation(invitation) => about_to_begin(tx, invitation),
+            Scanned::Code(code) => {
+                // A code is not used up, so its company need not hear of this.
+                if let Some(peer) = pairing.connected_as {
+                    return Err(Refusal::ConnectedAlready { peer }.into());
+                }
+                pairing.code = Some(code.name());
+                Handshake::ScannerDialsCounter(Box::new(code))
+            }
         };
         self.pairings.insert(id, pairing);
         Ok((id, addresses))
@@ -95,6 +138,14 @@ impl Pairings {
                     Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
             }
+            Handshake::ScannerDialsCounter(code) => {
+                pairing.link = Some(link);
+                pairing.deadline = tx.now.running + STEP_DEADLINE;
+                let secret = Box::new(XWingSecret::generate(&mut *tx.rng));
+                let request = PairRequest::Fetch { code: code.name(), receiver: secret.public().to_vec() };
+                pairing.handshake = Handshake::ScannerAwaitsInvitation { code, secret };
+                Ok(Some((link, request)))
+            }
             other => {
                 pairing.handshake = other;
                 Ok(None)
@@ -114,6 +165,13 @@ impl Pairings {
         let Some(link) = pairing.link else { return Ok(None) };
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
+            (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => match fetched(&code, *secret, &answer) {
+                Ok(invitation) => {
+                    pairing.handshake = about_to_begin(tx, invitation);
+                    self.dialled(tx, id, link)
+                }
+                Err(why) => self.fail(tx, id, why),
+            },
             (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
                 if pairing.connected_as.is_some() =>
             {

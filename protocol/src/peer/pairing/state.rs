@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use allod_crypto::{
-    KeySchedule, Role,
+    KeySchedule, Role, XWingSecret,
     pairing::{
-        Bundle, BundleSecrets, Emoji, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
+        Bundle, BundleSecrets, CounterCode, Emoji, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
         ScannerAwaitsFourth, ScannerAwaitsSecond,
     },
 };
@@ -22,8 +22,18 @@ use crate::{
 
 /// The state of a handshake.
 pub(super) enum Handshake {
+    /// The counter gave out this invitation, which is stored nowhere.
+    InviterIssued {
+        secrets: Box<BundleSecrets>,
+        invitation: Box<Invitation>,
+    },
     InviterAwaitsThird(Box<InviterAwaitsThird>),
     InviterAwaitsFifth(Box<InviterAwaitsFifth>),
+    ScannerDialsCounter(Box<CounterCode>),
+    ScannerAwaitsInvitation {
+        code: Box<CounterCode>,
+        secret: Box<XWingSecret>,
+    },
     ScannerDials {
         secrets: Box<BundleSecrets>,
         invitation: Box<Invitation>,
@@ -100,6 +110,11 @@ impl Pairing {
 
     pub(super) fn is_under_way(&self) -> bool {
         !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
+    }
+
+    /// Why it ends if the other side does not answer.
+    pub(super) fn silence(&self) -> Refusal {
+        if self.code.is_some() { Refusal::CounterSilent {} } else { Refusal::InviterSilent {} }
     }
 
     pub(super) fn load(&self) -> Load {

@@ -14,6 +14,7 @@ use crate::{
         grant::{FollowerRow, Grant},
     },
     step::{
+        command::Whose,
         store::StoreFault,
         table::{Key, Table},
         tx::Tx,
@@ -42,19 +43,21 @@ impl Followers {
         Self { none: false, among: Some(grants.collect()), columns: BTreeMap::new() }
     }
 
-    /// Marks a changed field as due for each follower that is `concerned`. Returns their peers and grants.
+    /// Marks a changed field as due for each follower that is `concerned`, among those to whom a record about `whose`
+    /// may go. Returns their peers and grants.
     pub fn mark(
         &mut self,
         tx: &mut Tx<'_>,
         path: &FieldPath,
         gone: Option<u64>,
+        whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
         let mut marked = BTreeSet::new();
         if self.none {
             return Ok(marked);
         }
-        let found = self.found(tx, path, concerned)?;
+        let found = self.found(tx, path, whose, concerned)?;
         for (grant, row) in found {
             if row.not_after.is_some_and(|end| tx.wall() >= end) {
                 continue;
@@ -72,13 +75,14 @@ impl Followers {
         &mut self,
         tx: &Tx<'_>,
         path: &FieldPath,
+        whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> Result<BTreeSet<RelationshipId>, StoreFault> {
         if self.none {
             return Ok(BTreeSet::new());
         }
         let wall = tx.wall();
-        let found = self.found(tx, path, concerned)?;
+        let found = self.found(tx, path, whose, concerned)?;
         let live = found.iter().filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
         Ok(live.map(|(_, row)| row.relationship).collect())
     }
@@ -88,15 +92,21 @@ impl Followers {
         &mut self,
         tx: &Tx<'_>,
         path: &FieldPath,
+        whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
         let literal = Selector::Field(path.clone());
         let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
         let mut found = followers(tx, &literal, self.among.as_deref())?;
         found.retain(|(_, row)| concerned(row.relationship, &literal));
-        let of_column = self.of_column(tx, path)?.iter();
+        // A company may lend one column to all its customers, so only those are read who can get this record.
+        let of_column: &[_] = match whose {
+            Whose::Nobody => &[],
+            Whose::Peer(peer) => &followers_among(tx, &column, peer)?,
+            Whose::Ours | Whose::Everybody => self.of_column(tx, path)?,
+        };
         let is_gift = gift::is_given(&path.record);
-        for (id, row) in of_column.filter(|(_, row)| concerned(row.relationship, &column)) {
+        for (id, row) in of_column.iter().filter(|(_, row)| concerned(row.relationship, &column)) {
             if is_gift
                 && let Some(grant) = Grant::find(tx, row.relationship, *id)?
                 && gift::was_always_withheld(tx, &grant, &column, &path.record)?
@@ -132,4 +142,20 @@ fn followers(
     }
     let rows = tx.scan::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)), None, usize::MAX)?;
     Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
+}
+
+/// The grants of one peer that follow a selector.
+fn followers_among(
+    tx: &Tx<'_>,
+    selector: &Selector,
+    peer: RelationshipId,
+) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+    let (tag, mut found) = (tx.selector_tag(selector), Vec::new());
+    for (key, _) in tx.scan_raw(&Key::grants_of(peer), None, usize::MAX)? {
+        let grant = GrantId::from_bytes(key.last_id());
+        // A peer chooses the ids of the grants that we hold, and may repeat the id of our grant to another.
+        let row = tx.get::<FollowerRow>(&Key::follower(tag, grant))?.filter(|row| row.relationship == peer);
+        found.extend(row.map(|row| (grant, row)));
+    }
+    Ok(found)
 }

@@ -28,11 +28,14 @@ const CELLS_AT_ONCE: usize = 64;
 pub(crate) struct Budget {
     pub(crate) spent_bytes: usize,
     pub(crate) is_cut: bool,
+    /// Whether the beginning is enough.
+    pub(crate) is_small: bool,
 }
 
 impl Budget {
     /// The most that is read of one person, as it is stored: about 150,000 short values.
     pub(crate) const MAX_BYTES: usize = 16 << 20;
+    const SMALL_BYTES: usize = 64 << 10;
 }
 
 /// The grants of a peer that may be read now, without their values.
@@ -99,7 +102,7 @@ pub(crate) fn fill(
             if !cells.is_empty() && after.is_none() {
                 places.push(place);
             }
-            budget.is_cut = budget.spent_bytes > Budget::MAX_BYTES;
+            budget.is_cut = budget.spent_bytes > if budget.is_small { Budget::SMALL_BYTES } else { Budget::MAX_BYTES };
             if cells.len() < CELLS_AT_ONCE {
                 break;
             }

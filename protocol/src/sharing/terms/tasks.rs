@@ -1,6 +1,6 @@
 //! Tasks that make, answer, show and list proposals of terms.
 
-use super::{AgreementId, Proposal, State, VERB, Verb, choice, propose, signer};
+use super::{AgreementId, Proposal, State, VERB, Verb, awaited, choice, propose, signer};
 use crate::{
     model::{
         id::{self, AskId},
@@ -168,6 +168,7 @@ impl Task for List {
     fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
         let mut all = match self.peer {
             Some(name) => Proposal::with(tx, Relationship::named(tx, &name)?.id)?,
+            None if self.state.is_some_and(awaited::has) => awaited::candidates(tx)?,
             None => Proposal::all(tx)?,
         };
         all.retain(|one| self.state.is_none_or(|state| state == one.body.state()));

@@ -145,6 +145,8 @@ pub struct RevokedView {
     pub purge: Purge,
     /// Until when an honest holder that is cut off may still read.
     pub lease_until: Option<Timestamp>,
+    /// Whether the holder has reported a download of any of it.
+    pub downloaded: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -162,6 +164,8 @@ pub struct UsedView {
     pub reason: Option<String>,
     /// The holder keeps it in its own database, where reads are not counted.
     pub kept: bool,
+    /// The holder put it into a file, which a revocation does not reach.
+    pub downloaded: bool,
     /// Set if the peer used our data far more than usual in the month of this report.
     pub unusual: Option<Unusual>,
 }

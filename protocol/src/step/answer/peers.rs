@@ -1,17 +1,20 @@
 //! Types for pairings and peers in commands and answers.
 
+use std::time::Duration;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        id::{InvitationId, RelationshipId},
+        id::{CodeId, InvitationId, RelationshipId},
         limits::CLOCK_AHEAD_MAX,
         path::Selector,
+        purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
         words::words,
     },
-    wire::body::NodeKind,
+    wire::body::{Mode, NodeKind},
 };
 
 words! {
@@ -103,6 +106,35 @@ pub struct InvitationView {
     pub state: &'static str,
 }
 
+/// A counter code that is not withdrawn.
+#[derive(Clone, Debug)]
+pub struct CodeView {
+    pub id: CodeId,
+    /// What is printed. It holds no secret.
+    pub text: String,
+    pub made: Timestamp,
+    pub addresses: Vec<String>,
+    /// Those of its addresses that are still ours.
+    pub still_ours: Vec<String>,
+    pub ask: Option<Asking>,
+}
+
+/// An ask for whoever pairs by an invitation or a counter code.
+#[derive(Clone, Debug)]
+pub struct Asking {
+    pub required: Vec<Selector>,
+    pub optional: Vec<Selector>,
+    pub purpose: Purpose,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    pub until: Option<Timestamp>,
+    /// How long the loan is to last from the moment of asking. With `until`, the earlier end counts.
+    pub lasts: Option<Duration>,
+    pub mode: Mode,
+    /// The name of the company's own terms.
+    pub terms: Option<String>,
+}
+
 words! {
     /// A relationship's state as people see it.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
@@ -125,6 +157,8 @@ pub struct PeerView {
     pub calls_itself: String,
     /// The account that our side gave it.
     pub account: Option<String>,
+    /// A company's own number for this customer.
+    pub customer: Option<String>,
     /// This is a company's node, and the company is not known to have chosen the petname.
     pub self_named: bool,
     /// It began with a counter code, so nobody compared the words then.
@@ -134,6 +168,8 @@ pub struct PeerView {
     pub domain: Option<DomainView>,
     pub since: Timestamp,
     pub online: bool,
+    /// It was full and asked us to come back by then. It is not connected, but news goes to it at once.
+    pub next_visit: Option<Timestamp>,
     pub last_seen: Option<Timestamp>,
     /// Until when our grants held from this peer may be read without hearing from it.
     pub lease_until: Option<Timestamp>,

@@ -2,7 +2,7 @@
 
 use super::{Mode, PeerState};
 use crate::model::{
-    id::RelationshipId,
+    id::{DownloadId, RelationshipId},
     path::{FieldName, RecordPath, Selector},
     purpose::Purpose,
     time::Timestamp,
@@ -18,6 +18,12 @@ pub enum Usage {
     Counted { reason: String },
     /// A system keeps them. The lender is told so once for each grant, and reads are not counted.
     Kept,
+    /// They go into this file, which `BeginDownload` has recorded. Each person is noted as being in it, and each field
+    /// counts as used once. Both are durable before the answer, and the lender is told that it was a download.
+    Downloaded(DownloadId),
+    /// The node's own search hashes their words, and hands nothing out. Only the first 64 KiB of a person are read, and
+    /// nobody is told.
+    Indexed,
 }
 
 /// One customer.

@@ -1,8 +1,9 @@
 //! An action that makes a rights request, or advances an open one.
 
 use allod_protocol::{
-    exchanges::rights::{Explanation, New, Reply, Request, Right, Step},
-    operations::fulfil::Fulfil,
+    exchanges::rights::{Explanation, New, Reply, Request, Right, Step, SystemKeeps},
+    model::path::Kind,
+    operations::fulfil::{Fulfil, parts::PutPart},
     peer::{case::Case, relationship::Relationship},
     step::command::Command,
 };
@@ -22,6 +23,11 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             } else {
                 &[Step::Extended, Step::Done, Step::Partly, Step::Refused]
             };
+            let system = actors.model.connectors.get(&node).map(|connector| connector.name);
+            if let Some(system) = system.filter(|_| !one.is_ours && actors.rng.below(4) > 0) {
+                let part = part(system, one, actors.rng.below(2) == 0);
+                actors.commands(node, [part.erase()]);
+            }
             let step = *actors.rng.pick(steps).expect("there are steps");
             let explanation = Explanation { ground: "the law on bills".to_owned(), ..Explanation::default() };
             let reply = Reply { request: one.shown.long(), step, explanation };
@@ -48,5 +54,21 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     // Any other record that is gone now breaks I5.
     for path in erasable {
         actors.model.removed(actors.world, node, &path, Acknowledged::Perhaps);
+    }
+}
+
+/// A system's part, which removes a record and perhaps keeps another.
+fn part(system: &str, request: &Request, keeps: bool) -> PutPart {
+    let kind = Kind::parse("ticket").expect("a plain name");
+    let kept = keeps.then(|| SystemKeeps { kind: kind.clone(), records: 1, until: None, ground: "bills".to_owned() });
+    PutPart {
+        system: system.to_owned(),
+        person: None,
+        request: request.shown.long(),
+        page: 1,
+        more: false,
+        records: Vec::new(),
+        erased: vec![(kind, 1)],
+        kept: kept.into_iter().collect(),
     }
 }

@@ -11,7 +11,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     };
     actors.say(|world| format!("the system of {} reads the feed", world.name(node)));
     let connector = actors.model.connectors.entry(node);
-    let connector = connector.or_insert_with(|| Connector::register(actors.world, node, "crm"));
+    let connector = connector.or_insert_with(|| Connector::register_as(actors.world, node, "crm", true));
     if connector.read(actors.world, 2).is_some() && actors.rng.below(3) > 0 {
         connector.confirm(actors.world);
     }

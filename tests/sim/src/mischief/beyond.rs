@@ -122,12 +122,13 @@ pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
         };
         let (noise, profile) = (junk(rng, 1_500), junk(rng, 300));
         let attempt = [u8::try_from(rng.below(256)).expect("a byte"); 16];
-        let request = match rng.below(6) {
+        let request = match rng.below(7) {
             0 => PairRequest::First { noise }.encode(),
             1 => PairRequest::Third { attempt, noise }.encode(),
             2 => PairRequest::Fifth { attempt, noise, profile }.encode(),
             3 => PairRequest::Declined { attempt }.encode(),
             4 => PairRequest::Named { name: attempt, noise }.encode(),
+            5 => PairRequest::Fetch { code: attempt, receiver: noise }.encode(),
             _ => noise,
         };
         world.inject(victim, Channel::Pair, request);

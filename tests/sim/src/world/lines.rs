@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_protocol::{
-    model::id::{Exchange, Link, OutboundId},
+    model::id::{Exchange, Link, Origin, OutboundId},
     step::{effect::Channel, event::Event},
 };
 
@@ -120,7 +120,7 @@ impl World {
         let other = self.nodes[to.0].process();
         // Each dial has a key of its own, and so it is a link of its own.
         let link = self.network.link(from, other);
-        self.receive(to, Event::LinkUp { link, outbound_id: None });
+        self.receive(to, Event::Called { link, origin: Origin(from.node.0 as u64) });
         self.receive(from.node, Event::LinkUp { link, outbound_id: Some(outbound_id) });
     }
 

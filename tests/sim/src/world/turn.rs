@@ -315,6 +315,7 @@ fn in_words(event: &Event) -> String {
         Event::Listening { addresses } => format!("its addresses {addresses:?}"),
         Event::NetworkChanged => "a change of its network".to_owned(),
         Event::LinkUp { link, outbound_id } => format!("link {link} up for {outbound_id:?}"),
+        Event::Called { link, origin } => format!("link {link} up from {origin}"),
         Event::LinkDown { link } => format!("link {link} down"),
         Event::DialFailed { outbound_id } => format!("failed dial {outbound_id}"),
         Event::Request { link, exchange, channel, bytes } => {

@@ -154,11 +154,16 @@ fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
 
 #[test]
 fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_counted() {
-    let (mut world, alice, mut crm, _) = lent(3_006);
+    let (mut world, alice, mut crm, grant) = lent(3_006);
     let (shop, people) = (crm.node, Vec::from_iter(crm.copy.keys().copied()));
     world.set(alice, CITY, "Lyon");
     world.settle();
     crm.follow(&mut world);
+    world.run_for(A_WHILE);
+    assert_eq!(world.grant_of(alice, &grant).last_use, None, "keeping is no use");
+    let latest = world.done(alice, allod_protocol::step::command::Latest { peer: None, skip: 0, limit: 9 }).items;
+    let lines = Vec::from_iter(latest.iter().map(|entry| entry.summary.0));
+    assert!(lines.contains(&"log-kept") && !lines.contains(&"log-used"), "{lines:?}");
     for usage in [Usage::NoValues, Usage::Counted { reason: "parcel".to_owned() }] {
         world.done(shop, ReadPeople { people: people.clone(), purposes: None, usage });
     }

@@ -236,7 +236,7 @@ impl Between {
 
     async fn on(&mut self, event: NetworkEvent) {
         match event {
-            NetworkEvent::LinkUp { link, dialled: None } => {
+            NetworkEvent::LinkUp { link, dialled: None, .. } => {
                 self.seen.links.fetch_add(1, Relaxed);
                 self.command(NetworkCommand::Protect { link }).await;
                 self.held.insert(link, Vec::new());
@@ -244,7 +244,7 @@ impl Between {
                 self.waiting.insert(outbound_id, link);
                 self.command(NetworkCommand::Dial { outbound_id, addresses: vec![self.dial.clone()] }).await;
             }
-            NetworkEvent::LinkUp { link, dialled: Some(outbound_id) } => {
+            NetworkEvent::LinkUp { link, dialled: Some(outbound_id), .. } => {
                 self.command(NetworkCommand::Protect { link }).await;
                 if let Some(first) = self.waiting.remove(&outbound_id) {
                     // One link to the node serves all who came: what it asks goes to the last.
@@ -355,7 +355,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
         let _ = network.send(NetworkCommand::Dial { outbound_id: dial, addresses }).await;
         let link = loop {
             match timeout(DIAL_DEADLINE, events.recv()).await {
-                Ok(Some(NetworkEvent::LinkUp { link, dialled: Some(outbound_id) })) if outbound_id == dial => {
+                Ok(Some(NetworkEvent::LinkUp { link, dialled: Some(outbound_id), .. })) if outbound_id == dial => {
                     break Some(link);
                 }
                 Ok(Some(NetworkEvent::DialFailed { outbound_id, .. })) if outbound_id == dial => break None,

@@ -6,7 +6,11 @@ use allod_tests::process::{
 };
 
 use super::BUTTON;
-use crate::answering::{asks, awaits, three};
+use crate::{
+    answering::{asks, awaits, three},
+    customers::{file, invites},
+    linking::LIST,
+};
 
 #[test]
 fn requests_and_gifts_on_both_sides() {
@@ -40,4 +44,41 @@ fn requests_and_gifts_on_both_sides() {
     see("/companies/shop", "gifts");
     browser.follow("a[href^='/give-back/']");
     browser.look("gift-refuse");
+}
+
+#[test]
+fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    browser.audits = true;
+    let (shop, camille, ben) = (world.vendor("shop"), world.person("Camille"), world.person("Ben"));
+    browser.go(shop.does("open --print")["url"].as_str().unwrap());
+    browser.go("/import");
+    browser.choose(file(&world, "list.csv", LIST).as_ref());
+    browser.follow(BUTTON);
+    browser.awaits("h1", "is the customer number?");
+    browser.look("list-number");
+    browser.click("#number-client_no");
+    browser.follow(BUTTON);
+    invites(&shop, &ben, "--account 0042");
+    browser.follow("a[href='/customer-list']");
+    browser.look("customer-list");
+    browser.follow(".ledger button");
+    browser.awaits("h1", "One row of 4");
+
+    invites(&shop, &camille, "");
+    browser.go(&format!("/requests/{}", asks(&camille, &shop, "erase")));
+    browser.awaits("#probable", "only by this person’s own word");
+    assert_eq!(browser.run("return document.querySelectorAll('input:checked').length"), 0);
+    browser.click("#probable0");
+    browser.fill("#q", "zoe");
+    browser.follow("[name=search]");
+    browser.awaits("#found", "Zoé Petit");
+    browser.look("queue-probable");
+    browser.click("#outcome-done");
+    browser.follow(BUTTON);
+    browser.go("/customer-list");
+    assert_eq!(browser.texts(".ledger h2"), ["Ana Lopez", "Zoé Petit"]);
+    browser.follow(".ledger h2 a");
+    browser.look("record-unlinked");
 }

@@ -469,7 +469,7 @@ async fn a_count_that_finds_damage_ends_the_thread() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn while_locked_commands_and_requests_are_refused_and_links_are_closed() {
     let mut rig = Rig::open().await;
-    rig.events.send(NetworkEvent::LinkUp { link: Link(3), dialled: None }).await.unwrap();
+    rig.events.send(NetworkEvent::LinkUp { link: Link(3), dialled: None, origin: None }).await.unwrap();
     rig.events.send(request(3, 1, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "answer 1 with 1 bytes");
 
@@ -477,7 +477,7 @@ async fn while_locked_commands_and_requests_are_refused_and_links_are_closed() {
     assert_eq!(rig.command().await, "close 3");
     assert_eq!(rig.command().await, "subscribe []");
     assert_eq!(rig.engine.run(command::Status {}).await.unwrap_err().code.as_str(), "locked");
-    rig.events.send(NetworkEvent::LinkUp { link: Link(4), dialled: None }).await.unwrap();
+    rig.events.send(NetworkEvent::LinkUp { link: Link(4), dialled: None, origin: None }).await.unwrap();
     rig.events.send(request(4, 2, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "close 4");
     assert_eq!(rig.command().await, "refuse 2");
@@ -688,7 +688,7 @@ async fn whoever_changes_a_passphrase_is_told_why_its_vault_was_not_written() {
 async fn a_link_that_ended_is_forgotten() {
     let mut rig = Rig::open().await;
     for link in 0..3 {
-        rig.events.send(NetworkEvent::LinkUp { link: Link(link), dialled: None }).await.unwrap();
+        rig.events.send(NetworkEvent::LinkUp { link: Link(link), dialled: None, origin: None }).await.unwrap();
         rig.events.send(NetworkEvent::LinkDown { link: Link(link) }).await.unwrap();
     }
     rig.events.send(request(9, 1, b"x")).await.unwrap();

@@ -16,6 +16,7 @@ impl fmt::Display for Event<'_> {
             Event::Listening { addresses } => write!(f, "listening at {} addresses", addresses.len()),
             Event::NetworkChanged => f.write_str("network changed"),
             Event::LinkUp { link, outbound_id } => write!(f, "link {link} up {outbound_id:?}"),
+            Event::Called { link, .. } => write!(f, "link {link} up, called"),
             Event::LinkDown { link } => write!(f, "link {link} down"),
             Event::DialFailed { outbound_id } => write!(f, "outbound {outbound_id}: dial failed"),
             Event::Request { link, exchange, channel, bytes } => {

@@ -121,7 +121,14 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
 }
 
 fn reply(request: RequestJson) -> Reply<SentRequestJson> {
-    Ok(Json(SentRequestJson { request, via: "letter".to_owned(), files: Vec::new(), told: Vec::new() }))
+    Ok(Json(SentRequestJson {
+        request,
+        via: "letter".to_owned(),
+        files: Vec::new(),
+        told: Vec::new(),
+        left_out: Vec::new(),
+        left_out_more: None,
+    }))
 }
 
 /// One page of all requests, by letter and over Allod, oldest first.

@@ -1,0 +1,87 @@
+//! The `code` command, which makes, shows and withdraws a company's counter codes.
+
+use std::path::PathBuf;
+
+use allod_protocol::model::{id::some_of, refusal::Refusal};
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::routes::CodeJson;
+use crate::{
+    cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
+    client::{ANSWER_DEADLINE, Body, Url},
+    features::pairing::{commands::RequestArgs, pictures::Pictures},
+    messages::Facts,
+};
+
+#[derive(Args, Debug)]
+pub struct CodeArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[arg(long, value_name = "FILE", global = true)]
+    png: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", global = true)]
+    svg: Option<PathBuf>,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Add(Box<RequestArgs>),
+    Show { code: String },
+    Remove { code: String },
+}
+
+pub async fn code(session: &Session, args: CodeArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/codes"));
+    let answer = match &args.action {
+        Some(Action::Add(request)) => {
+            session.post(&url, forms::without_nulls(json!({ "ask": request.json()? }))).await?
+        }
+        Some(Action::Show { code }) => named(session, Some(code)).await?,
+        Some(Action::Remove { code }) => {
+            let answer = session.call(hyper::Method::DELETE, &url.part(code), Body::None, ANSWER_DEADLINE).await?;
+            return screen.json_or_say(&answer, "code-removed", &Facts::none());
+        }
+        None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
+        None => return Pages::whole(session, url, &args.page).show(row, "code-none").await,
+    };
+    let code: CodeJson = answers::read(&answer)?;
+    let text = forms::text(&code.code);
+    let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
+    if screen.is_json() {
+        return screen.json(&answer);
+    }
+    let facts = Facts::none().text("id", forms::short(&code.id));
+    let (how, reach) = (screen.text("code-how", &facts), screen.word(&format!("code-reach-{}", code.reach)));
+    pictures.show(screen, format!("{text}\n\n{how}\n{reach}\n"), "code-too-small")
+}
+
+/// The code whose id begins like this, or else the only one.
+async fn named(session: &Session, beginning: Option<&str>) -> Done<serde_json::Value> {
+    let mut codes: Vec<CodeJson> = answers::items(&session.get(&Url::new("/v1/codes")).await?)?;
+    codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
+    let fits = some_of(codes.iter().map(|code| code.id.clone()));
+    match (&codes[..], beginning.map(str::to_owned)) {
+        ([code], _) => Ok(json!(code)),
+        ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
+        (_, Some(beginning)) => Err(Refusal::Ambiguous { beginning, fits }.into()),
+        ([], None) => Err(CliError::usage("code-none-to-draw", Facts::none())),
+        ([newest, ..], None) => Err(CliError::usage("code-which", Facts::none().text("id", forms::short(&newest.id)))),
+    }
+}
+
+fn row(screen: &Screen, code: &CodeJson) -> Row {
+    let asked = code.ask.iter().flat_map(|ask| {
+        let optional = |selector| screen.text("optional", &Facts::none().text("selector", forms::text(selector)));
+        ask.selectors.iter().map(forms::text).chain(ask.optional.iter().map(optional))
+    });
+    vec![
+        ("code-column-id", forms::short(&code.id)),
+        ("column-since", forms::day(screen, &code.made)),
+        ("code-column-asks", forms::cell(Vec::from_iter(asked).join(", "))),
+        ("column-purpose", code.ask.as_ref().map(|ask| screen.purpose(&ask.purpose)).unwrap_or_default()),
+        ("code-column-reach", screen.term("code-from", &code.reach)),
+    ]
+}

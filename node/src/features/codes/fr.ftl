@@ -1,0 +1,94 @@
+## Erreurs.
+
+code-only-companies = Seule une entreprise a un code de comptoir.
+    .try = allod invite, qui crée une invitation à usage unique
+code-too-many = Vous avez déjà { $most } codes de comptoir. C’est le maximum.
+    .try = allod code, puis allod code remove avec un code qui ne sert plus
+code-not-found = Vous n’avez pas de code de comptoir { $id }.
+    .try = allod code
+code-withdrawn = L’entreprise a retiré ce code.
+    .try = demander à l’entreprise son code actuel
+code-unknown-there = L’ordinateur qui se trouve à l’adresse de ce code ne le connaît pas.
+    .try = demander à l’entreprise son code actuel
+code-not-proved = L’ordinateur qui a répondu n’a pas prouvé qu’il est à l’origine de ce code.
+    .try = un autre réseau, ou demander à l’entreprise son code actuel
+code-silent = Personne n’a répondu à l’adresse de ce code.
+    .try = vérifier que cet ordinateur est en ligne ; s’il l’est, prévenir l’entreprise
+code-busy = L’entreprise ne peut accueillir personne par ce code pour le moment. Réessayez dans un quart d’heure.
+    .try = la même chose plus tard, ou demander une invitation à l’entreprise
+code-declined = Vous avez choisi de ne pas vous relier.
+    .try = allod accept avec le même code, si vous changez d’avis
+code-none-to-draw = Vous n’avez pas encore de code de comptoir.
+    .try = allod code add --ask contact/me/email --purpose livraison --png code.png
+code-which = Vous avez plusieurs codes de comptoir : dites lequel vous voulez.
+    .try = allod code show { $id } --png code.png
+
+## Affichage.
+
+code-how = Imprimez ce code. Tout le monde peut s’en servir pour se relier à vous, sans que personne ait à confirmer ici.
+    Il vaut jusqu’à ce que vous le retiriez : allod code remove { $id }
+code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
+code-reach-network = Il ne marche que sur votre propre réseau. Pour une lettre, refaites-en un après allod run --announce avec votre adresse publique.
+code-reach-computer = Il ne marche que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
+code-reach-nowhere = Ses adresses ne sont plus celles que donne Allod : il ne marche peut-être plus. Refaites-en un.
+code-too-small = Cette fenêtre est trop petite pour le code QR : ajoutez --png FICHIER
+code-removed = Le code est retiré. Qui le scanne l’apprend, et ceux qui sont venus par lui restent reliés.
+code-none = Vous n’avez pas de code de comptoir. Pour en créer un : allod code add --ask contact/me/email --purpose livraison
+code-column-id = Code
+code-column-asks = Demande
+code-column-reach = Adresse
+code-from-internet = publique
+code-from-network = ce réseau seulement
+code-from-computer = cet ordinateur seulement
+code-from-nowhere = n’est plus la vôtre
+
+## Aide.
+
+help-code = Liste les codes durables de votre entreprise, pour le comptoir ou une lettre
+help-code-add = Crée un code, avec la demande que reçoit toute personne qui s’en sert
+help-code-show = Affiche de nouveau un code
+help-code-remove = Retire un code
+help-any-code = L’identifiant d’un code de comptoir, ou son début
+help-code-png = Écrire le code QR dans ce fichier PNG
+help-code-svg = Écrire le code QR dans ce fichier SVG
+
+## La page.
+
+page-code-title = Vos clients se relient par votre code
+page-code-lead = Posez-le sur le comptoir ou mettez-le dans une lettre. Personne n’a rien à confirmer ici, tant qu’Allod tourne et reste ouvert.
+page-code-made = Création : { $day }
+page-code-picture = Code à scanner par les clients
+page-code-as-text = Son texte, pour un e-mail ou un site
+page-code-print = L’imprimer
+page-code-withdraw = Retirer ce code
+page-code-another = Créer un autre code
+page-code-accounts = Qui arrive par un code n’a pas encore de compte chez vous, et peut se donner n’importe quel nom. Comparez les six mots de sa page avant de lui en rattacher un.
+page-code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
+page-code-reach-network = <b>Ce code ne marche que sur votre propre réseau,</b> comme le Wi-Fi de la boutique. Ailleurs, vos clients ne peuvent ni se relier, ni vous dire qu’ils reprennent quelque chose. Faites régler votre adresse publique dans Allod, puis créez un nouveau code.
+page-code-reach-computer = <b>Ce code ne marche que sur cet ordinateur.</b> Il faut régler Allod pour que d’autres puissent le joindre. Créez ensuite un nouveau code.
+page-code-reach-nowhere = <b>L’adresse de ce code n’est plus celle que donne Allod :</b> il ne marche peut-être plus. Créez-en un nouveau, et remplacez ce que vous avez imprimé.
+page-code-asks-nothing = Il ne demande rien.
+page-code-needed = Nécessaire
+page-code-optional = Au choix
+page-code-purpose = Pour quoi
+page-code-lasts = Pour combien de temps
+page-code-days = { $count ->
+    [one] Un jour
+   *[other] { $count } jours
+ }
+page-code-no-end = Jusqu’à la reprise
+page-code-new-title = Créez un code pour votre comptoir
+page-code-new-lead = Vous l’imprimez une fois. Chaque personne qui le scanne se relie à vous, reçoit cette demande et décide de ce qu’elle prête.
+page-code-make = Créer le code
+page-code-added = Votre code est prêt.
+page-code-print-title = Imprimez votre code
+page-code-print-how = Imprimez cette page depuis votre navigateur, avec Ctrl+P. Seule la feuille ci-dessous sort. Jetez-y un œil de temps en temps : quelqu’un pourrait coller un autre code par-dessus.
+page-code-sheet-title = Reliez-vous à nous avec Allod
+page-code-sheet-how = Ouvrez Allod, choisissez « Relier une entreprise », puis scannez ce code.
+page-code-sheet-yours = Vous voyez ce que nous demandons, et pourquoi, avant de prêter quoi que ce soit. Vous pouvez le reprendre à tout moment.
+page-code-withdraw-title = Retirer ce code ?
+page-code-withdraw-how = Qui le scannera ensuite apprendra qu’il est retiré, où qu’il soit imprimé. C’est définitif. Les clients venus par ce code restent reliés.
+page-code-keep = Le garder
+page-code-withdrawn = Le code est retiré.
+page-code-words = Vos six mots
+page-code-words-how = Cette relation est née d’un code de comptoir. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si elle en voit d’autres, vous êtes en relation avec quelqu’un d’autre.

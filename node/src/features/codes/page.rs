@@ -1,0 +1,214 @@
+//! A company's screens for its counter codes, and the six words on the page of a person who scanned one.
+
+use axum::{Router, http::StatusCode, response::IntoResponse};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::routes::CodeJson;
+use crate::{
+    api::json::PeerJson,
+    client::{ANSWER_DEADLINE, Body, Url},
+    features::pairing::{page::drawn, routes::PlannedAskJson},
+    page::{
+        Locale, Page, PageContext, Sent, Shown, Tab, Trouble,
+        ask_form::{self, Wish},
+        back, bdi, company_places, get, get_post, go, nothing_there, things, time,
+    },
+};
+
+const DAY_S: u64 = 86_400;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/code", get(list))
+        .route("/code/new", get_post(new, add))
+        .route("/code/{id}", get(sheet))
+        .route("/code/{id}/withdraw", get_post(ask_to_withdraw, withdraw))
+}
+
+async fn all(context: &PageContext) -> Result<Vec<CodeJson>, Trouble> {
+    context.items(&Url::new("/v1/codes")).await
+}
+
+async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, Trouble> {
+    Ok(all(context).await?.into_iter().find(|code| code.id == id))
+}
+
+fn path(code: &CodeJson) -> Url {
+    Url::new("/code").part(&code.id)
+}
+
+async fn list(context: PageContext) -> Shown {
+    if !context.is_company() {
+        return Ok(go("/connect"));
+    }
+    let (codes, locale) = (all(&context).await?, &context.locale);
+    if codes.is_empty() {
+        return Ok(form(&context, &Sent::default(), None));
+    }
+    let content = html! {
+        div.top {
+            h1 { (locale.word("page-code-title")) }
+            (company_places(locale, "/code"))
+            p.lead { (locale.word("page-code-lead")) }
+        }
+        @for code in &codes {
+            section.part {
+                h2 { (locale.say("page-code-made", [("day", locale.day(&code.made).into())])) }
+                (warning(locale, code))
+                (picture(locale, code))
+                (request(locale, code.ask.as_ref()))
+                details { summary { (locale.word("page-code-as-text")) } p.opened.code { (code.code) } }
+                div.actions {
+                    a.button href=(path(code).as_str()) { (locale.word("page-code-print")) }
+                    a href=(path(code).word("withdraw").as_str()) { (locale.word("page-code-withdraw")) }
+                }
+            }
+        }
+        section.part {
+            p { (locale.word("page-code-accounts")) }
+            div.actions { a.button.second href="/code/new" { (locale.word("page-code-another")) } }
+        }
+    };
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-code", []), &content))
+}
+
+fn picture(locale: &Locale, code: &CodeJson) -> Markup {
+    html! { div.qr role="img" aria-label=(locale.text("page-code-picture", [])) { (drawn(&code.code)) } }
+}
+
+/// Says from where the code works, as far as its addresses tell.
+fn warning(locale: &Locale, code: &CodeJson) -> Markup {
+    let said = locale.word(&format!("page-code-reach-{}", code.reach));
+    match code.reach.as_str() {
+        "internet" => html! { p.soft { (said) } },
+        reach => html! { div.note.bad[reach != "network"] { p { (said) } } },
+    }
+}
+
+/// Says what the code asks for.
+fn request(locale: &Locale, ask: Option<&PlannedAskJson>) -> Markup {
+    let Some(ask) = ask else { return html! { p { (locale.word("page-code-asks-nothing")) } } };
+    let named = |selectors: &[String]| {
+        let things = things::gather(locale, selectors.iter().map(|selector| (selector.as_str(), None)).collect());
+        locale.list(&Vec::from_iter(things.iter().map(|thing| bdi(&thing.label))))
+    };
+    let purpose = format!("purpose-{}", ask.purpose);
+    html! {
+        dl.record {
+            @for (id, selectors) in [("page-code-needed", &ask.selectors), ("page-code-optional", &ask.optional)] {
+                @if !selectors.is_empty() { div { dt { (locale.word(id)) } dd { (named(selectors)) } } }
+            }
+            div {
+                dt { (locale.word("page-code-purpose")) }
+                dd { @if locale.has(&purpose) { (locale.word(&purpose)) } @else { (bdi(&ask.purpose)) } }
+            }
+            div {
+                dt { (locale.word("page-code-lasts")) }
+                dd {
+                    @match (ask.lasts_s, time(&ask.until)) {
+                        (_, Some(until)) => (locale.until(Some(until))),
+                        (Some(seconds), None) => {
+                            (locale.say("page-code-days", [("count", seconds.div_ceil(DAY_S).into())]))
+                        }
+                        (None, None) => (locale.word("page-code-no-end")),
+                    }
+                }
+            }
+        }
+    }
+}
+
+async fn new(context: PageContext) -> Shown {
+    Ok(if context.is_company() { form(&context, &Sent::default(), None) } else { go("/connect") })
+}
+
+fn form(context: &PageContext, sent: &Sent, wrong: Option<Markup>) -> axum::response::Response {
+    let locale = &context.locale;
+    let content = html! {
+        div.top {
+            h1 { (locale.word("page-code-new-title")) }
+            (company_places(locale, "/code"))
+            p.lead { (locale.word("page-code-new-lead")) }
+        }
+        @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } } }
+        form.part method="post" action=(context.to("/code/new")) data-still {
+            (ask_form::fields(locale, sent))
+            div.actions { button { (locale.word("page-code-make")) } }
+        }
+    };
+    let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
+    (status, context.screen(Tab::Customers, &locale.text("page-code-new-title", []), &content)).into_response()
+}
+
+async fn add(context: PageContext, sent: Sent) -> Shown {
+    let wish = match Wish::read(&sent) {
+        Ok(wish) => wish,
+        Err(id) => return Ok(form(&context, &sent, Some(context.locale.word(id)))),
+    };
+    let ask = json!({
+        "selectors": wish.selectors, "optional": wish.optional, "purpose": wish.purpose, "reason": wish.reason,
+        "lasts_s": wish.days.map(|days| u64::from(days) * DAY_S),
+    });
+    match context.try_post(&Url::new("/v1/codes"), json!({ "ask": ask })).await {
+        Ok(()) => Ok(context.done("/code", context.locale.word("page-code-added"))),
+        Err(error) => Ok(form(&context, &sent, Some(bdi(&context.refusal(&error)?)))),
+    }
+}
+
+/// The sheet for the counter or a letter. Only the sheet is printed.
+async fn sheet(context: PageContext, id: String) -> Shown {
+    let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
+    let locale = &context.locale;
+    let content = html! {
+        (back("/code", locale.word("page-place-code")))
+        div.top.unprinted {
+            h1 { (locale.word("page-code-print-title")) }
+            p.lead { (locale.word("page-code-print-how")) }
+            (warning(locale, &code))
+        }
+        article.letter {
+            h2 { (locale.word("page-code-sheet-title")) }
+            p { (locale.word("page-code-sheet-how")) }
+            (picture(locale, &code))
+            p { (locale.word("page-code-sheet-yours")) }
+            p.code { (code.code) }
+        }
+    };
+    Ok(context.question(Tab::Customers, &locale.text("page-place-code", []), &content))
+}
+
+async fn ask_to_withdraw(context: PageContext, id: String) -> Shown {
+    let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
+    let (locale, action) = (&context.locale, path(&code).word("withdraw"));
+    let content = html! {
+        (back("/code", locale.word("page-place-code")))
+        div.top {
+            h1 { (locale.word("page-code-withdraw-title")) }
+            p.lead { (locale.word("page-code-withdraw-how")) }
+        }
+        (request(locale, code.ask.as_ref()))
+        (context.confirm(action.as_str(), &[], locale.word("page-code-withdraw"), "/code", "page-code-keep"))
+    };
+    Ok(context.question(Tab::Customers, &locale.text("page-code-withdraw-title", []), &content))
+}
+
+async fn withdraw(context: PageContext, id: String) -> Shown {
+    let url = Url::new("/v1/codes").part(&id);
+    let removed = context.page.client().call(hyper::Method::DELETE, &url, Body::None, ANSWER_DEADLINE).await;
+    removed.map_err(|error| context.trouble(&error))?;
+    Ok(context.done("/code", context.locale.word("page-code-withdrawn")))
+}
+
+/// Renders the six words of a company whose code the person scanned, and nothing for any other.
+pub fn six_words(locale: &Locale, peer: &PeerJson) -> Markup {
+    html! {
+        @if peer.by_code && peer.state != "closed" {
+            section.part {
+                h2 { (locale.word("page-code-words")) }
+                p { (locale.about("page-code-words-how", &peer.peer)) }
+                ol.words lang="en" { @for word in &peer.words { li { (word) } } }
+            }
+        }
+    }
+}

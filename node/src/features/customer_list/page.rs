@@ -1,0 +1,188 @@
+//! Screens that show a company's customer list, and link a record to a customer or unlink it.
+
+use axum::Router;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::routes::{CustomerListJson, LinkedJson, RecordLinkJson};
+use crate::{
+    api::json::PeerJson,
+    client::Url,
+    features::domain::page::identity,
+    page::{
+        Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_places, customer_path,
+        get, get_post, go, indexed, post, record_path,
+        records::{record_title, telling_values},
+        search_form, things,
+    },
+};
+
+const LIST: &str = "/customer-list";
+const LINK: &str = "/customer-list/link";
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route(LIST, get(list))
+        .route(LINK, get_post(confirm, link))
+        .route("/customer-list/link-all", post(link_all))
+        .route("/customer-list/unlink", post(unlink))
+}
+
+/// One sentence about how a record stands, with a link to its customer.
+fn standing(locale: &Locale, link: &RecordLinkJson) -> Markup {
+    let customer = link.person.as_ref().zip(link.who.as_ref());
+    let customer = html! { @if let Some((id, name)) = customer { a href=(customer_path(id)) { (bdi(name)) } } };
+    locale.say(&format!("customer-list-is-{}", link.state), [("peer", customer.into())])
+}
+
+/// The button that links a record to the customer whose number it carries. `then` is `list` or `record`.
+fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson, then: &str) -> Markup {
+    html! {
+        @if let Some(person) = link.person.as_ref().filter(|_| link.state == "offered") {
+            form method="post" action=(context.to(LINK)) {
+                @for (name, value) in [("record", record), ("customer", person), ("then", then)] {
+                    input type="hidden" name=(name) value=(value);
+                }
+                button.second { (context.locale.word("customer-list-link")) span.unseen { " " (bdi(title)) } }
+            }
+        }
+    }
+}
+
+async fn list(context: PageContext, asked: Sent) -> Shown {
+    if !context.is_company() {
+        return Ok(go("/data"));
+    }
+    let are_linked = asked.one("show") == "linked";
+    let url = Url::new("/v1/customer-list").with("linked", &are_linked.to_string()).with("limit", &LINES.to_string());
+    let CustomerListJson { linked, unlinked, page } =
+        indexed(&context, &url.with("after", &context.skipped().to_string())).await?;
+    let locale = &context.locale;
+    let title = match linked + unlinked {
+        0 => locale.word("customer-list-empty"),
+        all => locale.say("customer-list-title", [("count", linked.into()), ("all", all.into())]),
+    };
+    let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
+    let content = html! {
+        div.top { h1 { (title) } (company_places(locale, LIST)) p.lead { (locale.word("customer-list-lead")) } }
+        div.actions { a.button.second[linked + unlinked > 0] href="/import" { (locale.word("customer-list-bring")) } }
+        @if unlinked > 0 {
+            form.part method="post" action=(context.to("/customer-list/link-all")) {
+                p { (locale.word("customer-list-later")) }
+                div.actions { button { (locale.word("customer-list-link-all")) } }
+            }
+        }
+        @if linked + unlinked > 0 {
+            (search_form(locale, "/data", ["customer-list-search", "customer-list-search-for"], ""))
+            section.part {
+                nav.local aria-label=(locale.text("customer-list-rows", [])) {
+                    @for (side, path, word, count) in sides {
+                        a href=(path) aria-current=[(side == are_linked).then_some("true")] {
+                            (locale.say(&format!("customer-list-show-{word}"), [("count", count.into())]))
+                        }
+                    }
+                }
+                ul.ledger {
+                    @for row in &page.items {
+                        @let title = record_title(locale, &row.record, &row.fields);
+                        li {
+                            h2.name { a href=(record_path(&row.record)) { (bdi(&title)) } }
+                            p.yours { (bdi(&telling_values(locale, &row.fields))) }
+                            @if row.link.state != "unlinked" { p { (standing(locale, &row.link)) } }
+                            (offer(&context, &row.record, &title, &row.link, "list"))
+                        }
+                    }
+                }
+                (context.pager((if are_linked { linked } else { unlinked }) as usize))
+            }
+        }
+    };
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-customer-list", []), &content))
+}
+
+async fn link_all(context: PageContext) -> Shown {
+    let LinkedJson { linked } = context.post_for(&Url::new("/v1/customer-list/link"), json!({})).await?;
+    Ok(context.tell(LIST, context.locale.say("customer-list-linked-now", [("count", linked.into())])))
+}
+
+/// The part of a company's record that says whom it is linked to, and changes that.
+pub async fn section(context: &PageContext, record: &str, title: &str) -> Result<Markup, Trouble> {
+    let link: RecordLinkJson = context.get(&Url::new("/v1/customer-list/record").with("record", record)).await?;
+    let locale = &context.locale;
+    Ok(html! {
+        section.part #link {
+            p { (standing(locale, &link)) }
+            (offer(context, record, title, &link, "record"))
+            @if matches!(link.state.as_str(), "linked" | "everybody") {
+                (context.drawer(
+                    locale.word("customer-list-unlink"),
+                    "/customer-list/unlink",
+                    "customer-list-unlink-do",
+                    html! {
+                        input type="hidden" name="record" value=(record);
+                        p { (locale.word("customer-list-unlink-what")) }
+                    },
+                ))
+            } @else {
+                details {
+                    summary.button.second { (locale.word("customer-list-choose")) }
+                    form.opened action=(LINK) {
+                        input type="hidden" name="record" value=(record);
+                        (Field::text("who", locale.word("customer-list-who"), ""))
+                        div.actions { button { (locale.word("page-go-on")) } }
+                    }
+                }
+            }
+        }
+    })
+}
+
+/// Shows who was meant before anything is linked, since anybody can give himself any name.
+async fn confirm(mut context: PageContext, asked: Sent) -> Shown {
+    context.locale.of_person = true;
+    let (locale, record, who) = (&context.locale, asked.one("record"), asked.one("who"));
+    let (fields, up) = (context.fields_or_none(record).await?, record_path(record));
+    if who.is_empty() {
+        return Ok(context.tell(&up, locale.word("customer-list-type-who")));
+    }
+    let peer: PeerJson =
+        context.try_get(&Url::new("/v1/peers").part(who)).await.map_err(|error| context.refused(&up, &error))?;
+    let values = Vec::from_iter(things::in_order(&fields).iter().map(|field| things::value(locale, field)));
+    let content = html! {
+        (back(&up, locale.word("customer-list-back")))
+        div.top {
+            h1 { (locale.about("customer-list-confirm", &peer.peer)) }
+            p.lead.yours { (bdi(&things::shortened(&values.join(" · ")))) }
+            p {
+                (locale.say("customer-list-since", [("day", locale.day(&peer.since).into())])) " "
+                (identity(locale, &peer))
+            }
+        }
+        section.note {
+            @if peer.self_named && who == peer.peer { p { b { (locale.word("customer-list-own-name")) } } }
+            p { (locale.word("customer-list-link-what")) }
+        }
+        (context.confirm(
+            LINK,
+            &[("record", record), ("customer", &peer.id)],
+            locale.word("customer-list-link"),
+            &up,
+            "page-not-now",
+        ))
+    };
+    Ok(context.question(Tab::Data, &locale.text("customer-list-choose", []), &content))
+}
+
+async fn link(context: PageContext, sent: Sent) -> Shown {
+    let then = if sent.one("then") == "list" { LIST.to_owned() } else { record_path(sent.one("record")) };
+    let link = json!({ "record": sent.one("record"), "customer": sent.one("customer") });
+    let linked = context.try_post(&Url::new("/v1/customer-list/record"), link).await;
+    linked.map_err(|error| context.refused(&then, &error))?;
+    Ok(context.done(&then, context.locale.word("customer-list-linked-one")))
+}
+
+async fn unlink(context: PageContext, sent: Sent) -> Shown {
+    let record = sent.one("record");
+    context.post(&Url::new("/v1/set"), json!({ "items": [{ "path": record, "about": "nobody" }] })).await?;
+    Ok(context.done(&record_path(record), context.locale.word("customer-list-unlinked-one")))
+}

@@ -1,0 +1,20 @@
+//! A company's customers as a table, what they did last, and the files that they were downloaded into.
+
+pub mod commands;
+mod file;
+pub mod json;
+pub mod news;
+pub mod page;
+pub mod roster;
+pub mod routes;
+mod wording;
+
+use self::json::{DownloadJson, ListedCustomerJson, WrittenFileJson};
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Customers(commands::CustomersArgs) => commands::customers,
+        Notes::items::<ListedCustomerJson>().or::<WrittenFileJson>("--csv");
+    Downloads(commands::DownloadsArgs) => commands::downloads,
+        Notes::items::<DownloadJson>().example("allod downloads gone d-27znhewh");
+}

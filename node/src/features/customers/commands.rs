@@ -1,0 +1,121 @@
+//! The commands `customers`, which lists, searches and downloads a company's customers, and `downloads`.
+
+use std::{
+    io::Write,
+    path::{Path, PathBuf},
+};
+
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use super::json::{CustomerFileJson, CustomerNameJson, DownloadJson, ListedCustomerJson, ListedLoanJson};
+use crate::{
+    cli::{
+        CliError, Done, Page, Pages, Row, Screen, Session, answers, forms,
+        new_file::{Former, NewFile},
+    },
+    client::Url,
+    messages::{Facts, plain},
+    page::{Locale, things},
+};
+
+#[derive(Args, Debug)]
+pub struct CustomersArgs {
+    #[arg(long, value_name = "WORDS")]
+    search: Option<String>,
+    #[arg(long, value_name = "PURPOSE")]
+    purpose: Option<String>,
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "after"])]
+    csv: Option<PathBuf>,
+    #[command(flatten)]
+    page: Page,
+}
+
+pub async fn customers(session: &Session, args: CustomersArgs) -> Done {
+    let (search, purpose) = (args.search.as_deref(), args.purpose.as_deref().map(forms::purpose).transpose()?);
+    if let Some(to) = &args.csv {
+        return write(session, to, search, purpose.as_deref()).await;
+    }
+    let url = Url::new("/v1/customers").with_some("search", search).with_some("purpose", purpose.as_deref());
+    let empty = match (search, &purpose) {
+        (None, None) => "customers-empty",
+        (Some(_), None) => "customers-empty-search",
+        (_, Some(_)) => "customers-empty-purpose",
+    };
+    Pages::new(session, url, &args.page).show(row, empty).await
+}
+
+async fn write(session: &Session, to: &Path, search: Option<&str>, purpose: Option<&str>) -> Done {
+    let (screen, failed) = (&session.screen, |error| CliError::file(to, &error));
+    // The file is begun first, so that nobody is told of a download that had nowhere to go.
+    let mut file = NewFile::begin(to, Former::Kept)?;
+    let name = std::path::absolute(to).map_err(failed)?.display().to_string();
+    let asked = json!({ "search": search, "purpose": purpose, "file": name, "lang": screen.lang().as_str() });
+    let CustomerFileJson { recorded, csv } = answers::read(&session.post(&Url::new("/v1/downloads"), asked).await?)?;
+    file.write_all(csv.as_bytes()).map_err(failed)?;
+    file.finish()?;
+    let facts = Facts::none().number("count", recorded.rows as u64).text("file", to.display().to_string());
+    let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
+    screen.json_or_say(&json!(recorded), done, &facts)
+}
+
+fn name(screen: &Screen, who: &CustomerNameJson) -> String {
+    let unchecked = || screen.text("customers-unchecked", &Facts::none().text("name", &who.name));
+    if who.self_named { unchecked() } else { plain(&who.name) }
+}
+
+fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
+    let loan = |loan: &ListedLoanJson| {
+        if loan.values.is_empty() {
+            return format!("{} ({})", forms::things(screen, &loan.selectors), screen.purpose(&loan.purpose));
+        }
+        let locale = Locale::new(screen.lang());
+        let values = loan.values.iter().map(|one| things::written(&locale, &one.selector, &one.r#type, &one.value));
+        Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ")
+    };
+    let lends = if one.state == "closed" {
+        screen.word("customers-closed")
+    } else {
+        Vec::from_iter(one.lent.iter().map(loan)).join("; ")
+    };
+    vec![
+        ("customers-column-id", forms::short(&one.who.person)),
+        ("customers-column-name", name(screen, &one.who)),
+        ("customers-column-number", forms::text(&one.who.customer)),
+        ("customers-column-since", forms::day(screen, &one.since)),
+        ("customers-column-lends", lends),
+    ]
+}
+
+#[derive(Args, Debug)]
+pub struct DownloadsArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Gone { download: String },
+}
+
+pub async fn downloads(session: &Session, args: DownloadsArgs) -> Done {
+    let url = Url::new("/v1/downloads");
+    if let Some(Action::Gone { download }) = args.action {
+        let url = url.part(&download).word("gone");
+        return session.order(&url, json!({}), "downloads-forgotten", &Facts::none()).await;
+    }
+    let row = |screen: &Screen, one: &DownloadJson| {
+        let names = one.delete_for.iter().map(|who| name(screen, who));
+        let names = Vec::from_iter(names.chain(one.more.then(|| screen.word("customers-more"))));
+        vec![
+            ("customers-column-id", forms::short(&one.download)),
+            ("column-at", screen.time(&one.at)),
+            ("downloads-column-rows", one.rows.to_string()),
+            ("downloads-column-delete", names.join(", ")),
+            ("downloads-column-file", plain(&one.file)),
+        ]
+    };
+    Pages::whole(session, url, &args.page).show(row, "downloads-none").await
+}

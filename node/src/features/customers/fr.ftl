@@ -1,0 +1,152 @@
+
+## Les clients d’une entreprise.
+
+help-customers = Liste les clients d’une entreprise, les cherche ou les enregistre pour un tableur
+help-customers-search = Une partie d’un nom ou d’un numéro de client. Avec --purpose, aussi des mots entiers de ce qui est prêté
+help-customers-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé
+help-customers-csv = Enregistrer le tableau dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
+help-downloads = Liste les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
+help-downloads-gone = Déclare qu’un fichier et toutes ses copies n’existent plus
+help-downloads-gone-download = L’identifiant du téléchargement, comme d-27znhewh
+
+customers-empty = Aucun client n’est encore relié.
+customers-empty-search = Aucun nom ni numéro de client ne correspond. Pour chercher dans ce qui est prêté, ajoutez --purpose.
+customers-empty-purpose = Personne ne correspond parmi les clients qui prêtent dans ce but.
+customers-unchecked = { $name } (non vérifié)
+customers-column-id = Identifiant
+customers-column-name = Client
+customers-column-self-named = Nom non vérifié
+customers-column-number = Numéro de client
+customers-column-since = Depuis
+customers-column-connected = Relié
+customers-column-lends = Prête
+customers-column-last = Dernier changement
+customers-column-rest = Autres informations
+customers-file-stem = clients
+
+customers-title = { $count ->
+        [0] Aucun client n’est encore relié
+        [one] Un client
+       *[other] { $count } clients
+    }
+customers-lending = { $count ->
+        [0] Personne ne vous prête rien dans ce but
+        [one] Un client prête dans ce but
+       *[other] { $count } clients prêtent dans ce but
+    }
+customers-found = { $count ->
+        [0] Aucun client avec « { $words } »
+        [one] Un client avec « { $words } »
+       *[other] { $count } clients avec « { $words } »
+    }
+customers-none-how = Posez votre code sur le comptoir ou mettez-le dans un courrier. Qui le scanne apparaît ici.
+customers-search = Nom, numéro ou ville
+customers-purpose = Voir ce qui est prêté pour
+customers-no-purpose = Ne montrer aucune valeur
+customers-show = Afficher
+customers-name-a-purpose = Seuls les noms et les numéros de client ont été parcourus. Pour chercher dans ce qui est prêté, comme une ville, choisissez pour quoi vous en avez besoin.
+customers-whole-words = Dans ce qui est prêté, seuls les mots entiers sont trouvés : « Lyon », mais pas « Ly ».
+customers-counted = Ce qui est surligné vous est prêté. L’afficher compte comme une utilisation, et chacun de ces clients en est informé.
+customers-uncounted = Aucune valeur prêtée n’est affichée : rien ne compte comme une utilisation.
+customers-quoted = « { $name } »
+customers-quoted-means = Un nom entre guillemets est celui que le client se donne. Personne ne l’a vérifié.
+customers-self-named = se présente sous ce nom
+customers-number = n° { $number }
+customers-closed = n’a plus de lien avec vous
+customers-frozen = rien ne peut être partagé pour le moment
+customers-nothing = ne prête rien
+customers-more = d’autres
+
+customers-did-joined = a rejoint vos clients
+customers-did-lent = vous a prêté : { $things }
+customers-did-moved = a une nouvelle adresse
+customers-did-changed = a modifié : { $things }
+customers-did-removed = a retiré : { $things }
+customers-did-took-back = a repris : { $things }
+customers-did-left = n’a plus de lien avec vous
+customers-deeds = Ce que vos clients ont fait
+customers-deeds-kept = Les 200 derniers faits. Plusieurs faits semblables d’un même client peuvent tenir en une ligne.
+customers-deeds-more = Voir les précédents
+
+customers-today = { $count ->
+        [0] Rien ne vous attend.
+        [one] Une chose vous attend.
+       *[other] { $count } choses vous attendent.
+    }
+customers-welcome = Bienvenue, { $name }. Reliez vos premiers clients.
+customers-welcome-lead = Ils vous prêtent ce dont vous avez besoin et le tiennent à jour. Laissez cet ordinateur allumé pour qu’ils puissent le joindre.
+customers-way-code = Créer le code du comptoir
+customers-way-code-how = Imprimez-le pour le comptoir ou un courrier. Qui le scanne se relie à vous et reçoit votre demande.
+customers-way-list = Ajouter votre fichier clients
+customers-way-list-how = Il reste sur cet ordinateur. Vous rattachez ses lignes aux clients qui se relient.
+customers-counts = { $count ->
+        [0] Aucun client n’est relié.
+        [one] Un client est relié.
+       *[other] { $count } clients sont reliés.
+    } { $lending ->
+        [0] Personne ne vous prête rien.
+        [one] Un client vous prête quelque chose.
+       *[other] { $lending } vous prêtent quelque chose.
+    }
+customers-see = Voir vos clients
+customers-unreachable = Seul cet ordinateur peut joindre votre Allod : aucun client ne peut se relier d’ailleurs. Vérifiez son réseau.
+customers-request = { $who } attend votre réponse
+customers-request-due = Une demande sur ses données. Répondez d’ici le { $day }.
+customers-request-late = Une demande sur ses données. Il fallait répondre au plus tard le { $day }.
+customers-request-notice = Un client attend votre réponse
+customers-request-new = Un client a envoyé une demande sur ses données
+customers-request-new-how = La page Aujourd’hui indique votre délai de réponse.
+customers-requests-all = Voir les { $count } demandes
+customers-held = { $count ->
+        [one] Un client attend
+       *[other] { $count } clients attendent
+    } que vous confirmiez la suppression d’une copie
+customers-held-why = Allod n’a plus sa propre copie et attend { $since } la confirmation de : { $systems }. Si cela dure, prévenez la personne qui s’occupe de vos logiciels.
+customers-held-notice = Un de vos logiciels n’a pas confirmé une suppression
+customers-held-notice-why = D’ici là, vos clients ne reçoivent pas la confirmation qu’ils attendent.
+
+downloads-too-many = Vous avez déjà { $most } téléchargements dont le fichier existe encore, et ne pouvez pas en faire d’autres.
+    .try = allod downloads
+downloads-nobody = Aucun client ne correspond : il n’y a rien à télécharger.
+    .try = allod customers
+downloads-written-values = { $file } contient { $count ->
+        [one] un client, qui en sera informé
+       *[other] { $count } clients, qui en seront informés
+    }. Après une reprise, « allod downloads » nomme le fichier à supprimer.
+downloads-written-names = { $file } contient { $count ->
+        [one] un client
+       *[other] { $count } clients
+    }, sans aucune valeur prêtée. Pour enregistrer aussi les valeurs, ajoutez --purpose.
+downloads-none = Aucun téléchargement n’est à suivre.
+downloads-column-rows = Clients
+downloads-column-delete = À supprimer pour
+downloads-column-file = Fichier
+downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
+downloads-form = Télécharger pour un tableur
+downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client qui y figure lit que vous avez téléchargé ses données. Dès que l’un d’eux les reprend, vous devez supprimer le fichier, et la page Aujourd’hui vous le rappelle.
+downloads-form-names = Le fichier contient les noms et les numéros de client, sans aucune valeur prêtée. Pour y mettre les valeurs, choisissez plus haut pour quoi vous en avez besoin. Si vous effacez un de ces clients, la page Aujourd’hui nomme le fichier à supprimer.
+downloads-form-do = { $count ->
+        [one] Télécharger ce client (CSV)
+       *[other] Télécharger ces { $count } clients (CSV)
+    }
+downloads-title = { $due ->
+        [0] { $count ->
+            [0] Aucun téléchargement à suivre
+            [one] Votre téléchargement peut rester
+           *[other] Vos { $count } téléchargements peuvent rester
+        }
+        [one] Supprimez un fichier
+       *[other] Supprimez { $due } fichiers
+    }
+downloads-lead = Allod ne peut rien changer à un fichier téléchargé. Il vous dit ici, et sur la page Aujourd’hui, quand il faut en supprimer un.
+downloads-holds = { $count ->
+        [one] { $count } client
+       *[other] { $count } clients
+    }, le { $day }.
+downloads-no-values = Aucune valeur prêtée.
+downloads-due = Supprimez-le.
+downloads-delete = Supprimez le fichier { $file }
+downloads-why = Vous l’avez téléchargé le { $day }. Il contient des données que vous ne pouvez plus garder, concernant { $people }. Supprimez aussi ses copies et ses impressions.
+downloads-say-gone = Le fichier n’existe plus
+downloads-notice = Supprimez un fichier que vous avez téléchargé
+downloads-notice-why = Il contient des données d’un client que vous ne pouvez plus garder.

@@ -1,0 +1,242 @@
+//! A company's screens of its customers: the table with its search, what they did, and the downloads.
+
+use std::collections::BTreeMap;
+
+use axum::{Router, http::StatusCode, response::IntoResponse};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{
+    json::{CustomerFileJson, CustomerNewsJson, CustomerTableJson, DownloadJson, ListedCustomerJson, ListedLoanJson},
+    news::{deeds, gone_button, why_to_delete},
+    wording::{deed, labels, link, purpose_name},
+};
+use crate::{
+    api::json::FieldJson,
+    client::Url,
+    page::{
+        LINES, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_places, get, get_post, go, marked, post,
+        things, time,
+    },
+};
+
+/// Loans of one customer in the table, and things of each. The customer's own screen has them all.
+const LOANS_SHOWN: usize = 4;
+const THINGS_SHOWN: usize = 8;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/customers", get(table))
+        .route("/activity", get(activity))
+        .route("/downloads", get_post(downloads, download))
+        .route("/downloads/{id}/gone", post(gone))
+}
+
+async fn table(context: PageContext, asked: Sent) -> Shown {
+    if !context.is_company() {
+        return Ok(go("/companies"));
+    }
+    let (search, purpose) = (asked.some("q"), asked.some("purpose"));
+    if purpose.is_some() && context.is_refresh() {
+        return Ok(StatusCode::CONFLICT.into_response());
+    }
+    let url = Url::new("/v1/customers").with_some("search", search).with_some("purpose", purpose);
+    let url = url.with("limit", &LINES.to_string()).with("after", &context.skipped().to_string());
+    let table: CustomerTableJson =
+        context.try_get(&url).await.map_err(|error| context.refused("/customers", &error))?;
+    let locale = &context.locale;
+    let count = ("count", table.found.into());
+    let title = match (search, purpose) {
+        (Some(words), _) => locale.say("customers-found", [count, ("words", words.into())]),
+        (None, Some(_)) => locale.say("customers-lending", [count]),
+        (None, None) => locale.say("customers-title", [count]),
+    };
+    let is_empty = table.found == 0 && search.is_none() && purpose.is_none();
+    let content = html! {
+        // Each showing of values is counted, so such a screen does not refresh by itself.
+        div.top data-still[purpose.is_some()] { h1 { (title) } (company_places(locale, "/customers")) }
+        @if is_empty {
+            p.lead { (locale.word("customers-none-how")) }
+            div.actions { a.button href="/code" { (locale.word("customers-way-code")) } }
+        } @else {
+            (search_form(locale, &table.purposes, search, purpose))
+        }
+        @if table.found == 0 && search.is_some() {
+            p { (locale.word(if purpose.is_some() { "customers-whole-words" } else { "customers-name-a-purpose" })) }
+        }
+        @if !table.items.is_empty() {
+            table.customers {
+                caption { (locale.word(if purpose.is_some() { "customers-counted" } else { "customers-uncounted" })) }
+                thead {
+                    tr {
+                        @for id in ["name", "lends", "since", "last"] {
+                            th scope="col" { (locale.word(&format!("customers-column-{id}"))) }
+                        }
+                    }
+                }
+                tbody { @for one in &table.items { (row(locale, one)) } }
+            }
+        }
+        (context.pager(table.found))
+        @if table.found > 0 { (download_form(&context, table.found, search, purpose)) }
+    };
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-customers", []), &content))
+}
+
+fn search_form(locale: &Locale, purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
+    let unlisted = chosen.filter(|chosen| purposes.iter().all(|purpose| purpose != chosen));
+    html! {
+        form.filters role="search" action="/customers" {
+            div.field {
+                label for="q" { (locale.word("customers-search")) }
+                input #q type="search" name="q" maxlength="64" value=[search];
+            }
+            div.field {
+                label for="purpose" { (locale.word("customers-purpose")) }
+                select #purpose name="purpose" {
+                    option value="" { (locale.word("customers-no-purpose")) }
+                    @for purpose in purposes.iter().map(String::as_str).chain(unlisted) {
+                        option value=(purpose) selected[chosen == Some(purpose)] { (purpose_name(locale, purpose)) }
+                    }
+                }
+            }
+            button { (locale.word("customers-show")) }
+        }
+    }
+}
+
+fn row(locale: &Locale, one: &ListedCustomerJson) -> Markup {
+    html! {
+        tr {
+            th scope="row" {
+                b { (link(locale, &one.who)) }
+                @if one.who.self_named { span.hint { (locale.word("customers-self-named")) } }
+                @if let Some(number) = &one.who.customer {
+                    span.hint { (locale.say("customers-number", [("number", number.into())])) }
+                }
+            }
+            td {
+                @match one.state.as_str() {
+                    "closed" => p.soft { (locale.word("customers-closed")) },
+                    "frozen" => p.late { (locale.word("customers-frozen")) },
+                    _ if one.lent.is_empty() => p.soft { (locale.word("customers-nothing")) },
+                    _ => {},
+                }
+                @for loan in one.lent.iter().take(LOANS_SHOWN) { (lent(locale, loan)) }
+                @if one.lent.len() > LOANS_SHOWN { p { "…" } }
+            }
+            td.soft { (time(&one.since).map(|since| locale.since(since)).unwrap_or_default()) }
+            td {
+                @if let Some(last) = &one.last {
+                    p.sentence { (deed(locale, last)) }
+                    span.hint { (time(&last.at).map(|at| locale.moment(at)).unwrap_or_default()) }
+                }
+            }
+        }
+    }
+}
+
+fn lent(locale: &Locale, loan: &ListedLoanJson) -> Markup {
+    let mut values = BTreeMap::<&str, Vec<String>>::new();
+    for one in &loan.values {
+        values.entry(&one.selector).or_default().push(things::written(locale, &one.selector, &one.r#type, &one.value));
+    }
+    let field = |selector: &str| {
+        let rest = if selector.contains("/*/") { "…" } else { "" };
+        values.get(selector).map(|texts| things::text_field(texts.join(", ") + rest))
+    };
+    let fields: Vec<Option<FieldJson>> = loan.selectors.iter().map(|selector| field(selector)).collect();
+    let selectors = loan.selectors.iter().map(String::as_str);
+    let things = things::gather(locale, selectors.zip(fields.iter().map(Option::as_ref)).collect());
+    html! {
+        @if values.is_empty() {
+            p { (locale.some_of(&Vec::from_iter(labels(locale, &loan.selectors).iter().map(|label| bdi(label))))) }
+        } @else {
+            @for thing in things.iter().take(THINGS_SHOWN) {
+                p {
+                    span.soft.small { (bdi(&thing.label)) } " "
+                    @if thing.value.is_empty() {
+                        span.soft { (locale.word("page-value-none")) }
+                    } @else {
+                        span.yours { (marked(bdi(&things::shortened(&thing.value)))) }
+                    }
+                }
+            }
+            @if things.len() > THINGS_SHOWN { p { "…" } }
+        }
+        span.hint {
+            (bdi(&purpose_name(locale, &loan.purpose)))
+            @if let Some(ends) = time(&loan.ends) { ", " (locale.until(Some(ends))) }
+        }
+    }
+}
+
+fn download_form(context: &PageContext, count: usize, search: Option<&str>, purpose: Option<&str>) -> Markup {
+    let locale = &context.locale;
+    html! {
+        form.note #download method="post" action=(context.to("/downloads")) {
+            h2 { (locale.word("downloads-form")) }
+            p { (locale.word(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" })) }
+            input type="hidden" name="q" value=[search];
+            input type="hidden" name="purpose" value=[purpose];
+            div.actions { button.second { (locale.say("downloads-form-do", [("count", count.into())])) } }
+        }
+    }
+}
+
+async fn download(context: PageContext, sent: Sent) -> Shown {
+    let lang = context.locale.lang().as_str();
+    let asked = json!({ "search": sent.some("q"), "purpose": sent.some("purpose"), "lang": lang });
+    let made = context.try_post_for(&Url::new("/v1/downloads"), asked).await;
+    let CustomerFileJson { recorded, csv } = made.map_err(|error| context.refused("/downloads", &error))?;
+    Ok(crate::letter::attachment(&recorded.file, "text/csv; charset=utf-8", csv))
+}
+
+async fn downloads(context: PageContext) -> Shown {
+    let (locale, all) = (&context.locale, context.items::<DownloadJson>(&Url::new("/v1/downloads")).await?);
+    let due = all.iter().filter(|download| !download.delete_for.is_empty()).count();
+    let content = html! {
+        div.top {
+            h1 { (locale.say("downloads-title", [("due", due.into()), ("count", all.len().into())])) }
+            (company_places(locale, "/downloads"))
+            p.lead { (locale.word("downloads-lead")) }
+        }
+        ul.ledger {
+            @for one in context.paged(&all) {
+                li id=(one.download) {
+                    h2.name { (bdi(&one.file)) }
+                    p.soft {
+                        (locale.say("downloads-holds", [("count", one.rows.into()), ("day", locale.day(&one.at).into())]))
+                        " "
+                        @match &one.purpose {
+                            Some(purpose) => { (purpose_name(locale, purpose)) "." },
+                            None => (locale.word("downloads-no-values")),
+                        }
+                    }
+                    @if !one.delete_for.is_empty() {
+                        p { span.late { (locale.word("downloads-due")) } " " (why_to_delete(locale, one)) }
+                    }
+                    (gone_button(locale, &context.to(&format!("/downloads/{}/gone?then=/downloads", one.download)), one))
+                }
+            }
+        }
+        (context.pager(all.len()))
+    };
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-downloads", []), &content))
+}
+
+async fn gone(context: PageContext, id: String) -> Shown {
+    context.post(&Url::new("/v1/downloads").part(&id).word("gone"), json!({})).await?;
+    Ok(context.done(&context.query.then(), context.locale.word("downloads-forgotten")))
+}
+
+async fn activity(context: PageContext) -> Shown {
+    let (locale, news) = (&context.locale, context.get::<CustomerNewsJson>(&Url::new("/v1/customers/news")).await?);
+    let content = html! {
+        (back("/", locale.word("page-place-today")))
+        div.top { h1 { (locale.word("customers-deeds")) } p.lead { (locale.word("customers-deeds-kept")) } }
+        (deeds(locale, context.paged(&news.deeds)))
+        (context.pager(news.deeds.len()))
+    };
+    Ok(context.screen(Tab::Today, &locale.text("customers-deeds", []), &content))
+}

@@ -1,0 +1,42 @@
+//! The words for a customer, for what they lend and for what they did.
+
+use maud::{Markup, html};
+
+use super::json::{CustomerNameJson, DeedJson};
+use crate::page::{Locale, bdi, customer_path, things};
+
+/// A customer's name. One that the customer chose stands in quotation marks.
+pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
+    if who.self_named { locale.say("customers-quoted", [("name", (&who.name).into())]) } else { bdi(&who.name) }
+}
+
+/// The same as a link to the customer's screen.
+pub fn link(locale: &Locale, who: &CustomerNameJson) -> Markup {
+    html! { a href=(customer_path(&who.person)) { (name(locale, who)) } }
+}
+
+/// What these selectors are called, with an address as one thing.
+pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
+    let selectors = selectors.iter().map(|selector| (selector.as_str(), None)).collect();
+    things::gather(locale, selectors).into_iter().map(|thing| thing.label).collect()
+}
+
+pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
+    let id = format!("purpose-{purpose}");
+    if locale.has(&id) { locale.text(&id, []) } else { purpose.to_owned() }
+}
+
+/// What a customer did, as the rest of a sentence: "took back their address".
+pub fn deed(locale: &Locale, did: &DeedJson) -> Markup {
+    const STREET_OR_TOWN: [&str; 3] = ["street", "postcode", "city"];
+    let is_place = |selector: &String| things::is_mine(selector) && STREET_OR_TOWN.contains(&things::parts(selector).2);
+    if did.deed == "changed" && did.selectors.iter().all(is_place) {
+        return locale.word("customers-did-moved");
+    }
+    let lower = |label: &String| {
+        let mut letters = label.chars();
+        bdi(&String::from_iter(letters.next().into_iter().flat_map(char::to_lowercase).chain(letters)))
+    };
+    let things = locale.some_of(&Vec::from_iter(labels(locale, &did.selectors).iter().map(lower)));
+    locale.say(&format!("customers-did-{}", did.deed.replace('_', "-")), [("things", things.into())])
+}

@@ -1,0 +1,78 @@
+//! Links the rows of a company's list to the customers who have their numbers.
+//!
+//! Each row keeps its number in the field `customer_number`, so that it can be linked when its customer has connected.
+
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::import::{self, Format};
+use allod_protocol::{
+    model::{
+        path::{FieldName, ID_FIELD},
+        value::Value,
+    },
+    operations::customer_list::NUMBER,
+    step::command::ImportItem,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{api::Api, features::customer_list::routes::with_numbers};
+
+/// How many rows are looked through for columns, how many values of each are shown, and how much of each value.
+const ROWS_SEEN: usize = 200;
+const EXAMPLES: usize = 3;
+const EXAMPLE_MAX_CHARS: usize = 40;
+
+/// A column of a table of contacts.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ListColumnJson {
+    /// The field that it becomes, which `number` takes.
+    pub column: String,
+    pub examples: Vec<String>,
+}
+
+/// The columns of a table, if all its rows are contacts.
+pub(super) fn columns(format: Format, records: &[ImportItem]) -> Option<Vec<ListColumnJson>> {
+    let is_list = records.iter().all(|item| item.record.kind.as_str() == "contact");
+    let mut columns: Vec<ListColumnJson> = Vec::new();
+    for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| &item.fields) {
+        let example = value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
+        match columns.iter_mut().find(|known| known.column == name.as_str()) {
+            Some(known) if known.examples.len() < EXAMPLES => known.examples.push(example),
+            Some(_) => {}
+            None => columns.push(ListColumnJson { column: name.to_string(), examples: vec![example] }),
+        }
+    }
+    (matches!(format, Format::Csv | Format::Xlsx) && is_list && !columns.is_empty()).then_some(columns)
+}
+
+/// Gives each row its number, and its customer where exactly one has that number. Returns how many rows have one.
+///
+/// `column` is a title or the field that it became.
+pub(super) async fn link(api: &Api, column: &str, records: &mut [ImportItem]) -> Result<u64, Failure> {
+    // A record's own id is no column, so a column of that name is stored under another.
+    let titled = match import::field_name(column).as_str() {
+        ID_FIELD => "source_id".to_owned(),
+        // This is also the name of a title without any letter.
+        "note" => String::new(),
+        name => name.to_owned(),
+    };
+    let (mut places, mut numbers) = (Vec::new(), Vec::new());
+    for (place, item) in records.iter_mut().enumerate() {
+        let cell = [column, &titled].iter().find_map(|wanted| item.fields.iter().find(|one| one.0.as_str() == *wanted));
+        let Some(number) = cell.map(|(_, value)| value.to_string().trim().to_owned()) else { continue };
+        item.fields.retain(|(name, _)| name.as_str() != NUMBER);
+        item.fields.reserve_exact(1);
+        item.fields.push((FieldName::parse(NUMBER).expect("a plain name"), Value::text(&number)));
+        places.push(place);
+        numbers.push(number);
+    }
+    let customers = with_numbers(api, &numbers).await?;
+    if numbers.is_empty() {
+        return Err(NodeRefusal::ImportNoColumn { column: column.to_owned() }.into());
+    }
+    let linked = customers.iter().flatten().count() as u64;
+    for (place, customer) in places.into_iter().zip(customers).filter(|(_, customer)| customer.is_some()) {
+        records[place].about = customer;
+    }
+    Ok(linked)
+}

@@ -1,0 +1,448 @@
+//! A company's screen of one customer: who this is, what they lend, and what was asked and given.
+//!
+//! It shows no lent value, so opening or refreshing it is no use. Values are the answer to a form that names a purpose.
+//! Nothing here reads another customer's rows. The screens on which the company acts are in the folder beside it.
+
+mod asking;
+mod domain;
+mod invoice;
+mod labels;
+mod leak;
+mod terms;
+
+use std::collections::BTreeSet;
+
+use axum::{Router, response::Response};
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::{
+    api::json::{AskJson, FieldJson, GrantJson, PeerJson, Text},
+    client::Url,
+    features::{
+        domain::page::identity,
+        peers,
+        relationships::dealings::{DealingsJson, ReadLentJson},
+        rights, terms as signed,
+    },
+    page::{
+        Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, covers, customer_path, get,
+        get_post, go, lent_row, marked, mention_theirs, record_path, take_back_path, texts,
+        things::{self, kind_label, of_fields, parts},
+        time,
+    },
+};
+
+/// How many lent values are shown at once.
+const VALUES_SHOWN: usize = 200;
+/// How many values of one of the company's own records are shown in its line.
+const RECORD_VALUES_SHOWN: usize = 5;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/customers/{id}", get(one))
+        .route("/customers/{id}/values", get_post(to_customer, show_values))
+        .merge(asking::routes())
+        .merge(domain::routes())
+        .merge(invoice::routes())
+        .merge(labels::routes())
+        .merge(leak::routes())
+        .merge(terms::routes())
+}
+
+/// On a company's page, redirects from `/companies/NAME` to that customer. Another company keeps its screen.
+pub async fn instead_of_company(context: &PageContext, name: &str) -> Result<Option<Response>, Trouble> {
+    if !context.is_company() {
+        return Ok(None);
+    }
+    let peer: Option<PeerJson> = context.get_or_none(&Url::new("/v1/peers").part(name)).await?;
+    Ok(peer.filter(|peer| peer.kind.as_text() == "person").map(|peer| {
+        context.said.iter().for_each(|said| context.say_next(said.clone()));
+        go(&customer_path(&peer.id))
+    }))
+}
+
+/// Sends a person away from a screen that is for a company.
+fn for_a_company(context: &PageContext) -> Result<(), Trouble> {
+    if context.is_company() { Ok(()) } else { Err(go("/").into()) }
+}
+
+/// Fetches a customer, and words the screen for them.
+async fn open(context: &mut PageContext, id: &str) -> Result<PeerJson, Trouble> {
+    for_a_company(context)?;
+    let peer = context.peer(id).await?;
+    context.locale.of_person = peer.kind.as_text() != "vendor";
+    Ok(peer)
+}
+
+/// The path of a screen below a customer's.
+fn below(peer: &PeerJson, screen: &str) -> String {
+    format!("{}/{screen}", customer_path(&peer.id))
+}
+
+fn back_to(peer: &PeerJson) -> Markup {
+    back(&customer_path(&peer.id), bdi(&peer.peer))
+}
+
+/// Says who this is. Every screen with a decision about a customer shows it.
+fn who(locale: &Locale, peer: &PeerJson) -> Markup {
+    html! {
+        @if let Some(number) = &peer.customer { (locale.say("page-serve-number", [("number", number.into())])) " " }
+        @if let Some(account) = &peer.account {
+            (locale.say("page-company-account", [("account", account.into())])) " "
+        }
+        @if peer.customer.is_none() && peer.account.is_none() {
+            @if peer.self_named { (identity(locale, peer)) } @else { (locale.word("page-serve-named")) }
+        }
+    }
+}
+
+fn purpose(locale: &Locale, purpose: &str) -> Markup {
+    let id = format!("purpose-{purpose}");
+    if locale.has(&id) { locale.word(&id) } else { bdi(purpose) }
+}
+
+fn is_running(grant: &GrantJson) -> bool {
+    matches!(grant.state.as_str(), "active" | "suspended")
+}
+
+/// All grants between the company and a customer, newest first.
+async fn grants(context: &PageContext, peer: &PeerJson) -> Result<Vec<GrantJson>, Trouble> {
+    let mut all: Vec<GrantJson> = context.all(&Url::new("/v1/grants").with("peer", &peer.id), usize::MAX).await?;
+    all.reverse();
+    Ok(all)
+}
+
+/// Whether a running gift to the customer covers one of these fields.
+fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
+    let gifts = grants.iter().filter(|grant| grant.direction == "given" && grant.mode == "give" && is_running(grant));
+    gifts.flat_map(|gift| &gift.selectors).any(|selector| fields.iter().any(|field| covers(selector, &field.path)))
+}
+
+async fn to_customer(_: PageContext, id: String) -> Shown {
+    Ok(go(&customer_path(&id)))
+}
+
+async fn one(mut context: PageContext, id: String) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    let dealings: DealingsJson = context.get(&Url::new("/v1/peers").part(&peer.id).word("dealings")).await?;
+    let (grants, locale, name) = (grants(&context, &peer).await?, &context.locale, &peer.peer);
+    let held = Vec::from_iter(grants.iter().filter(|grant| grant.direction == "held" && grant.mode != "give"));
+    let loans = Vec::from_iter(held.iter().copied().filter(|grant| is_running(grant)));
+    let lent = BTreeSet::from_iter(loans.iter().flat_map(|loan| texts(&loan.selectors)));
+    let count = things::gather(locale, lent.into_iter().map(|selector| (selector, None)).collect()).len();
+    let heard = time(&peer.last_seen).or(time(&peer.since)).map(|at| locale.moment(at)).unwrap_or_default();
+    let content = html! {
+        (back("/customers", locale.word("page-place-customers")))
+        div.top {
+            h1 { (locale.say("page-serve-title", [("peer", name.into()), ("count", count.into())])) }
+            p.lead { (who(locale, &peer)) }
+            p.soft {
+                (locale.say("page-company-since", [("since", locale.day(&peer.since).into()), ("heard", heard.into())]))
+            }
+            (peers::page::notes(&context, &peer))
+            (standing(&context, &peer))
+            @if peer.state == "paired" {
+                div.actions {
+                    a.button.second href=(below(&peer, "ask")) { (locale.word("page-serve-ask")) }
+                    a.button.second href=(below(&peer, "invoice")) { (locale.word("page-serve-invoice")) }
+                }
+            }
+        }
+        (requests(locale, &dealings))
+        (lends(&context, &peer, &loans))
+        (ended(locale, name, &held, &dealings.waits_for))
+        (asked(&context, &peer, &dealings.asks))
+        (records(locale, &dealings, &grants))
+        (given(locale, &peer, &grants))
+        (labels::section(&context, &peer, dealings.sharing_number))
+    };
+    Ok(context.screen(Tab::Customers, name, &content))
+}
+
+/// Describes the relationship's state if it is unusual. That a customer is offline is not.
+fn standing(context: &PageContext, peer: &PeerJson) -> Markup {
+    let locale = &context.locale;
+    let said = match peer.state.as_str() {
+        "frozen" if !peer.doubts.is_empty() => None,
+        "frozen" => Some(locale.about("page-company-frozen", &peer.peer)),
+        "restored" => Some(locale.about("page-company-paused", &peer.peer)),
+        "closed" => Some(locale.about("page-ended", &peer.peer)),
+        "pending" => Some(locale.word("page-company-pending")),
+        _ => crate::page::concerns::about(locale, peer),
+    };
+    html! {
+        @if let Some(said) = said {
+            div.note {
+                p { (said) }
+                @if peer.state == "restored" {
+                    form.actions method="post" action=(context.to(&format!("/companies/{}/resume", peer.id))) {
+                        button { (locale.word("page-serve-resume")) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The customer's requests about their data, and their terms.
+fn requests(locale: &Locale, dealings: &DealingsJson) -> Markup {
+    html! {
+        @if !dealings.requests.is_empty() || !dealings.proposals.is_empty() {
+            section.part #requests {
+                h2 { (locale.word("page-serve-requests")) }
+                ul.ledger {
+                    @for request in dealings.requests.iter().filter(|request| request.direction == "in") {
+                        li {
+                            a href=(rights::shown::path(&request.request)) {
+                                (locale.word(&request.right.message("right")))
+                            }
+                            p.late[request.state == "overdue"] { (rights::queue_page::standing(locale, request)) }
+                        }
+                    }
+                    @for one in &dealings.proposals {
+                        li {
+                            a href=(signed::page::path(&one.proposal)) { (locale.word("page-serve-their-terms")) }
+                            p { (locale.about(&one.standing(), &one.who)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The running loans, and the form that shows their values.
+fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
+    let (locale, now) = (&context.locale, allod_formats::time_text::now());
+    let mut purposes = BTreeSet::from_iter(loans.iter().map(|loan| loan.purpose.as_str()));
+    purposes.retain(|purpose| locale.has(&format!("purpose-{purpose}")));
+    html! {
+        @if !loans.is_empty() {
+            section.part #lent {
+                h2 { (locale.word("page-serve-lends")) }
+                ul.ledger {
+                    @for loan in loans.iter().take(LINES) {
+                        li {
+                            div.row {
+                                span { (marked(mention_theirs(locale, &texts(&loan.selectors)))) }
+                                span.end.until {
+                                    @match time(&loan.until) {
+                                        None => (locale.word("page-serve-no-end")),
+                                        until => (locale.until(until)),
+                                    }
+                                }
+                            }
+                            p.soft {
+                                (purpose(locale, &loan.purpose)) ". "
+                                (locale.word(&format!("page-serve-mode-{}", loan.mode)))
+                            }
+                            @if time(&loan.lease_until).is_some_and(|until| until < now) {
+                                p.late { (locale.about("page-serve-unheard", &peer.peer)) }
+                            }
+                        }
+                    }
+                }
+                @if !purposes.is_empty() {
+                    form.part method="post" action=(context.to(&below(peer, "values"))) {
+                        fieldset {
+                            legend.label { (locale.word("page-serve-show-for")) }
+                            @for one in &purposes {
+                                (Choice::new("radio", "purpose", one, one).required(true).label(purpose(locale, one)))
+                            }
+                        }
+                        div.field {
+                            label for="reason" {
+                                (locale.word("page-serve-show-why")) " "
+                                span.hint { (locale.about("page-serve-show-counts", &peer.peer)) }
+                            }
+                            input #reason type="text" name="reason" autocomplete="off" maxlength="60";
+                        }
+                        div.actions { button { (locale.word("page-serve-show")) } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Shows what is lent for one purpose. The answer to a form is never refreshed, so it counts once.
+async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    let (locale, here) = (&context.locale, customer_path(&peer.id));
+    let Some(wanted) = sent.some("purpose") else {
+        return Ok(context.tell(&here, locale.word("page-asking-no-purpose")));
+    };
+    let (url, why) = (Url::new("/v1/peers").part(&peer.id).word("read"), sent.one("reason"));
+    let read = context.try_post_for(&url, json!({ "purpose": wanted, "reason": why })).await;
+    let ReadLentJson { values, live, is_cut } = read.map_err(|error| context.refused(&here, &error))?;
+    let is_cut = is_cut || values.len() > VALUES_SHOWN;
+    let mut fields: Vec<FieldJson> = Vec::new();
+    for one in values.into_iter().take(VALUES_SHOWN) {
+        // Two loans may hold the same value.
+        if fields.iter().all(|field| (&field.path, &field.value) != (&one.path, &one.value)) {
+            fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
+        }
+    }
+    let things = of_fields(locale, &things::in_order(&fields));
+    let content = html! {
+        (back_to(&peer))
+        div.top data-still {
+            h1 { (locale.about("page-serve-values", &peer.peer)) }
+            p.lead { (locale.say("page-serve-values-only", [("purpose", purpose(locale, wanted).into())])) }
+        }
+        @if things.is_empty() {
+            p { (locale.word("page-serve-values-none")) }
+        } @else {
+            dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
+            p { (locale.about("page-serve-values-counted", &peer.peer)) }
+        }
+        @if is_cut { p { (locale.word("page-serve-values-cut")) } }
+        @if !live.is_empty() {
+            p { (locale.say("page-serve-values-live", [("things", mention_theirs(locale, &texts(&live)).into())])) }
+        }
+        div.actions { a.button href=(here) { span { (locale.about("page-back-company", &peer.peer)) } } }
+    };
+    Ok(context.question(Tab::Customers, &peer.peer, &content))
+}
+
+/// What was taken back or has run out, and whether the customer was told that the copies are dropped.
+fn ended(locale: &Locale, name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
+    let ended = Vec::from_iter(held.iter().filter(|grant| !is_running(grant) || !grant.taken_back.is_empty()));
+    let systems = locale.list(&Vec::from_iter(waits_for.iter().map(|system| bdi(system))));
+    let waiting = [("peer", name.into()), ("systems", systems.into()), ("count", waits_for.len().into())];
+    html! {
+        @if !ended.is_empty() || !waits_for.is_empty() {
+            section.part #ended {
+                h2 { (locale.word("page-serve-ended")) }
+                @if !waits_for.is_empty() { div.note { p { (locale.say("page-serve-waits", waiting)) } } }
+                ul.ledger {
+                    @for grant in ended.iter().take(LINES) {
+                        @let gone = if is_running(grant) { &grant.taken_back } else { &grant.selectors };
+                        @let how = match grant.state.as_str() {
+                            "expired" => "page-serve-expired",
+                            _ if grant.given_back => "page-serve-given-back",
+                            _ => "page-serve-taken-back",
+                        };
+                        li {
+                            div.row {
+                                span { (mention_theirs(locale, &texts(gone))) }
+                                span.end.until { (locale.day(&grant.ended_at)) }
+                            }
+                            p.soft {
+                                (purpose(locale, &grant.purpose)) ". " (locale.word(how)) " "
+                                @match grant.purge.as_str() {
+                                    "confirmed" => (locale.word("page-serve-dropped")),
+                                    "awaited" => (locale.word("page-serve-dropping")),
+                                    _ => {},
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What the company asked for, and what the customer asks of it.
+fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
+    let locale = &context.locale;
+    let (ours, mut theirs): (Vec<_>, Vec<_>) = asks.iter().cloned().partition(|ask| ask.direction == "out");
+    theirs.retain(|ask| ask.state == "open");
+    html! {
+        @if !theirs.is_empty() { (crate::features::asks::page::needs(locale, &theirs)) }
+        @if !ours.is_empty() {
+            section.part #asked {
+                h2 { (locale.word("page-serve-asked")) }
+                ul.ledger {
+                    @for ask in &ours {
+                        @let selectors = Vec::from_iter(ask.selectors.iter().map(|one| one.selector.as_str()));
+                        @let things = mention_theirs(locale, &selectors);
+                        li {
+                            div.row { span { (things) } span.end.until { (locale.day(&ask.at)) } }
+                            p.soft {
+                                (purpose(locale, &ask.purpose)) ". "
+                                (locale.word(&format!("page-serve-ask-{}", ask.state)))
+                                @if let Some(why) = &ask.declined_because { " " q { (bdi(&things::shortened(why))) } }
+                            }
+                            @if ask.state == "open" {
+                                form method="post" action=(context.to(&below(peer, "withdraw"))) {
+                                    button.plain name="ask" value=(ask.ask) {
+                                        (locale.word("page-serve-withdraw")) span.unseen { " " (things) }
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The company's own records about the customer.
+fn records(locale: &Locale, dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
+    html! {
+        @if dealings.record_count > 0 {
+            section.part #records {
+                h2 { (locale.word("page-serve-records")) }
+                ul.ledger {
+                    @for fields in dealings.records.iter().filter(|fields| !fields.is_empty()) {
+                        @let (kind, id, _) = parts(&fields[0].path);
+                        @let shown = of_fields(locale, &things::in_order(fields));
+                        @let values = shown.iter().take(RECORD_VALUES_SHOWN).map(|one| things::shortened(&one.value));
+                        li {
+                            div.row {
+                                a href=(record_path(&format!("{kind}/{id}"))) {
+                                    (bdi(&kind_label(locale, kind))) " · " (bdi(id))
+                                }
+                                @if is_given(grants, fields) { span.end.until { (locale.word("page-serve-given")) } }
+                            }
+                            p.yours { (bdi(&Vec::from_iter(values).join(" · "))) }
+                        }
+                    }
+                }
+                @if dealings.record_count > dealings.records.len() as u64 {
+                    p.soft { (locale.say("page-serve-records-more", [("count", dealings.records.len().into())])) }
+                }
+            }
+        }
+    }
+}
+
+/// What the company lends or gives, while changes go to the customer or where the customer refused it.
+fn given(locale: &Locale, peer: &PeerJson, grants: &[GrantJson]) -> Markup {
+    let ours = grants.iter().filter(|grant| grant.direction == "given");
+    let shown = Vec::from_iter(ours.filter(|grant| is_running(grant) || grant.given_back).take(LINES));
+    html! {
+        @if !shown.is_empty() {
+            section.part #given {
+                h2 { (locale.word("page-serve-gives")) }
+                ul.ledger {
+                    @for grant in shown {
+                        @let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
+                        @let kinds = locale.list(&Vec::from_iter(kinds.iter().map(|it| bdi(&kind_label(locale, it)))));
+                        li {
+                            div.row {
+                                span { (kinds) }
+                                @if is_running(grant) {
+                                    a.end href=(take_back_path(&peer.peer, &grant.selectors)) {
+                                        (locale.word("page-serve-stop")) span.unseen { " " (kinds) }
+                                    }
+                                }
+                            }
+                            p.soft {
+                                (locale.word(match grant.mode.as_str() {
+                                    _ if grant.given_back => "page-serve-refused",
+                                    "give" => "page-serve-gift",
+                                    _ => "page-serve-loan",
+                                }))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

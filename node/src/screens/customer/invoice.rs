@@ -1,0 +1,120 @@
+//! The screen on which a company writes an invoice and gives it to a customer.
+
+use allod_protocol::model::value::{Type, Value};
+use axum::Router;
+use maud::{Markup, html};
+use serde::Deserialize;
+use serde_json::{Map, json};
+
+use super::{back_to, below, open, who};
+use crate::{
+    api::{ToldJson, json::PeerJson},
+    client::Url,
+    page::{Field, Locale, Page, PageContext, Sent, Shown, Tab, customer_path, get_post, late, things::field_label},
+    typed,
+};
+
+const KIND: &str = "invoice";
+/// The longest number, in characters.
+const NUMBER_MAX: usize = 40;
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/customers/{id}/invoice", get_post(new, give))
+}
+
+async fn new(mut context: PageContext, id: String) -> Shown {
+    let (peer, today) = (open(&mut context, &id).await?, context.locale.day_ahead(0).to_string());
+    form(&context, &peer, &Sent::of(&[("date", &today), ("currency", "EUR")]), "")
+}
+
+/// `wrong` names the input that gets the focus.
+fn form(context: &PageContext, peer: &PeerJson, sent: &Sent, wrong: &str) -> Shown {
+    let locale = &context.locale;
+    let label = |name: &str| html! { (field_label(locale, KIND, name)) };
+    let input = |name: &str, kind: &str| -> Markup {
+        Field { name, label: label(name), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
+    };
+    let content = html! {
+        (back_to(peer))
+        div.top { h1 { (locale.about("page-serve-invoice-title", &peer.peer)) } p.soft { (who(locale, peer)) } }
+        form.stack method="post" action=(context.to(&below(peer, "invoice"))) {
+            div.part {
+                (input("number", "text")) (input("date", "date")) (input("total", "text")) (input("currency", "text"))
+                div.field {
+                    label for="text" { (label("text")) " " span.hint { (locale.word("page-serve-invoice-text")) } }
+                    textarea #text name="text" maxlength="2000" { (sent.one("text")) }
+                }
+            }
+            section.note {
+                h2 { (locale.word("page-ask-cannot-undo")) }
+                p { (locale.about("page-serve-invoice-keeps", &peer.peer)) }
+            }
+            div.actions {
+                button { (locale.word("page-serve-invoice-do")) }
+                a href=(customer_path(&peer.id)) { (locale.word("page-not-now")) }
+            }
+        }
+    };
+    Ok(context.question(Tab::Customers, &locale.text("page-serve-invoice", []), &content))
+}
+
+/// Reads the form as the id and the fields of a record.
+///
+/// # Errors
+/// The name of the first input that is wrong.
+fn read(locale: &Locale, sent: &Sent) -> Result<(String, Map<String, serde_json::Value>), &'static str> {
+    let number = sent.one("number");
+    if !number.contains(char::is_alphanumeric) || number.chars().count() > NUMBER_MAX {
+        return Err("number");
+    }
+    // An id holds no slash or space, which numbers such as 2027/014 have.
+    let id = number.replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-");
+    let checked = |name: &'static str, expected: Type| {
+        let text = typed::written(expected, sent.one(name), locale.lang()).unwrap_or_else(|| sent.one(name).to_owned());
+        Value::parse(expected, &text).map(|_| text).map_err(|_| name)
+    };
+    let (date, total) = (checked("date", Type::Date)?, checked("total", Type::Decimal)?);
+    let currency = sent.one("currency").to_ascii_uppercase();
+    if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
+        return Err("currency");
+    }
+    let text = sent.one("text").replace('\r', "");
+    let all = [("number", number.to_owned()), ("date", date), ("total", total), ("currency", currency), ("text", text)];
+    let filled = all.into_iter().filter(|(_, value)| !value.is_empty());
+    Ok((id, filled.map(|(name, value)| (name.to_owned(), value.into())).collect()))
+}
+
+#[derive(Deserialize)]
+struct Given {
+    told: Vec<ToldJson>,
+}
+
+async fn give(mut context: PageContext, id: String, sent: Sent) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    let (id, fields) = match read(&context.locale, &sent) {
+        Ok(invoice) => invoice,
+        Err(wrong) => {
+            context.said = Some(late(context.locale.word(&format!("page-serve-invoice-bad-{wrong}"))));
+            return form(&context, &peer, &sent, wrong);
+        }
+    };
+    let (record, number) = (format!("{KIND}/{id}"), sent.one("number"));
+    let parts = || [("peer", (&peer.peer).into()), ("number", number.into())];
+    // The route would replace the values, and a mistyped number would change an invoice that the customer has.
+    if !context.fields_or_none(&record).await?.is_empty() {
+        context.said = Some(late(context.locale.say("page-serve-invoice-exists", [("number", number.into())])));
+        return form(&context, &peer, &sent, "number");
+    }
+    let url = Url::new("/v1/peers").part(&peer.id).word("records");
+    match context.try_post_for::<Given>(&url, json!({ "record": record, "fields": fields })).await {
+        Ok(Given { told }) => {
+            let has_it = !told.is_empty() && told.iter().all(|told| told.state == "delivered");
+            let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
+            Ok(context.done(&customer_path(&peer.id), context.locale.say(said, parts())))
+        }
+        Err(error) => {
+            context.said = Some(late(context.refusal(&error)?));
+            form(&context, &peer, &sent, "")
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! Screens on which a company links a customer to its own number, renames them, or disconnects.
+
+use axum::Router;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{back_to, below, open, who};
+use crate::{
+    api::json::{PeerJson, Text},
+    client::Url,
+    features::peers::page::name_field,
+    page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, customer_path, get_post, go, late, post},
+};
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/customers/{id}/number", get_post(ask_number, link))
+        .route("/customers/{id}/unlink", post(unlink))
+        .route("/customers/{id}/name", post(rename))
+        .route("/customers/{id}/end", get_post(end_first, end))
+}
+
+fn words(locale: &Locale, peer: &PeerJson) -> Markup {
+    html! {
+        @if peer.by_code {
+            p { (locale.about("page-serve-by-code", &peer.peer)) }
+            ol.words { @for word in &peer.words { li { (word) } } }
+        }
+    }
+}
+
+/// The part of a customer's screen that says and changes who they are to the company.
+pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> Markup {
+    let (locale, name) = (&context.locale, &peer.peer);
+    let new_name = name_field(locale, peer);
+    html! {
+        section.part #who {
+            h2 { (locale.word("page-serve-who")) }
+            (words(locale, peer))
+            @if sharing_number > 0 { p { (locale.say("page-serve-shared", [("count", sharing_number.into())])) } }
+            div.actions {
+                a.button.second href=(below(peer, "number")) {
+                    (locale.word(if peer.customer.is_some() { "page-serve-relink" } else { "page-serve-link" }))
+                }
+                @if peer.customer.is_some() {
+                    form method="post" action=(context.to(&below(peer, "unlink"))) {
+                        button.second { (locale.word("page-serve-unlink")) }
+                    }
+                }
+            }
+            (context.drawer(locale.word("page-company-rename"), &below(peer, "name"), "page-save", new_name))
+        }
+        @if peer.state != "closed" {
+            section.note {
+                h2 { (locale.about("page-end-short", name)) }
+                p { (locale.about("page-serve-end-loans", name)) }
+                p { a href=(below(peer, "end")) { (locale.word("page-end-link")) } }
+            }
+        }
+    }
+}
+
+async fn ask_number(mut context: PageContext, id: String) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    number_form(&context, &peer, peer.customer.as_text())
+}
+
+fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> Shown {
+    let (locale, name) = (&context.locale, &peer.peer);
+    let label = html! { (locale.word("peer-column-customer")) " " span.hint { (locale.word("page-serve-link-how")) } };
+    let content = html! {
+        (back_to(peer))
+        div.top { h1 { (locale.about("page-serve-link-title", name)) } p.lead { (who(locale, peer)) } }
+        form.stack method="post" action=(context.to(&below(peer, "number"))) {
+            (Field::text("number", label, number))
+            @if peer.by_code {
+                div.part {
+                    (words(locale, peer))
+                    (Choice::new("checkbox", "same", "same", "yes")
+                        .required(true)
+                        .titled(locale.word("page-serve-same"), locale.word("page-serve-same-how")))
+                }
+            }
+            section.note {
+                h2 { (locale.word("page-serve-link-sure")) } p { (locale.about("page-serve-link-gets", name)) }
+            }
+            div.actions {
+                button { (locale.word("page-serve-link-do")) }
+                a href=(customer_path(&peer.id)) { (locale.word("page-not-now")) }
+            }
+        }
+    };
+    Ok(context.question(Tab::Customers, &locale.text("page-serve-link", []), &content))
+}
+
+async fn link(mut context: PageContext, id: String, sent: Sent) -> Shown {
+    let (peer, number) = (open(&mut context, &id).await?, sent.one("number"));
+    let url = Url::new("/v1/peers").part(&peer.id).word("customer");
+    let why = if number.is_empty() {
+        late(context.locale.word("page-serve-link-empty"))
+    } else if peer.by_code && sent.one("same") != "yes" {
+        late(context.locale.word("page-serve-link-compare"))
+    } else if let Err(error) = context.try_post(&url, json!({ "customer": number })).await {
+        late(context.refusal(&error)?)
+    } else {
+        let said = context.locale.say("page-serve-linked", [("peer", (&peer.peer).into()), ("number", number.into())]);
+        return Ok(context.done(&customer_path(&peer.id), said));
+    };
+    context.said = Some(why);
+    number_form(&context, &peer, number)
+}
+
+async fn unlink(mut context: PageContext, id: String) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    context.post(&Url::new("/v1/peers").part(&peer.id).word("customer"), json!({})).await?;
+    Ok(context.done(&customer_path(&peer.id), context.locale.about("page-serve-unlinked", &peer.peer)))
+}
+
+async fn rename(mut context: PageContext, id: String, sent: Sent) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    // The input `chosen` starts empty, so even the present name in it was typed. The input `name` starts filled in.
+    let (here, to) = (customer_path(&peer.id), sent.some("chosen").unwrap_or_else(|| sent.one("name")));
+    if to.is_empty() || sent.one("name") == peer.peer {
+        return Ok(go(&here));
+    }
+    let renamed = context.try_post(&Url::new("/v1/peers").part(&peer.id).word("rename"), json!({ "to": to })).await;
+    renamed.map_err(|error| context.refused(&here, &error))?;
+    Ok(context.done(&here, context.locale.about("page-renamed", to)))
+}
+
+async fn end_first(mut context: PageContext, id: String) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    let (locale, name) = (&context.locale, &peer.peer);
+    let yes = html! { span { (locale.about("page-end-do", name)) } };
+    let content = html! {
+        (back_to(&peer))
+        div.top { h1 { (locale.about("page-end-title", name)) } p.lead { (who(locale, &peer)) } }
+        ul.terms {
+            @for id in ["page-serve-end-loans", "page-serve-end-silence", "page-serve-end-records"] {
+                li { span { (locale.about(id, name)) } }
+            }
+        }
+        (context.confirm(&below(&peer, "end"), &[], yes, &customer_path(&peer.id), "page-end-not"))
+    };
+    Ok(context.question(Tab::Customers, &locale.text("page-end-title", [("peer", name.into())]), &content))
+}
+
+async fn end(mut context: PageContext, id: String) -> Shown {
+    let peer = open(&mut context, &id).await?;
+    context.post(&Url::new("/v1/peers").part(&peer.id).word("forget"), json!({})).await?;
+    Ok(context.done("/customers", context.locale.about("page-ended", &peer.peer)))
+}

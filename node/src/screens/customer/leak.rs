@@ -1,0 +1,162 @@
+//! The screens on which a company reports a data leak: what happened, how many are told, and what came of it.
+
+use allod_formats::time_text::{self, Meaning};
+use axum::Router;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::for_a_company;
+use crate::{
+    client::Url,
+    features::watching::routes::BreachToldJson,
+    page::{
+        Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, get_post, late, mention_theirs, texts,
+        things::{ME, Thing, gather, schema},
+    },
+};
+
+const HERE: &str = "/shop/leak";
+/// The fields of the things that are offered one by one. A name may be lent whole or in its parts.
+const OFFERED: [&str; 13] = [
+    "name",
+    "given_name",
+    "family_name",
+    "street",
+    "address_extra",
+    "post_office_box",
+    "postcode",
+    "city",
+    "region",
+    "country",
+    "email",
+    "phone",
+    "birthday",
+];
+/// The value of the box that stands for every field of a person's own details.
+const EVERYTHING: &str = "everything";
+/// The inputs of the form that have one value.
+const INPUTS: [&str; 3] = ["other", "since", "text"];
+
+pub fn routes() -> Router<Page> {
+    Router::new().route(HERE, get_post(new, report))
+}
+
+fn offered(locale: &Locale) -> Vec<Thing> {
+    let selectors = OFFERED.map(|field| format!("{ME}/{field}"));
+    gather(locale, selectors.iter().map(|selector| (selector.as_str(), None)).collect())
+}
+
+/// What the form says has leaked, each selector once.
+fn selectors(sent: &Sent) -> Vec<String> {
+    let mut all: Vec<String> = Vec::new();
+    let words = sent.all("what").into_iter().chain([sent.one("other")]).flat_map(|list| list.split([' ', ',']));
+    for word in words.filter(|word| !word.is_empty()) {
+        let every = schema("contact").into_iter().flat_map(|contact| &contact.fields);
+        let every = every.map(|field| format!("{ME}/{}", field.name));
+        for selector in if word == EVERYTHING { every.collect() } else { vec![word.to_owned()] } {
+            if !all.contains(&selector) {
+                all.push(selector);
+            }
+        }
+    }
+    all
+}
+
+async fn new(context: PageContext) -> Shown {
+    for_a_company(&context)?;
+    form(&context, &Sent::default())
+}
+
+fn form(context: &PageContext, sent: &Sent) -> Shown {
+    let (locale, ticked) = (&context.locale, sent.all("what"));
+    let hinted = |id: &str| html! { (locale.word(id)) " " span.hint { (locale.word(&format!("{id}-how"))) } };
+    let tick = |id: &str, value: &str, label: Markup| {
+        Choice::new("checkbox", "what", id, value).checked(ticked.contains(&value)).label(label)
+    };
+    let content = html! {
+        (back("/settings", locale.word("page-place-settings")))
+        div.top { h1 { (locale.word("page-serve-leak")) } p.lead { (locale.word("page-serve-leak-lead")) } }
+        form.stack method="post" action=(context.to(HERE)) {
+            fieldset.part {
+                legend { (locale.word("page-serve-leak-what")) }
+                div.choices {
+                    (tick(EVERYTHING, EVERYTHING, locale.word("page-serve-leak-everything")))
+                    @for (place, thing) in offered(locale).iter().enumerate() {
+                        (tick(&format!("thing{place}"), &thing.selectors.join(" "), bdi(&thing.label)))
+                    }
+                }
+                (Field::text("other", hinted("page-serve-leak-other"), sent.one("other")))
+            }
+            div.part {
+                (Field { kind: "date", ..Field::text("since", hinted("page-serve-leak-since"), sent.one("since")) })
+                div.field {
+                    label for="text" { (hinted("page-serve-leak-text")) }
+                    textarea #text name="text" maxlength="1500" required { (sent.one("text")) }
+                }
+            }
+            div.actions { button { (locale.word("page-serve-leak-count")) } }
+        }
+    };
+    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))
+}
+
+/// Counts first. Only the confirmation, with `step=send`, tells anybody.
+async fn report(mut context: PageContext, sent: Sent) -> Shown {
+    for_a_company(&context)?;
+    let (selectors, sends) = (selectors(&sent), sent.one("step") == "send");
+    let (zone, text) = (jiff::tz::TimeZone::system(), sent.one("text").replace('\r', ""));
+    let since = time_text::parse_time(sent.one("since"), Meaning::Since, time_text::now(), &zone);
+    context.said = if sent.one("step") == "change" {
+        None
+    } else if since.is_none() && sent.some("since").is_some() {
+        Some(late(context.locale.word("page-write-date")))
+    } else {
+        let since = since.map(time_text::rfc3339);
+        let new = json!({ "selectors": selectors, "since": since, "text": text, "dry_run": !sends });
+        match context.try_post_for::<BreachToldJson>(&Url::new("/v1/breaches"), new).await {
+            Err(error) => Some(late(context.refusal(&error)?)),
+            Ok(answer) if sends => return Ok(context.tell(HERE, outcome(&context.locale, &answer))),
+            Ok(answer) => return confirm(&context, &sent, &selectors, answer.untold.len()),
+        }
+    };
+    form(&context, &sent)
+}
+
+fn confirm(context: &PageContext, sent: &Sent, selectors: &[String], count: usize) -> Shown {
+    let locale = &context.locale;
+    let content = html! {
+        (back(HERE, locale.word("page-serve-leak")))
+        div.top {
+            h1 { (locale.say("page-serve-leak-confirm", [("count", count.into())])) }
+            p.lead { (mention_theirs(locale, &texts(selectors))) }
+            p { q { (bdi(sent.one("text"))) } }
+        }
+        @if count > 0 {
+            section.note {
+                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-serve-leak-final")) }
+            }
+        }
+        p { (locale.word("watching-authority")) }
+        form.actions method="post" action=(context.to(HERE)) {
+            @for value in sent.all("what") { input type="hidden" name="what" value=(value); }
+            @for name in INPUTS { input type="hidden" name=(name) value=(sent.one(name)); }
+            @if count > 0 {
+                button name="step" value="send" { (locale.say("page-serve-leak-send", [("count", count.into())])) }
+            }
+            button.second name="step" value="change" { (locale.word("page-change-it")) }
+        }
+    };
+    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))
+}
+
+/// Says how many have the report, how many get it later, and who can't get it.
+fn outcome(locale: &Locale, answer: &BreachToldJson) -> Markup {
+    let reached = answer.told.iter().filter(|told| told.state == "delivered").count();
+    let (queued, untold) = (answer.told.len() - reached, texts(&answer.untold));
+    html! {
+        b { (locale.say("page-serve-leak-told", [("count", reached.into())])) } " "
+        @if queued > 0 { (locale.say("page-serve-leak-queued", [("count", queued.into())])) " " }
+        @if !untold.is_empty() { (locale.about_all("page-serve-leak-untold", &untold)) " " }
+        (locale.word("watching-authority"))
+    }
+}

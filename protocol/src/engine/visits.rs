@@ -1,0 +1,108 @@
+//! Lets customers visit a company that has more of them than sessions (`docs/PROTOCOL.md` §11.1).
+//!
+//! The company ends its longest idle session, and says when to return. The customer bounds that time itself, and calls
+//! at once whenever it has news, so a dismissal delays nothing that the customer wants to say.
+
+use std::time::Duration;
+
+use super::Live;
+use crate::{
+    link::session::Guest,
+    model::{
+        id::RelationshipId,
+        limits::{SESSIONS_KEPT, VISIT_WITHIN},
+    },
+    peer::{capabilities, case::Case, relationship::Relationship},
+    sharing::grant::Grant,
+    step::{
+        command::{Mode, NodeKind, PeerState},
+        effect::{Channel, Effect, Message, SessionRef},
+        store::StoreFault,
+        tx::{StepError, Tx},
+    },
+    wire::{dismissal::Dismissal, extras::Extras},
+};
+
+/// The wait before sessions that were busy are looked at again.
+const LOOK_AGAIN: Duration = Duration::from_millis(500);
+/// The shortest absence, so that no company makes a customer call without a pause.
+const AWAY_MIN: Duration = Duration::from_secs(1);
+
+impl Live {
+    /// When to end sessions. `None` unless this is a company with too many.
+    pub(super) fn next_dismissal(&self) -> Option<Duration> {
+        (self.settings.kind == NodeKind::Vendor && self.sessions.surplus(self.protected.len()) > 0)
+            .then_some(self.dismisses_from)
+    }
+
+    /// Ends the idle sessions that are too many.
+    pub(super) fn dismiss(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let surplus = self.sessions.surplus(self.protected.len());
+        let leaving = self.sessions.next_to_leave(surplus, tx.now.running, |peer| guest_of(tx, peer))?;
+        self.dismisses_from = tx.now.running + if leaving.len() < surplus { LOOK_AGAIN } else { Duration::ZERO };
+        for (session, peer, guest) in leaving {
+            if guest == Guest::Older {
+                self.hang_up(peer);
+                continue;
+            }
+            // The jitter keeps those who came together from returning together.
+            let longest = u32::try_from(longest_absence(tx, peer)?.as_secs()).expect("it is six hours at most");
+            let dismissal = Dismissal { seconds: longest - tx.rng.next_u32() % (longest / 2 + 1) };
+            let (outbound_id, link) = (self.outbound_id(), session.link);
+            if let Some(bytes) = self.sessions.dismiss(tx, session, dismissal, outbound_id) {
+                let message = Message::Bytes(bytes);
+                tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
+            }
+        }
+        Ok(())
+    }
+
+    /// Ends a session whose peer has answered its dismissal.
+    pub(super) fn see_off(&mut self, session: SessionRef) {
+        if let Some(peer) = self.sessions.take_leaving(session) {
+            self.hang_up(peer);
+        }
+    }
+
+    /// Disconnects from a peer. It is dialled again only if it lacks entries.
+    fn hang_up(&mut self, peer: RelationshipId) {
+        self.dialler.forget(peer);
+        self.sessions.drop_peer(peer);
+    }
+
+    /// Notes when to return to a peer that is about to hang up.
+    pub(super) fn dismissed(&mut self, tx: &Tx<'_>, peer: RelationshipId, said: Dismissal) -> Result<(), StepError> {
+        let wait = said.wait().min(longest_absence(tx, peer)?).max(AWAY_MIN);
+        self.dialler.dismissed(peer, wait, tx.now);
+        Ok(())
+    }
+
+    /// Whether news is expected to reach a peer within moments: it is connected, or we left only because it was full.
+    pub(super) fn is_within_reach(&self, peer: RelationshipId) -> bool {
+        self.sessions.is_live(peer) || self.dialler.next_visit(peer).is_some()
+    }
+
+    /// Whether a peer may be online although it is not connected, because one of the two sides is full.
+    pub(super) fn may_be_visiting(&self, peer: RelationshipId) -> bool {
+        let is_nearly_full = self.settings.kind == NodeKind::Vendor && self.sessions.online() > SESSIONS_KEPT / 2;
+        !self.sessions.is_live(peer) && (is_nearly_full || self.dialler.next_visit(peer).is_some())
+    }
+}
+
+fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Guest, StoreFault> {
+    if Relationship::find(tx, peer)?.is_none_or(|peer| peer.state == PeerState::Pending) {
+        return Ok(Guest::Pairing);
+    }
+    if !capabilities::peer_reads(tx, peer, (Dismissal::KIND, 1), &Extras::default())? {
+        return Ok(Guest::Older);
+    }
+    let is_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());
+    Ok(if Grant::open_with(tx, peer)?.iter().any(is_live) { Guest::ReadLive } else { Guest::Visitor })
+}
+
+/// A quarter of the shortest lease in either direction, and [`VISIT_WITHIN`] at most.
+fn longest_absence(tx: &Tx<'_>, peer: RelationshipId) -> Result<Duration, StoreFault> {
+    let grants = Grant::open_with(tx, peer)?;
+    let leases = grants.iter().filter(|grant| grant.is_active(tx.wall())).filter_map(Grant::lease);
+    Ok(leases.map(|lease| lease / 4).fold(VISIT_WITHIN, Duration::min))
+}

@@ -1,0 +1,142 @@
+//! Links a company's records to its customers, by hand or by the customer number that a record carries.
+//!
+//! Only a number that the company itself gave to exactly one customer links anything. No link takes a record away from
+//! another customer.
+
+use crate::{
+    model::{
+        id::RelationshipId,
+        path::{FieldName, RecordPath},
+        refusal::Refusal,
+    },
+    peer::{
+        about::{self, Origin},
+        chosen::{Chosen, normalised},
+        relationship::Relationship,
+    },
+    record,
+    sharing::{feed::Head, reassign},
+    step::{
+        command::{PeerState, Whose},
+        store::StoreFault,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+/// The field in which a record carries its customer number.
+pub const NUMBER: &str = "customer_number";
+
+/// The one customer who has this number. Customers who left count, and names never do.
+fn with_number(tx: &Tx<'_>, number: &str) -> Result<Option<Relationship>, StoreFault> {
+    let mut found = Vec::new();
+    for peer in Relationship::chosen_as(tx, number)? {
+        if peer.state != PeerState::Pending && Chosen::of(tx, peer.id)?.number() == Some(normalised(number)) {
+            found.push(peer);
+        }
+    }
+    Ok(found.pop().filter(|_| found.is_empty()))
+}
+
+/// The customer who has the number that a record carries.
+fn numbered(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<Relationship>, StoreFault> {
+    let number = record::present(tx, &record.field(FieldName::known(NUMBER)))?;
+    number.map_or(Ok(None), |number| with_number(tx, &number.value.to_string()))
+}
+
+/// Makes records that are about nobody be about one customer. Refuses one that is missing or about somebody else.
+pub(crate) fn link(tx: &mut Tx<'_>, records: &[RecordPath], person: RelationshipId) -> Result<(), StepError> {
+    for record in records {
+        record::one(tx, record)?;
+        if ![Whose::Nobody, Whose::Peer(person)].contains(&about::whose(tx, record)?) {
+            let about = about::named(tx, record)?.unwrap_or_default();
+            return Err(Refusal::AboutTaken { record: record.to_string(), about, name: person.long() }.into());
+        }
+    }
+    let links = Vec::from_iter(records.iter().map(|record| (record.clone(), Whose::Peer(person))));
+    reassign::records(tx, &links, &[]).map(drop)
+}
+
+/// Finds the customer of each number, where exactly one has it. A person's home refuses.
+#[derive(Debug)]
+pub struct WithNumbers(pub Vec<String>);
+
+impl Task for WithNumbers {
+    type Output = Vec<Option<RelationshipId>>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        Head::of(tx)?;
+        self.0.iter().map(|number| Ok(with_number(tx, number)?.map(|peer| peer.id))).collect()
+    }
+}
+
+/// How one record stands to the customers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// It is about this customer, who has this petname.
+    Linked(RelationshipId, String),
+    /// It is about nobody, and carries the number of this customer.
+    Offered(RelationshipId, String),
+    Unlinked,
+    Everybody,
+}
+
+/// Tells how each of these records stands. A person's home refuses.
+#[derive(Debug)]
+pub struct Standings(pub Vec<RecordPath>);
+
+impl Task for Standings {
+    type Output = Vec<Standing>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        Head::of(tx)?;
+        let standing = |record| {
+            Ok(match about::whose(tx, record)? {
+                Whose::Peer(id) => Standing::Linked(id, Relationship::load(tx, id)?.petname),
+                Whose::Everybody => Standing::Everybody,
+                Whose::Ours | Whose::Nobody => {
+                    numbered(tx, record)?.map_or(Standing::Unlinked, |peer| Standing::Offered(peer.id, peer.petname))
+                }
+            })
+        };
+        self.0.iter().map(standing).collect()
+    }
+}
+
+/// Links one record that is about nobody to a customer.
+#[derive(Debug)]
+pub struct Link {
+    pub record: RecordPath,
+    /// A word that the company chose for the customer, or their id.
+    pub customer: String,
+}
+
+impl Task for Link {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        match about::read(tx, &self.customer, Origin::Typed)? {
+            Whose::Peer(person) => link(tx, &[self.record], person),
+            _ => Err(Refusal::AboutUnknown { name: self.customer }.into()),
+        }
+    }
+}
+
+/// Links those of these records that are about nobody and carry a customer's number. Its output is how many they were.
+#[derive(Debug)]
+pub struct LinkByNumber(pub Vec<RecordPath>);
+
+impl Task for LinkByNumber {
+    type Output = u64;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<u64, StepError> {
+        let mut links = Vec::new();
+        for record in self.0 {
+            if about::whose(tx, &record)? == Whose::Nobody {
+                links.extend(numbered(tx, &record)?.map(|peer| (record, Whose::Peer(peer.id))));
+            }
+        }
+        reassign::records(tx, &links, &[])?;
+        Ok(links.len() as u64)
+    }
+}

@@ -1,0 +1,95 @@
+//! The company's side of a counter code: it gives each scanner an invitation, at a limited rate.
+//!
+//! Such an invitation lives in memory for half a minute and works only over the connection that fetched it. So fetching
+//! writes nothing, and takes no place among the company's own invitations.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use allod_crypto::{BundleSecrets, Invitation, Role};
+
+use super::{
+    Pairings, STEP_DEADLINE,
+    allowance::{Allowance, Rate},
+    code::CodeRow,
+    state::{Handshake, Pairing},
+};
+use crate::{
+    model::id::{Link, Origin},
+    step::{store::StoreFault, tx::Tx},
+    wire::{counter::Fetch, pair::PairAnswer},
+};
+
+/// What one network address may fetch: a queue on the shop's own network, and then about a hundred a day.
+const EACH: Rate = Rate { burst: 30, every: Duration::from_secs(900) };
+/// What all may fetch together. One address can use up only a small part of it.
+const ALL: Rate = Rate { burst: 200, every: Duration::from_secs(10) };
+
+/// Who has fetched how much.
+#[derive(Default)]
+pub(super) struct Counter {
+    pub(super) origins: BTreeMap<Link, Origin>,
+    /// Callers whose place is unknown share one allowance. Only a fetch that all may afford adds an entry.
+    each: BTreeMap<Option<Origin>, Allowance>,
+    all: Allowance,
+    /// The disk is nearly full, so no stranger is taken.
+    pub(super) is_closed: bool,
+}
+
+impl Counter {
+    fn admits(&mut self, link: Link, running: Duration) -> bool {
+        let origin = self.origins.get(&link).copied();
+        let mut own = self.each.get(&origin).copied().unwrap_or_default();
+        if self.is_closed || !own.take(EACH, running) || !self.all.take(ALL, running) {
+            return false;
+        }
+        self.each.retain(|_, allowance| allowance.full_at > running);
+        self.each.insert(origin, own);
+        true
+    }
+}
+
+impl Pairings {
+    /// Notes from where a link was opened.
+    pub(crate) fn called(&mut self, link: Link, origin: Origin) {
+        self.counter.origins.insert(link, origin);
+    }
+
+    /// Closes the counter while the disk is nearly full.
+    pub(crate) fn room(&mut self, is_short: bool) {
+        self.counter.is_closed = is_short;
+    }
+
+    /// Answers a `Fetch`. `None` refuses it without an answer.
+    pub(super) fn issue(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        fetch: &Fetch<'_>,
+    ) -> Result<Option<PairAnswer>, StoreFault> {
+        if !self.is_in_pace(link, tx.now.running) {
+            return Ok(None);
+        }
+        let Some(row) = CodeRow::named(tx, &fetch.code)? else { return Ok(Some(PairAnswer::NoSuchCode)) };
+        if row.is_withdrawn {
+            return Ok(Some(fetch.withdrawn(&row.key())));
+        }
+        if !self.counter.admits(link, tx.now.running) {
+            return Ok(Some(PairAnswer::Busy));
+        }
+        let secrets = Box::new(BundleSecrets::generate(&mut *tx.rng));
+        let expires_s = tx.wall().after(STEP_DEADLINE).as_millis() / 1_000;
+        let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, &mut *tx.rng);
+        let invitation = Box::new(invitation.expect("only an address can be refused"));
+        let Some(answer) = fetch.issue(&row.key(), &invitation, &mut *tx.rng) else { return Ok(None) };
+        let id = tx.invitation_tag(&invitation.name().expect("it was made with one")).into();
+        let pairing = Pairing {
+            handshake: Handshake::InviterIssued { secrets, invitation },
+            link: Some(link),
+            code: Some(fetch.code),
+            ask: row.ask,
+            ..Pairing::new(Role::Inviter, tx.now.running + STEP_DEADLINE)
+        };
+        self.pairings.insert(id, pairing);
+        Ok(Some(answer))
+    }
+}

@@ -1,0 +1,235 @@
+//! Tests of a company with more customers than sessions: who is dismissed, who returns when, and what it reseals.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    model::{
+        id::RelationshipId,
+        limits::{RESEAL_ROUND, RESEALED_AT_ONCE_MAX, SESSIONS_KEPT, SESSIONS_MAX, VISIT_WITHIN},
+    },
+    peer::{capabilities::Vocabulary, relationship::Relationship},
+    step::{
+        command::{self, Delivery, Hindrance, Mode, Purge},
+        job::Round,
+        table::Key,
+        tx::Tx,
+    },
+    wire::dismissal::Dismissal,
+};
+use allod_sim::{
+    World,
+    evil::Evil,
+    network::NodeId,
+    rng::TestRng,
+    story::{Terms, set},
+};
+
+const CITY: &str = "contact/me/city";
+const MINUTE: Duration = Duration::from_secs(60);
+const HOUR: Duration = Duration::from_secs(3_600);
+
+/// A customer who can't be dialled, and lends a city.
+fn joins(world: &mut World, shop: NodeId, name: &str, terms: Terms) -> (NodeId, String) {
+    let customer = world.person_behind_nat(name);
+    world.pair(shop, customer);
+    world.set(customer, CITY, "Paris");
+    (customer, world.grant_on(customer, shop, [CITY], terms))
+}
+
+/// So many more customers, who only stay online.
+fn crowd(world: &mut World, shop: NodeId, count: usize) -> Vec<NodeId> {
+    let join = |_| {
+        let customer = world.person_behind_nat(&format!("customer {}", world.nodes.len()));
+        world.pair(shop, customer);
+        customer
+    };
+    (0..count).map(join).collect()
+}
+
+/// How often a node has connected since then.
+fn calls(world: &World, node: NodeId, since: usize) -> usize {
+    world.happened[since..].iter().filter(|(who, what)| *who == node && what.event == "peer_online").count()
+}
+
+/// Changes the home of a node while it is stopped.
+fn edit(world: &mut World, node: NodeId, change: impl FnOnce(&mut Tx<'_>)) {
+    world.stop(node);
+    let (home, mut rng) = (&mut world.nodes[node.0], TestRng::stream(1, "edit"));
+    let vault = home.vault();
+    let mut tx = Tx::new(&home.disk, &vault, &mut rng, home.now(world.now_us));
+    change(&mut tx);
+    let (batch, _) = tx.finish();
+    home.disk.commit(&batch).unwrap();
+    world.start(node);
+}
+
+#[test]
+fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_with_news() {
+    let mut world = World::seeded(3_070);
+    let shop = world.vendor("shop");
+    let (live, _) = joins(&mut world, shop, "live", Terms { mode: Mode::Reference, ..Terms::default() });
+    let (ana, grant) = joins(&mut world, shop, "ana", Terms::default());
+    let (ben, _) = joins(&mut world, shop, "ben", Terms::default());
+    let (brief, _) = joins(&mut world, shop, "brief", Terms { lease: Some(4 * HOUR), ..Terms::default() });
+    let (sleeper, _) = joins(&mut world, shop, "sleeper", Terms::default());
+    let dialled = world.person("dialled");
+    world.pair(shop, dialled);
+    let others = crowd(&mut world, shop, SESSIONS_KEPT);
+    world.settle();
+    assert!(world.done(shop, command::Status {}).peers_online <= SESSIONS_KEPT as u64);
+    assert!(world.peer(others[SESSIONS_KEPT - 1], shop).online);
+    assert_eq!(world.text(shop, live, CITY), "Paris", "who is read live goes last");
+    for (customer, within) in [(ana, VISIT_WITHIN), (brief, HOUR), (dialled, VISIT_WITHIN)] {
+        let (seen, now) = (world.peer(customer, shop), world.wall(customer));
+        assert!(!seen.online && seen.last_problem.is_none(), "{seen:?}");
+        assert!((now.after(within / 3)..=now.after(within)).contains(&seen.next_visit.unwrap()), "{seen:?}");
+    }
+
+    // News goes at once, and the person reads that it has arrived.
+    assert_eq!(world.told(ben, set(CITY, "Lyon")).unwrap().1[0].state, Delivery::Delivered);
+    assert_eq!(world.text(shop, ben, CITY), "Lyon");
+    let (_, told) = world.told(ana, command::RevokeGrant { grant: grant.clone() }).unwrap();
+    assert_eq!(told[0].state, Delivery::Delivered);
+    world.ask(shop, dialled, &[CITY], &[]);
+    world.settle();
+    assert_eq!((world.grant_of(ana, &grant).purge, world.asks(dialled).len()), (Purge::Confirmed, 1));
+
+    // A laptop's monotonic clock stands still while it sleeps.
+    let since = world.happened.len();
+    world.set_clock_ahead(sleeper, VISIT_WITHIN.as_millis() as i64);
+    world.run_for(MINUTE);
+    assert_eq!((calls(&world, sleeper, since), calls(&world, brief, since)), (1, 0));
+    world.run_for(HOUR);
+    assert_eq!(calls(&world, brief, since), 1);
+    assert_eq!(calls(&world, shop, since), 2, "nobody else calls, and the shop calls nobody back");
+
+    // Those who compare the words of a pairing hold connections too, and room is made for them.
+    for number in 0..100 {
+        let (newcomer, (_, text)) = (world.person_behind_nat(&format!("new {number}")), world.invitation(shop));
+        world.accepted(newcomer, &text);
+    }
+    world.settle();
+    assert!(world.network.links_of(world.nodes[shop.0].process()).len() <= SESSIONS_MAX);
+
+    // A shop that is really gone is called that.
+    let away = *others.iter().find(|other| world.peer(**other, shop).next_visit.is_some()).unwrap();
+    world.stop(shop);
+    world.set(away, CITY, "Nice");
+    let lend = world.grant_command(away, shop, &[CITY], &Terms::default());
+    assert_eq!(world.told(away, lend).unwrap().1[0].because, Some(Hindrance::Offline));
+    let seen = world.peer(away, shop);
+    assert!(seen.next_visit.is_none() && seen.last_problem.is_some(), "{seen:?}");
+}
+
+#[test]
+fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rarely() {
+    const SURPLUS: usize = 10;
+    let mut world = World::seeded(3_071);
+    let shop = world.vendor("shop");
+    let mut customers = Vec::new();
+    // They join as they are, and then the shop's rows say that they are older. Those who were dismissed call again.
+    for count in [SESSIONS_KEPT, SURPLUS] {
+        customers.extend(crowd(&mut world, shop, count));
+        edit(&mut world, shop, |tx| {
+            for peer in Relationship::all(tx).unwrap() {
+                let mut row = Vocabulary::of(tx, peer.id).unwrap();
+                row.theirs.kinds.retain(|spoken| spoken.kind != Dismissal::KIND);
+                tx.put(&Key::vocabulary(peer.id), &row);
+            }
+        });
+        world.run_for(MINUTE);
+        for customer in &customers {
+            world.give(*customer, command::Sync { peer: None });
+        }
+        world.run_for(20 * MINUTE);
+    }
+    let since = world.happened.len();
+    world.run_for(HOUR);
+    let calls = calls(&world, shop, since);
+    assert!((SURPLUS * 10..=SURPLUS * 30).contains(&calls), "{calls} calls, where each makes one in 150 to 300 s");
+    let mut away = Vec::new();
+    for customer in customers {
+        let seen = world.peer(customer, shop);
+        assert!(seen.next_visit.is_none() && seen.last_problem.is_none(), "{seen:?}");
+        away.extend((!seen.online).then_some(customer));
+    }
+    world.set(away[0], CITY, "Paris");
+    world.grant(away[0], shop, [CITY]);
+    world.run_for(Duration::from_secs(5));
+    assert_eq!(world.peek(shop, away[0], CITY).as_deref(), Some("Paris"));
+}
+
+#[test]
+fn a_dismissal_holds_back_no_revocation_and_lasts_no_longer_than_the_customer_allows() {
+    for (revokes, lease, back_within) in
+        [(true, None, 6 * MINUTE), (false, Some(4 * HOUR), HOUR), (false, None, 6 * HOUR)]
+    {
+        let mut world = World::seeded(3_072);
+        let shop = world.vendor("shop");
+        let ana = world.person("ana");
+        world.pair(shop, ana);
+        world.set(ana, CITY, "Paris");
+        let grant = world.grant_on(ana, shop, [CITY], Terms { lease, ..Terms::default() });
+        world.settle();
+        let mut evil = Evil::takes_over(&mut world, shop, ana);
+        if revokes {
+            world.revoke(ana, &grant);
+        }
+        let for_ever = evil.sealed_bytes(&Dismissal { seconds: u32::MAX }.to_bytes());
+        assert!(evil.sends(&mut world, for_ever).is_some());
+        world.break_link(evil.link());
+        world.run_for(Duration::from_secs(5));
+        assert_eq!(world.peer(ana, shop).next_visit.is_none(), revokes);
+        world.start(shop);
+        world.run_for(back_within);
+        assert!(world.peer(ana, shop).online, "{lease:?}");
+        assert_eq!(world.peek(shop, ana, CITY).is_none(), revokes);
+    }
+}
+
+#[test]
+fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
+    let mut world = World::seeded(3_073);
+    let shop = world.vendor("shop");
+    let customers = ["ana", "ben"].map(|name| joins(&mut world, shop, name, Terms::default()));
+    // Only their number matters, so the other customers are copies of a row.
+    edit(&mut world, shop, |tx| {
+        let mut peer = Relationship::all(tx).unwrap().remove(0);
+        for _ in 0..RESEALED_AT_ONCE_MAX {
+            peer.id = RelationshipId::random(&mut *tx.rng);
+            peer.save(tx);
+        }
+    });
+    world.run_for(MINUTE);
+    let generations = |world: &World| -> Vec<u32> {
+        world.nodes[shop.0].with_vault(|vault| (0..=u8::MAX).map(|bucket| vault.bucket(bucket).generation()).collect())
+    };
+    let before = generations(&world);
+    let rotations = |world: &World| Vec::from_iter(generations(world).iter().zip(&before).map(|(now, was)| now - was));
+    let waiting = |world: &World| world.inspect(shop, |tx| Round::of(tx).unwrap().waiting);
+    for (customer, grant) in &customers {
+        world.revoke(*customer, grant);
+        world.settle();
+        assert_eq!(world.grant_of(*customer, grant).purge, Purge::Confirmed);
+    }
+    assert!(!waiting(&world).is_empty() && rotations(&world).iter().sum::<u32>() <= 1);
+
+    // A removal lets every bucket wait, again and again. Restarts and jumps of the clock neither stop nor rush them.
+    for (hour, ahead_days) in [0, -400, 400, 0].into_iter().cycle().take(24).enumerate() {
+        world.set(shop, "thing/x/a", "1");
+        world.remove(shop, "thing/x/a");
+        if hour % 6 == 5 {
+            world.crash(shop);
+            world.start(shop);
+        }
+        if hour < 4 {
+            world.set_clock_ahead(shop, ahead_days * 86_400_000);
+        }
+        world.run_for(HOUR - MINUTE);
+        let done = rotations(&world).iter().sum::<u32>() as usize;
+        assert!(((hour + 1) * 10..=(hour + 1) * 11 + 4).contains(&done), "{done} buckets after {hour} hours");
+    }
+    assert!(rotations(&world).iter().all(|times| *times <= 1));
+    world.run_for(RESEAL_ROUND);
+    assert!(waiting(&world).is_empty() && rotations(&world).iter().all(|times| (1..=2).contains(times)));
+}

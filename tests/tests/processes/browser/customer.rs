@@ -1,0 +1,242 @@
+//! Browser tests in which a shop and a person, each on their own page, reach a loan, an invoice and an unasked loan.
+
+use allod_tests::process::{
+    Engine, Node, World,
+    browser::{Browser, Habits},
+    until,
+};
+
+use super::RUNS;
+
+/// The first button of a form that fills a screen.
+const SEND: &str = "main form.stack .actions button";
+
+struct Story {
+    browser: Browser,
+    shop: Node,
+    ana: Node,
+    /// The origins of the two pages.
+    counter: String,
+    home: String,
+    /// The address of Ana's screen on the shop's page.
+    customer: String,
+}
+
+#[test]
+fn two_pages_alone_reach_a_loan_an_invoice_and_an_unasked_loan() {
+    for habits in [RUNS[0], RUNS[1]] {
+        let world = World::new(Engine::Sled);
+        let Some(browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let story = Story::begin(&world, browser);
+        story.ask_and_lend();
+        story.look_once();
+        story.link();
+        story.accept_terms_and_lend_unasked();
+        story.ask_all_and_withdraw();
+        story.report_a_leak_and_name_a_site();
+        story.give_an_invoice();
+        story.take_back_and_disconnect();
+    }
+}
+
+impl Story {
+    fn begin(world: &World, mut browser: Browser) -> Self {
+        (browser.audits, browser.habits.keyboard) = (true, false);
+        let (ana, shop) = (world.person("Ana"), world.vendor("Cave"));
+        let mut inviting = shop.begins("invite --yes --json");
+        ana.does(&format!("accept {} --yes", inviting.next_json()["invitation"].as_str().unwrap()));
+        assert_eq!(inviting.end().0, 0);
+        ana.does("set contact/me/name='Ana Martin' contact/me/email=ana@example.org contact/me/phone=0639981234");
+        ana.does("set contact/me/street='8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
+        let [counter, home] = [&shop, &ana].map(|node| {
+            if browser.habits.french {
+                crate::insights::enter(node).submit("/settings", "/settings/language", "lang=fr");
+            }
+            browser.go(node.does("open --print")["url"].as_str().unwrap());
+            browser.run("return location.origin").as_str().unwrap().to_owned()
+        });
+        browser.go(&format!("{counter}/companies/Ana"));
+        let customer = browser.run("return location.href").as_str().unwrap().to_owned();
+        assert!(customer.contains("/customers/c-"), "{customer}");
+        Self { browser, shop, ana, counter, home, customer }
+    }
+
+    fn awaits(&self, selector: &str, english: &str, french: &str) {
+        self.browser.awaits(selector, if self.browser.habits.french { french } else { english });
+    }
+
+    fn shows(&self, text: &str) -> bool {
+        self.browser.texts("main").concat().contains(text)
+    }
+
+    fn ask_and_lend(&self) {
+        let browser = &self.browser;
+        self.awaits(".lead", "nobody has checked this", "rien ne le prouve");
+        browser.look("customer-new");
+        browser.follow("a[href$='/ask']");
+        browser.click("option[value=DeliveryOfGoods]");
+        browser.fill("#reason", "To bring you your wine.");
+        browser.follow(SEND);
+        self.awaits("#said", "at least one thing", "au moins une information");
+        for answer in ["#name_needed", "#address_needed", "#phone_optional"] {
+            browser.click(answer);
+        }
+        browser.look("customer-ask");
+        browser.follow(SEND);
+        self.awaits("#asked", "No answer yet", "Pas encore de réponse");
+
+        browser.go(&self.home);
+        browser.awaits(".needs", "Cave");
+        browser.follow(".needs .button");
+        assert!(self.shows("To bring you your wine."), "what was typed outlasts a mistake");
+        browser.follow("button.counts");
+        browser.go(&self.customer);
+        self.awaits("h1", "lends you 2 things", "vous prête 2 informations");
+    }
+
+    fn look_once(&self) {
+        let browser = &self.browser;
+        assert!(!self.shows("Glycines"));
+        browser.click("#DeliveryOfGoods");
+        browser.fill("#reason", "parcel 7");
+        browser.follow("#lent button");
+        browser.awaits("dd mark", "8 rue des Glycines, 69003 Lyon");
+        browser.look("customer-values");
+        // A move makes open screens refresh.
+        self.ana.does("set contact/me/name='Ana Besson'");
+        until("the use is reported", 60, || self.ana.items("used").len() == 4);
+        assert!(self.shows("Ana Martin"));
+        browser.follow("main .button");
+        browser.go(&format!("{}/values?purpose=DeliveryOfGoods", self.customer));
+        assert!(!self.shows("Glycines"), "a link shows no value");
+    }
+
+    fn link(&self) {
+        let browser = &self.browser;
+        browser.follow("a[href$='/number']");
+        browser.fill("#number", "10042");
+        browser.look("customer-link");
+        browser.follow(SEND);
+        browser.awaits(".lead", "10042");
+    }
+
+    fn give_an_invoice(&self) {
+        let browser = &self.browser;
+        let total = if browser.habits.french { "42,50" } else { "42.50" };
+        for (total, english, french) in [
+            ("a lot", "as a number", "en chiffres"),
+            (total, "has invoice 2027/014", "a reçu la facture 2027/014"),
+            ("1", "already have", "déjà une facture"),
+        ] {
+            browser.go(&format!("{}/invoice", self.customer));
+            browser.fill("#number", "2027/014");
+            browser.fill("#total", total);
+            browser.fill("#text", "Six bottles");
+            browser.follow(SEND);
+            self.awaits("#said", english, french);
+        }
+        browser.look("customer-invoice");
+        browser.go(&self.home);
+        browser.follow(".needs .button[href^='/gifts/']");
+        assert!(self.shows("2027/014") && self.shows("42.50"));
+        browser.look("invoice-given");
+        browser.follow("button[value=yes]");
+        assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
+    }
+
+    fn accept_terms_and_lend_unasked(&self) {
+        let browser = &self.browser;
+        self.ana.does("terms default SD-BASE-DP");
+        let lend = || {
+            browser.go(&format!("{}/companies/Cave", self.home));
+            browser.follow("a[href$='/lend']");
+            browser.click("#DirectMarketing");
+            browser.look("lend-for");
+            browser.follow(SEND);
+            assert_eq!(browser.run("return document.querySelectorAll('.asked :checked').length"), 0);
+            browser.click("input[value$=email]");
+            browser.look("lend");
+            browser.follow(SEND);
+        };
+        lend();
+        self.awaits("#said", "Nothing was lent", "prêté");
+        browser.go(&format!("{}/shop/terms", self.counter));
+        browser.click("input[value=SD-BASE-DP]");
+        browser.follow(SEND);
+        self.awaits("h1", "one set", "un modèle");
+        browser.look("shop-terms");
+        browser.follow("#waiting a");
+        browser.follow("button[value=accept]");
+        until("the terms are signed", 60, || !self.ana.items("agreements").is_empty());
+        lend();
+        self.awaits("#said", "You lent your email", "Vous avez prêté votre e-mail");
+        browser.look("company-lent");
+        browser.follow("#requests a[href$=access]");
+        browser.follow(SEND);
+        browser.go(&self.customer);
+        self.awaits("#lent", "Direct marketing", "Prospection directe");
+        self.awaits("#requests", "Tell me what you have", "Ana");
+    }
+
+    fn ask_all_and_withdraw(&self) {
+        let browser = &self.browser;
+        let count = |thing: &str| {
+            browser.go(&format!("{}/ask-all", self.counter));
+            browser.click(thing);
+            browser.click("option[value=DeliveryOfGoods]");
+            browser.follow(SEND);
+        };
+        count("#address_needed");
+        self.awaits("h1", "nobody to ask", "personne à qui");
+        count("#birthday_optional");
+        self.awaits("h1", "Ask one customer", "à un client");
+        browser.look("ask-all-confirm");
+        browser.follow("button[value=send]");
+        self.awaits("#round", "One customer was asked", "est partie à un client");
+        browser.look("ask-all");
+        browser.go(&self.customer);
+        browser.look("customer");
+        browser.follow("#asked button");
+        until("the ask is withdrawn", 60, || self.ana.items("asks").iter().any(|ask| ask["state"] == "withdrawn"));
+    }
+
+    fn report_a_leak_and_name_a_site(&self) {
+        let browser = &self.browser;
+        browser.go(&format!("{}/shop/leak", self.counter));
+        browser.click("#everything");
+        browser.fill("#text", "Our laptop was stolen.");
+        browser.look("shop-leak");
+        browser.follow(SEND);
+        self.awaits("h1", "Tell one person", "Prévenir une personne");
+        browser.look("shop-leak-confirm");
+        assert!(self.ana.items("breaches").is_empty());
+        browser.follow("button[value=send]");
+        until("the report arrives", 60, || !self.ana.items("breaches").is_empty());
+
+        browser.go("/shop/domain");
+        for (site, english, french) in [("no site", "is not", "no site"), ("cave.localhost", "no answer", "répondu")] {
+            browser.fill("#site", site);
+            browser.follow("main .actions button");
+            self.awaits("#said", english, french);
+        }
+        browser.awaits("main", "https://cave.localhost/.well-known/allod.json");
+        browser.look("shop-domain");
+        let file = crate::insights::enter(&self.shop).get("/shop/domain/allod.json").body;
+        assert_eq!(file, self.shop.does("domain")["file"]);
+    }
+
+    fn take_back_and_disconnect(&self) {
+        let browser = &self.browser;
+        browser.go(&format!("{}/take-back?from=Cave", self.home));
+        browser.follow(super::BUTTON);
+        browser.go(&self.customer);
+        self.awaits("#ended", "has dropped the copy", "n’en a plus de copie");
+        browser.look("customer-taken-back");
+        browser.follow("a[href$='/end']");
+        browser.look("customer-end");
+        browser.follow(super::BUTTON);
+        assert_eq!(self.shop.does("peers show 10042")["state"], "closed");
+        let counts = Vec::from_iter(self.ana.items("used").iter().map(|used| used["count"].clone()));
+        assert_eq!(counts, [1, 1, 1, 1], "name, street, postcode and city were used once");
+    }
+}

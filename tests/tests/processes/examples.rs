@@ -1,0 +1,182 @@
+//! Tests of the two examples in `docs/examples`, as a programmer would run them.
+
+use std::{path::PathBuf, process::Command};
+
+use allod_tests::process::{
+    Engine, Node, Running, World, eventually, has_tool, http::Http, outcome::Outcome, pair, root, until,
+};
+use serde_json::Value;
+
+/// A running shop with a gateway, and the address of that.
+fn shop(world: &World) -> (Node, String) {
+    let mut shop = world.vendor("shop");
+    shop.run_with = vec!["--gateway".to_owned(), "127.0.0.1:0".to_owned()];
+    let gateway = shop.start()["gateway"].as_str().unwrap().to_owned();
+    (shop, gateway)
+}
+
+fn example(name: &str, gateway: &str, key: &Value) -> Command {
+    let file = root().join("docs/examples").join(name);
+    assert!(std::fs::read_to_string(&file).unwrap().lines().count() <= 200, "{name} is too long to copy");
+    let mut command = Command::new("python3");
+    command.arg(file).env("ALLOD_GATEWAY", gateway).env("ALLOD_KEY", key["secret"].as_str().unwrap());
+    command.env("no_proxy", "*");
+    command
+}
+
+fn between<'a>(text: &'a str, open: &str, close: &str) -> &'a str {
+    text.split_once(open).and_then(|(_, rest)| rest.split(close).next()).unwrap_or_else(|| panic!("{open}: {text}"))
+}
+
+/// A signed-in browser on the example site, which closes each connection after its answer.
+struct Visitor {
+    host: String,
+    cookie: String,
+}
+
+impl Visitor {
+    fn signed_in(site: &str, account: &str) -> Self {
+        let mut visitor = Self { host: between(site, "http://", "/").to_owned(), cookie: String::new() };
+        visitor.send("POST", "/sign-in", &format!("account={account}"));
+        visitor
+    }
+
+    fn send(&mut self, method: &str, path: &str, body: &str) -> (u16, String) {
+        let mut http = Http::to(&self.host).unwrap();
+        http.cookie.clone_from(&self.cookie);
+        let response = http.send(method, path, body).unwrap();
+        self.cookie = http.cookie;
+        (response.status, response.body)
+    }
+
+    fn sees(&mut self, path: &str) -> String {
+        self.send("GET", path, "").1
+    }
+
+    fn clicks(&mut self, action: &str) {
+        let token = between(&self.sees("/"), "name=\"token\" value=\"", "\"").to_owned();
+        assert_eq!(self.send("POST", action, &format!("token={token}")).0, 303);
+    }
+}
+
+#[test]
+fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her() {
+    if !has_tool("python3") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let ((shop, gateway), ana) = (shop(&world), world.person("ana").started());
+    let key = shop.does("keys add site --scope connect --scope feed");
+    let mut site = Running::start(example("connect_website.py", &gateway, &key).arg("0"));
+    let address = site.next_line();
+    let [mut hers, mut his] = ["ana@example.org", "ben@example.org"].map(|who| Visitor::signed_in(&address, who));
+
+    assert_eq!(hers.send("POST", "/invite", "token=guessed").0, 403);
+    hers.clicks("/invite");
+    let code = hers.sees("/connect");
+    assert!(code.contains("<svg") && code.contains("web+allod:ALLOD:"), "{code}");
+    let mut accepting = ana.begins(&format!("accept '{}' --yes --json", between(&code, "<code>", "</code>")));
+    let words = hers.sees("/connect?seen=open");
+    his.clicks("/same");
+    assert_eq!(hers.sees("/connect"), words, "his click confirmed her connection");
+    hers.clicks("/same");
+    assert!(hers.sees("/connect?seen=waiting").contains("<h1>Connected"));
+    let shown = accepting.next_json();
+    assert_eq!(shown["account"], "ana@example.org");
+    assert!(shown["words"].as_array().unwrap().iter().all(|word| words.contains(word.as_str().unwrap())));
+
+    let ask = eventually("the request", 30, || ana.items("asks --in").pop());
+    assert_eq!(ask["purpose"], "DeliveryOfGoods");
+    assert!(hers.sees("/").contains("is connected") && !his.sees("/").contains("is connected"));
+}
+
+/// A real Tryton on a database of its own.
+struct Tryton {
+    server: Running,
+    url: String,
+    key: String,
+}
+
+impl Tryton {
+    /// It is not installed by a test, since that needs a network.
+    fn start() -> Option<Self> {
+        let folder = std::env::var_os("TRYTON_VENV").map(PathBuf::from);
+        if !folder.is_some_and(|folder| folder.join("complete").exists()) {
+            println!("skipped: Tryton is not installed; set TRYTON_VENV, and run tests/tryton.py --install");
+            return None;
+        }
+        let mut command = Command::new("python3");
+        let mut server = Running::start(command.arg(root().join("tests/tryton.py")).env("no_proxy", "*"));
+        let ready = eventually("Tryton", 600, || {
+            assert!(server.is_alive(), "{}", server.complaints());
+            server.line_now()
+        });
+        let ready: Value = serde_json::from_str(&ready).unwrap();
+        let [url, key] = ["url", "key"].map(|name| ready[name].as_str().unwrap().to_owned());
+        Some(Self { server, url, key })
+    }
+
+    /// All names, addresses and means of contact, as one text.
+    fn all(&self) -> String {
+        let tables = ["party?f=name", "address?f=street&f=city", "contact_mechanism?f=value"];
+        let mut curl = Command::new("curl");
+        curl.args(["-sf", "--noproxy", "*", "-H", &format!("Authorization: bearer {}", self.key)]);
+        Outcome::of(curl.args(tables.map(|table| format!("{}/party.{table}", self.url))), b"").good().said()
+    }
+
+    fn awaits(&self, text: &str) {
+        until(text, 120, || self.all().contains(text));
+    }
+}
+
+impl Drop for Tryton {
+    fn drop(&mut self) {
+        // A kill would leave the server behind.
+        if self.server.is_alive() {
+            self.server.signal("TERM");
+            self.server.end();
+        }
+    }
+}
+
+#[test]
+fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
+    let Some(tryton) = ["python3", "curl"].into_iter().all(has_tool).then(Tryton::start).flatten() else { return };
+    let world = World::new(Engine::Sled);
+    let ((shop, gateway), ana) = (shop(&world), world.person("ana").started());
+    shop.does("systems add tryton");
+    let key = shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
+    let connector = || {
+        let mut command = example("tryton_connector.py", &gateway, &key);
+        command.arg(world.place().join("state")).env("TRYTON_URL", &tryton.url).env("TRYTON_KEY", &tryton.key);
+        Running::start(&mut command)
+    };
+    let mut running = connector();
+    pair(&shop, &ana);
+    ana.does("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");
+    ana.does("set 'contact/me/street=1 rue Haute' contact/me/phone=0611223344");
+    let lend = |fields: &str, purpose: &str| {
+        let paths = Vec::from_iter(fields.split(' ').map(|field| format!("contact/me/{field}"))).join(" ");
+        ana.does(&format!("grant shop {paths} --purpose {purpose} --yes"))["grant"].as_str().unwrap().to_owned()
+    };
+    lend("phone", "CustomerCare");
+    let grant = lend("name street city email", "DeliveryOfGoods");
+    tryton.awaits("ana@example.org");
+    ana.does("set contact/me/city=Grenoble");
+    tryton.awaits("Grenoble");
+    let all = tryton.all();
+    assert!(all.contains("1 rue Haute") && !all.contains("Perpignan") && !all.contains("0611"), "{all}");
+
+    running.kill();
+    ana.does(&format!("revoke {grant}"));
+    shop.awaits_refusal("contact/me/city", "ana", "revoked");
+    let purge = || ana.items("grants --given").into_iter().find(|one| one["grant"] == *grant).unwrap()["purge"].clone();
+    // Her next change arrives after any confirmation that the shop had sent.
+    ana.does("set contact/me/phone=0622");
+    shop.awaits("contact/me/phone", "ana", "0622");
+    assert!(purge() == "awaited" && tryton.all().contains("Grenoble"));
+
+    let _running = connector();
+    until("the confirmation", 120, || purge() == "confirmed");
+    assert_eq!(tryton.all().split_whitespace().collect::<String>(), "[][][]");
+}
