@@ -9,7 +9,7 @@ use serde_json::Value;
 
 /// A running shop with a gateway, and the address of that.
 fn shop(world: &World) -> (Node, String) {
-    let mut shop = world.vendor("shop");
+    let mut shop = world.home("shop", "vendor");
     shop.run_with = vec!["--gateway".to_owned(), "127.0.0.1:0".to_owned()];
     let gateway = shop.start()["gateway"].as_str().unwrap().to_owned();
     (shop, gateway)
@@ -65,7 +65,7 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
         return;
     }
     let world = World::new(Engine::Sled);
-    let ((shop, gateway), ana) = (shop(&world), world.person("ana").started());
+    let ((shop, gateway), ana) = (shop(&world), world.person("ana"));
     let key = shop.does("keys add site --scope connect --scope feed");
     let mut site = Running::start(example("connect_website.py", &gateway, &key).arg("0"));
     let address = site.next_line();
@@ -143,7 +143,7 @@ impl Drop for Tryton {
 fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let Some(tryton) = ["python3", "curl"].into_iter().all(has_tool).then(Tryton::start).flatten() else { return };
     let world = World::new(Engine::Sled);
-    let ((shop, gateway), ana) = (shop(&world), world.person("ana").started());
+    let ((shop, gateway), ana) = (shop(&world), world.person("ana"));
     shop.does("systems add tryton");
     let key = shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
     let connector = || {
