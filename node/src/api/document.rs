@@ -17,8 +17,9 @@ use super::{
 };
 
 /// What the statuses of the control API's refusals mean.
-pub(crate) const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not found, 409 \
-                       conflict, 413 too large, 423 locked, 500 failed or damaged, 504 no live answer";
+pub(crate) const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not \
+                                  found, 409 conflict, 413 too large, 423 locked, 500 failed or damaged, 504 no live \
+                                  answer";
 
 fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
     parent.pointer_mut(pointer).and_then(Value::as_object_mut).into_iter().flatten()

@@ -1,7 +1,7 @@
 //! A company's gateway, through which its own programs reach the node with keys that have scopes.
 //!
 //! ```text
-//! a program ─HTTP(S)─ `door` (seat, key) ─ `calls` (scope) ─ `people`, `feed`, `connect`, `rights`, `metrics` ─ engine
+//! a program ─HTTP(S)─ `door` (seat, key) ─ `calls` (scope) ─ a handler ─ the engine
 //! ```
 //!
 //! [`routes`] and [`commands`] manage keys and systems, over the control socket alone.

@@ -70,19 +70,19 @@ pub struct WithdrawnCodeJson {
 
 /// Makes a counter code with the present addresses. A company may have 32.
 #[utoipa::path(post, path = "/v1/codes", request_body = CodeRequest, responses((status = 200, body = CodeJson)))]
-async fn add_code(api: Api, Body(request): Body<CodeRequest>) -> Reply<CodeJson> {
+pub async fn add_code(api: Api, Body(request): Body<CodeRequest>) -> Reply<CodeJson> {
     let ask = request.ask.map(PlannedAskJson::read).transpose()?;
     Ok(Json(api.run(command::AddCode { ask }).await?.0.into()))
 }
 
 /// The counter codes that are not withdrawn, newest first.
 #[utoipa::path(get, path = "/v1/codes", responses((status = 200, body = Items<CodeJson>)))]
-async fn codes(api: Api) -> Reply<Items<CodeJson>> {
+pub async fn codes(api: Api) -> Reply<Items<CodeJson>> {
     Ok(Json(Items::all(api.run(command::Codes {}).await?.0)))
 }
 
 /// Withdraws a counter code. Those who came by it stay connected.
 #[utoipa::path(delete, path = "/v1/codes/{id}", responses((status = 200, body = WithdrawnCodeJson)))]
-async fn remove_code(api: Api, PathPart(code): PathPart) -> Reply<WithdrawnCodeJson> {
+pub async fn remove_code(api: Api, PathPart(code): PathPart) -> Reply<WithdrawnCodeJson> {
     Ok(Json(WithdrawnCodeJson { id: api.run(RemoveCode { code }).await?.0.long() }))
 }

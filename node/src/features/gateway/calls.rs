@@ -12,10 +12,13 @@ use serde_json::json;
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
 
 use super::{caller::Caller, connect, feed, metrics, people, rights};
-use crate::api::{
-    Api, ApiError, Routes, document,
-    errors::{ErrorBody, ErrorJson},
-    shown,
+use crate::{
+    api::{
+        Api, ApiError, Routes, document,
+        errors::{ErrorBody, ErrorJson},
+        shown,
+    },
+    features::codes::routes as codes,
 };
 
 /// The one path that needs no key.
@@ -33,9 +36,10 @@ macro_rules! scope {
     };
 }
 
-fn routes() -> [Routes; 7] {
+fn routes() -> [Routes; 8] {
     [
         scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
+        scope!("connect", [codes::add_code, codes::codes, codes::remove_code]),
         scope!("ask", [connect::ask]),
         scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
         scope!("read", [people::read_person, people::used]),

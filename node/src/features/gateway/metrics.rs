@@ -24,8 +24,8 @@ use tokio::sync::Mutex;
 
 use crate::api::{Api, ApiError};
 
-/// Counting reads all customers. An answer is reused for this many times as long as it took, so that a scraper can take
-/// only that small a share of the engine's time.
+/// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
+/// take only that small a share of the engine's time.
 const REUSED_FOR: u32 = 50;
 /// An answer is never older than this, however long it waited for a busy engine.
 const AGE_MAX: Duration = Duration::from_secs(30);

@@ -37,7 +37,10 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     routes.sort();
     let expected = [
         "ask POST /v1/people/person/asks",
+        "connect DELETE /v1/codes/id",
+        "connect GET /v1/codes",
         "connect GET /v1/pairings/id",
+        "connect POST /v1/codes",
         "connect POST /v1/invitations",
         "connect POST /v1/pairings/id/confirm",
         "connect PUT /v1/people/person",
@@ -62,6 +65,11 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     for call in ["GET /v1/feed?since=1", "GET /v1/feed?wait=61", "GET /v1/feed?after=7", "GET /v1/people?after=7"] {
         assert_eq!(shop.call(&key, call, Value::Null).status, 400, "{call}");
     }
+
+    let code = shop.ok(&key, "POST /v1/codes", Value::Null);
+    assert_eq!(shop.get(&key, "/v1/codes")["items"], json!([code]));
+    shop.ok(&key, &format!("DELETE /v1/codes/{}", text(&code["id"])), Value::Null);
+    assert_eq!(shop.get(&key, "/v1/codes")["items"], json!([]));
 
     // A stranger is refused before its body is awaited, and silent strangers take no seat from a key.
     let announce = |key: &str, bytes: usize| {
