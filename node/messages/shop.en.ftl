@@ -60,3 +60,5 @@ page-undo-new-shop = { $count ->
         [one] The record that it brought is removed.
        *[other] The { $count } records that it brought are removed.
     }
+page-companies-all-shop = All
+page-collect-lead-shop = Tables, contacts and other files that you put there then come in by themselves. Allod leaves what it can’t read alone, and no customer gets anything this way.

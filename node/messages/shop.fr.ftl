@@ -60,3 +60,5 @@ page-undo-new-shop = { $count ->
         [one] La fiche qu’il a apportée est retirée.
        *[other] Les { $count } fiches qu’il a apportées sont retirées.
     }
+page-companies-all-shop = Tous
+page-collect-lead-shop = Les tableaux, contacts et autres fichiers que vous y déposez arrivent alors tout seuls. Allod ne touche pas à ce qu’il ne sait pas lire, et aucun client ne reçoit rien par ce moyen.

@@ -44,7 +44,7 @@ pub async fn today(context: PageContext) -> Shown {
                 h1 { (locale.say("customers-welcome", [("name", (&status.name).into())])) }
                 p.lead { (locale.word("customers-welcome-lead")) }
             } @else {
-                p.soft { (crate::page::bdi(&status.name)) ", " (locale.today()) }
+                p.soft { (crate::page::bdi(&status.name)) " · " (locale.today()) }
                 h1 { (locale.say("customers-today", [("count", count.into())])) }
             }
         }

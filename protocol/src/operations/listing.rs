@@ -18,6 +18,7 @@ use crate::{
         feed::{self, Deed, Head, Listed},
         grant::Grant,
         systems::System,
+        terms::Proposal,
     },
     step::{
         command::{AskDirection, Direction, PeerState},
@@ -62,7 +63,8 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     if tx.written().0 == 0 || !about::is_companys(tx)? {
         return Ok(());
     }
-    let requests = Request::prefix(Shelf::Open);
+    let shelves = [Request::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
+    let is_request = |key: &Key| shelves.iter().any(|shelf| key.as_bytes().starts_with(shelf.as_bytes()));
     let (mut changed, mut heard) = (BTreeSet::new(), BTreeSet::new());
     for (key, is_put) in Vec::from_iter(tx.written_keys()) {
         let person = RelationshipId::from_bytes(key.sixteen(0));
@@ -72,7 +74,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
             Some(Table::Incarnations | Table::Overdue) if is_put && tx.is_changed(&key)? => {
                 changed.insert(person);
             }
-            Some(Table::Cases) if key.as_bytes().starts_with(requests.as_bytes()) && tx.is_changed(&key)? => {
+            Some(Table::Cases) if is_request(&key) && tx.is_changed(&key)? => {
                 changed.insert(RelationshipId::from_bytes(key.sixteen(2)));
             }
             Some(Table::Asks) if tx.is_changed(&key)? => {

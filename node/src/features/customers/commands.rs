@@ -8,7 +8,10 @@ use std::{
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::json::{CustomerFileJson, CustomerNameJson, DownloadJson, ListedCustomerJson, ListedLoanJson};
+use super::{
+    json::{CustomerFileJson, CustomerNameJson, DownloadJson, ListedCustomerJson, ListedLoanJson},
+    wording::labels,
+};
 use crate::{
     cli::{
         CliError, Done, Page, Pages, Row, Screen, Session, answers, forms,
@@ -66,10 +69,11 @@ fn name(screen: &Screen, who: &CustomerNameJson) -> String {
 
 fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
     let loan = |loan: &ListedLoanJson| {
-        if loan.values.is_empty() {
-            return format!("{} ({})", forms::things(screen, &loan.selectors), screen.purpose(&loan.purpose));
-        }
         let locale = Locale::new(screen.lang());
+        if loan.values.is_empty() {
+            let things = plain(&labels(&locale, &loan.selectors).join(", "));
+            return format!("{things} ({})", screen.purpose(&loan.purpose));
+        }
         let values = loan.values.iter().map(|one| things::written(&locale, &one.selector, &one.r#type, &one.value));
         Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ")
     };

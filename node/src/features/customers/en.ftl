@@ -41,7 +41,7 @@ customers-found = { $count ->
     }
 customers-none-how = Put your code on the counter or in a letter. Whoever scans it appears here.
 customers-search = Name, number or city
-customers-purpose = Show what is lent for
+customers-purpose = Show values, for this purpose
 customers-no-purpose = Show no values
 customers-show = Show
 customers-name-a-purpose = Only names and customer numbers were searched. To search what customers lend, such as a city, choose what you need it for.
@@ -96,6 +96,11 @@ customers-request-notice = A customer waits for your answer
 customers-request-new = A customer has sent a request about their data
 customers-request-new-how = Today shows by when you have to answer.
 customers-requests-all = See all { $count } requests
+customers-propose = { $count ->
+        [one] One customer proposes
+       *[other] { $count } customers propose
+    } terms
+customers-propose-how = Read them, and say whether you accept them.
 customers-held = { $count ->
         [one] One customer waits
        *[other] { $count } customers wait

@@ -97,6 +97,11 @@ customers-request-notice = Un client attend votre réponse
 customers-request-new = Un client a envoyé une demande sur ses données
 customers-request-new-how = La page Aujourd’hui indique votre délai de réponse.
 customers-requests-all = Voir les { $count } demandes
+customers-propose = { $count ->
+        [one] Un client vous propose
+       *[other] { $count } clients vous proposent
+    } des conditions
+customers-propose-how = Lisez-les, et dites si vous les acceptez.
 customers-held = { $count ->
         [one] Un client attend
        *[other] { $count } clients attendent

@@ -133,6 +133,8 @@ pub struct CustomerNewsJson {
     pub requests: usize,
     /// The three of them that are due first.
     pub due: Vec<DueRequestJson>,
+    /// How many customers wait for an answer to the terms that they proposed.
+    pub proposing: usize,
     /// The ids of up to three open asks of customers.
     pub asks: Vec<String>,
     /// The ids of up to three customers whose identity is in doubt after a restore.

@@ -29,7 +29,14 @@ pub async fn items(reader: &Reader, news: &CustomerNewsJson) -> Result<Vec<Item>
     let due = downloads.iter().filter(|download| !download.delete_for.is_empty());
     let requests = news.due.iter().map(|due| request(&reader.locale, due));
     let held = news.purges.iter().map(|held| purges(&reader.locale, held));
-    Ok(requests.chain(due.map(|due| download(reader, due))).chain(held).collect())
+    let terms = (news.proposing > 0).then(|| proposals(&reader.locale, news.proposing));
+    Ok(requests.chain(due.map(|due| download(reader, due))).chain(held).chain(terms).collect())
+}
+
+fn proposals(locale: &Locale, count: usize) -> Item {
+    let (title, line) = (locale.text("customers-propose", [("count", count.into())]), "customers-propose-how");
+    Item::new(Rank::Waits, html! { (title) }, "/shop/terms".to_owned(), locale.word(line))
+        .notice(title, locale.text(line, []))
 }
 
 fn request(locale: &Locale, request: &DueRequestJson) -> Item {

@@ -206,7 +206,8 @@ async fn downloads(context: PageContext) -> Shown {
                 li id=(one.download) {
                     h2.name { (bdi(&one.file)) }
                     p.soft {
-                        (locale.say("downloads-holds", [("count", one.rows.into()), ("day", locale.day(&one.at).into())]))
+                        @let parts = [("count", one.rows.into()), ("day", locale.day(&one.at).into())];
+                        (locale.say("downloads-holds", parts))
                         " "
                         @match &one.purpose {
                             Some(purpose) => { (purpose_name(locale, purpose)) "." },
@@ -216,7 +217,8 @@ async fn downloads(context: PageContext) -> Shown {
                     @if !one.delete_for.is_empty() {
                         p { span.late { (locale.word("downloads-due")) } " " (why_to_delete(locale, one)) }
                     }
-                    (gone_button(locale, &context.to(&format!("/downloads/{}/gone?then=/downloads", one.download)), one))
+                    @let action = context.to(&format!("/downloads/{}/gone?then=/downloads", one.download));
+                    (gone_button(locale, &action, one))
                 }
             }
         }

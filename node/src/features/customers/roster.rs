@@ -23,6 +23,7 @@ use allod_protocol::{
     sharing::{
         ask::Ask,
         feed::{self, Activity, Cursor, ReadFeed},
+        terms::Proposal,
     },
     step::{
         command::{self, AskDirection, LoanView, PeerState, PersonView, Usage},
@@ -79,6 +80,8 @@ pub struct Standing {
     pub requests: Vec<(Timestamp, RequestId)>,
     /// One of the customer's open asks.
     pub ask: Option<AskId>,
+    /// Whether terms that the customer proposed wait for an answer.
+    pub proposes: bool,
 }
 
 #[derive(Debug)]
@@ -94,14 +97,13 @@ impl Task for ReadStandings {
             let peer = peer.filter(|peer| peer.state != PeerState::Closed);
             let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
             let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
-            let mut last = feed::last_deed(tx, id)?;
-            last.iter_mut().for_each(|last| last.selectors.shrink_to_fit());
             all.push(Standing {
                 is_named: chosen.name.is_some() || chosen.number().is_some(),
                 is_doubted: peer
                     .as_ref()
                     .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
-                last,
+                last: feed::last_deed(tx, id)?,
+                proposes: peer.is_some() && Proposal::open_with(tx, id)?.iter().any(Proposal::is_our_turn),
                 requests: requests.map(|request| (request.answer_due(), request.shown)).collect(),
                 ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
             });

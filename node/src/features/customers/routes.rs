@@ -155,6 +155,7 @@ async fn customer_news(api: Api) -> Reply<CustomerNewsJson> {
         deeds: activity.iter().map(|one| CustomerDeedJson { who: roster.who(one.person), did: one.into() }).collect(),
         requests: requests.len(),
         due: due.collect(),
+        proposing: roster.people.values().filter(|one| one.standing.proposes).count(),
         asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
         doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
         purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: known_time(since), systems }),
