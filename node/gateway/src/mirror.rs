@@ -100,7 +100,7 @@ impl Mirror {
         let target = Target::parse(&url)?;
         let mut database = Database::connect(&target, &before.node).await?;
         database.try_out().await?;
-        let is_same = |old: &DatabaseUrl| Target::parse(old).is_ok_and(|old| old.place() == target.place());
+        let is_same = |old: &DatabaseUrl| Target::parse(old).is_ok_and(|old| old.is_same(&target));
         let other = before.url.filter(|old| !is_same(old));
         let setting = async {
             let may_be_left = match &other {

@@ -1,4 +1,6 @@
-//! The mirror, which keeps what customers lend in a company's PostgreSQL database. `allod_gateway::mirror` does the work.
+//! The mirror, which keeps what customers lend in a company's PostgreSQL database.
+//!
+//! `allod_gateway::mirror` does the work.
 
 pub mod commands;
 pub mod routes;
@@ -8,5 +10,5 @@ use crate::cli::notes::Notes;
 
 super::commands! {
     Mirror(commands::MirrorArgs) => commands::mirror,
-        Notes::json::<MirrorJson>().or::<MirrorRemovedJson>("remove").example("allod mirror set --url-file database.url");
+        Notes::json::<MirrorJson>().or::<MirrorRemovedJson>("remove").example("allod mirror set --url-file db.url");
 }

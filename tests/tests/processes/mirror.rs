@@ -284,6 +284,7 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
         format!("postgresql://postgres@/postgres?host={}&port={}", database.place().display(), database.port());
     database.sql("ALTER ROLE shop PASSWORD 'another'");
     refuses(&socket, 1, "could not be emptied");
+    refuses(&trusted.replace("//shop:", "//postgres:").replace("channel_binding=require&", ""), 1, "not be emptied");
     assert_eq!(database.sql("SELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"), "0");
     set(&shop, &trusted.replace(PASSWORD, "another"), "").unwrap();
     set(&shop, &socket, "").unwrap();

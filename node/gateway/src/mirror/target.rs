@@ -95,7 +95,7 @@ impl Target {
         Ok(Self { config, roots, checks_name })
     }
 
-    /// Hosts, ports and the database's name. Two URLs with the same place lead to the same rows.
+    /// Hosts, ports and the database's name.
     pub(super) fn place(&self) -> String {
         let config = &self.config;
         let named = config.get_hosts().iter().map(|host| match host {
@@ -107,6 +107,13 @@ impl Target {
         let port = |index: usize| config.get_ports().get(index).or(config.get_ports().first()).map_or(PORT, |one| *one);
         let hosts = Vec::from_iter(hosts.iter().enumerate().map(|(index, host)| format!("{host}:{}", port(index))));
         format!("{}/{}", hosts.join(","), config.get_dbname().or(config.get_user()).unwrap_or_default())
+    }
+
+    /// Whether both are known to lead to the same rows. A pooler may choose the database by the user or the options.
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        self.place() == other.place()
+            && self.config.get_user() == other.config.get_user()
+            && self.config.get_options() == other.config.get_options()
     }
 
     /// The time for all hosts together to let us in.

@@ -66,7 +66,7 @@ mirror-locked = The database does not let Allod change the rows of { $count ->
    *[other] { $count } customers
  }. Allod keeps trying.
     .try = look for long transactions in pg_stat_activity, and for your own keys that refer to the schema allod
-mirror-answers = the database takes changes
+mirror-answers = no fault has been seen
 mirror-removed = There is no mirror any more.
 mirror-emptied = Its tables no longer hold your customers' rows. The database's logs and backups may still hold them.
 mirror-left = The former database could not be emptied. You have declared that its copies are gone, and customers will be told so.

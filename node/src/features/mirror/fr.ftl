@@ -66,7 +66,7 @@ mirror-locked = La base ne laisse pas Allod modifier les lignes { $count ->
    *[other] de { $count } clients
  }. Allod continue d’essayer.
     .try = cherchez les transactions longues dans pg_stat_activity, et vos propres clés qui renvoient au schéma allod
-mirror-answers = la base accepte les écritures
+mirror-answers = aucune panne constatée
 mirror-removed = Il n’y a plus de miroir.
 mirror-emptied = Ses tables ne contiennent plus les lignes de vos clients. Les journaux et les sauvegardes de la base peuvent encore les contenir.
 mirror-left = L’ancienne base n’a pas pu être vidée. Vous avez déclaré que ses copies n’existent plus, et c’est ce que liront vos clients.
