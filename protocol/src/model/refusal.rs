@@ -150,8 +150,6 @@ refusals! {
     /// A person has no customers, feed or systems.
     OnlyCompanies { } = "only-companies", Usage;
     NoMirror { } = "mirror-none", NotFound;
-    /// Only the mirror's own tasks add it, confirm for it and remove it.
-    MirrorIsBuiltIn { } = "mirror-built-in", Usage;
     NoSystem { name: Text } = "system-unknown", NotFound;
     SystemNameTaken { name: Text } = "system-name-taken", AlreadyExists;
     BadSystemName { name: Text } = "system-bad-name", Usage;

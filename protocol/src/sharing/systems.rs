@@ -116,7 +116,7 @@ fn key(tx: &Tx<'_>, name: &str) -> Key {
 
 /// Only the tasks of `mirror` add the mirror, confirm for it and remove it.
 fn not_the_mirror(name: &str) -> Result<(), Refusal> {
-    if name == MIRROR { Err(Refusal::MirrorIsBuiltIn {}) } else { Ok(()) }
+    if name == MIRROR { Err(Refusal::SystemIsMirror {}) } else { Ok(()) }
 }
 
 /// A confirmation that waits.

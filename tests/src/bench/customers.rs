@@ -68,6 +68,8 @@ pub fn run(options: &[String]) -> Result<(), String> {
     screens(&mut shop)?;
     let peak = shop.peak_mib();
     line("CUSTOMERS peak memory", "", format_args!("{peak:.0} MiB  goal 256 MiB: {}", verdict(&[(peak, GOAL_MIB)])));
+    // This comes last, since nobody drives the customers meanwhile.
+    super::mirror::measure(&home, "");
     shop.node.stop().map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))
 }
 

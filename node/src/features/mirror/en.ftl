@@ -2,8 +2,6 @@
 
 mirror-none = There is no mirror.
     .try = allod mirror set --url-file FILE
-mirror-built-in = The system called mirror is built in, and has its own commands.
-    .try = allod mirror --help
 node-mirror-bad-url = { $fault ->
     [options] The URL has an option that Allod does not know, or one with a wrong value.
     [sslmode] The URL's sslmode is none of disable, allow, prefer, require, verify-ca and verify-full.

@@ -2,8 +2,6 @@
 
 mirror-none = Il n’y a pas de miroir.
     .try = allod mirror set --url-file FICHIER
-mirror-built-in = Le système nommé mirror est intégré, et a ses propres commandes.
-    .try = allod mirror --help
 node-mirror-bad-url = { $fault ->
     [options] L’URL contient une option qu’Allod ne connaît pas, ou dont la valeur est incorrecte.
     [sslmode] Dans l’URL, sslmode doit valoir disable, allow, prefer, require, verify-ca ou verify-full.
