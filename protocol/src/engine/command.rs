@@ -270,6 +270,9 @@ impl Live {
         }
         let removed = std::mem::take(&mut tx.removed);
         self.withdraw(tx, removed)?;
+        let marked = std::mem::take(&mut tx.marked);
+        self.wait_for_all(tx, &marked)?;
+        self.cut_marked(tx, marked)?;
         let mut telling = Vec::new();
         for id in tx.take_touched() {
             let peer = Relationship::load(tx, id)?;

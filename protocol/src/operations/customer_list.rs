@@ -54,7 +54,13 @@ pub(crate) fn link(tx: &mut Tx<'_>, records: &[RecordPath], person: Relationship
         }
     }
     let links = Vec::from_iter(records.iter().map(|record| (record.clone(), Whose::Peer(person))));
-    reassign::records(tx, &links, &[]).map(drop)
+    apply(tx, &links)
+}
+
+fn apply(tx: &mut Tx<'_>, links: &[(RecordPath, Whose)]) -> Result<(), StepError> {
+    let marked = reassign::records(tx, links, &[])?;
+    tx.marked.extend(marked);
+    Ok(())
 }
 
 /// Finds the customer of each number, where exactly one has it. A person's home refuses.
@@ -136,7 +142,7 @@ impl Task for LinkByNumber {
                 links.extend(numbered(tx, &record)?.map(|peer| (record, Whose::Peer(peer.id))));
             }
         }
-        reassign::records(tx, &links, &[])?;
+        apply(tx, &links)?;
         Ok(links.len() as u64)
     }
 }

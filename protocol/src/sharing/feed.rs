@@ -202,8 +202,12 @@ impl Task for ListPeople {
         let ids = match &wanted {
             Some(number) => Chosen::holders(tx, number)?,
             None => {
-                let rows = tx.scan_raw(&Key::table(Table::Listed), self.after.map(Key::listed).as_ref(), self.limit)?;
-                rows.iter().map(|(key, _)| key.last_id().into()).collect()
+                // Each customer's last deed stands behind their row.
+                let (after, most) = (self.after.map(Key::last_deed), self.limit.saturating_mul(2));
+                let rows = tx.scan_raw(&Key::table(Table::Listed), after.as_ref(), most)?;
+                let mut ids = Vec::from_iter(rows.iter().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))));
+                ids.dedup();
+                ids
             }
         };
         let mut people = Vec::new();

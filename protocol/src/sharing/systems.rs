@@ -294,7 +294,11 @@ impl Done {
         let now = System { done: before.done.max(self.cursor.position), except: self.except, ..before.clone() };
         if now != before {
             now.save(tx);
-            plan_release(tx)?;
+            // While another system is further behind, moving on frees nothing, and all that waits need not be read.
+            let is_ahead = System::all(tx)?.iter().any(|other| other.name != now.name && other.done <= before.done);
+            if !is_ahead || now.except != before.except {
+                plan_release(tx)?;
+            }
         }
         Ok(())
     }

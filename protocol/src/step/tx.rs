@@ -15,7 +15,7 @@ use rand_core::CryptoRng;
 use crate::{
     model::{
         codec::Coded,
-        id::{AskId, RelationshipId},
+        id::{AskId, GrantId, RelationshipId},
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
         time::{Now, Timestamp},
@@ -127,6 +127,8 @@ pub struct Tx<'a> {
     pub(crate) received: Vec<Written>,
     /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
     pub(crate) removed: Vec<Gone>,
+    /// The grants for which a task made something due. The engine sends it.
+    pub(crate) marked: BTreeSet<(RelationshipId, GrantId)>,
     /// What it changed of our records, for the search index.
     pub(crate) changed: Vec<RecordChange>,
     /// Plaintext of committed rows that this step read.
@@ -178,6 +180,7 @@ impl<'a> Tx<'a> {
             touched: BTreeSet::new(),
             received: Vec::new(),
             removed: Vec::new(),
+            marked: BTreeSet::new(),
             changed: Vec::new(),
             erased: Vec::new(),
             started_job: false,

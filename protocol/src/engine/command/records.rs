@@ -106,7 +106,11 @@ impl Live {
     }
 
     /// Keeps dialling these peers, since their updates may take something back.
-    fn wait_for_all(&mut self, tx: &mut Tx<'_>, marked: &BTreeSet<(RelationshipId, GrantId)>) -> Result<(), StepError> {
+    pub(super) fn wait_for_all(
+        &mut self,
+        tx: &mut Tx<'_>,
+        marked: &BTreeSet<(RelationshipId, GrantId)>,
+    ) -> Result<(), StepError> {
         for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
             self.wait_for(tx, &Relationship::load(tx, peer)?)?;
         }

@@ -77,7 +77,9 @@ fn gather(tx: &Tx<'_>, peer: &Relationship, chosen: &Chosen, request: &Request) 
     let clue = |is_own_word, sort, text: &str| Clue { is_own_word, sort, text: text.trim().to_owned() };
     let mut all = vec![clue(true, Sort::Name, &peer.their_profile.name)];
     for number in chosen.customer.iter().chain(&chosen.account) {
-        all.push(clue(false, if number.contains('@') { Sort::Email } else { Sort::Number }, number));
+        // Beside a customer number, the account is a login that she may have chosen herself.
+        let is_own_word = chosen.customer.as_ref().is_some_and(|customer| customer != number);
+        all.push(clue(is_own_word, if number.contains('@') { Sort::Email } else { Sort::Number }, number));
     }
     all.extend(chosen.name.iter().map(|name| clue(false, Sort::Name, name)));
     // What she had corrected stands in the company's record, and is still only her word.

@@ -4,8 +4,10 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Refusal,
+    operations::customer_list::Link,
+    peer::relationship::Relationship,
     sharing::{
-        feed::{Deed, ReadFeed, RecentActivity},
+        feed::{Deed, ListPeople, ReadFeed, RecentActivity},
         systems::{Done, ListSystems, RemoveSystem, WaitingPurges},
     },
     step::{
@@ -195,4 +197,36 @@ fn a_person_has_no_feed() {
     let (mut world, alice, ..) = lent(3_008);
     assert!(matches!(world.outcome(alice, ReadFeed { after: None, limit: 1 }), Err(Refusal::OnlyCompanies {})));
     assert_eq!([Table::Feed, Table::Listed, Table::Activity].map(|table| world.rows(alice, table)), [0; 3]);
+}
+
+#[test]
+fn pages_of_people_name_each_customer_once_and_nobody_else() {
+    let (mut world, _, crm, _) = lent(3_009);
+    for name in ["bob", "eve"] {
+        let person = world.person(name);
+        world.pair(crm.node, person);
+    }
+    let mut listed = Vec::new();
+    while let Some((person, ..)) =
+        world.done(crm.node, ListPeople { customer: None, after: listed.last().copied(), limit: 1 }).pop()
+    {
+        listed.push(person);
+    }
+    let all = world.inspect(crm.node, |tx| Relationship::all(tx).unwrap());
+    assert_eq!(listed, Vec::from_iter(all.iter().map(|peer| peer.id)));
+}
+
+#[test]
+fn a_record_that_is_linked_to_one_customer_leaves_another_who_was_lent_it() {
+    let (mut world, alice, crm, _) = lent(3_010);
+    let (shop, bob) = (crm.node, world.person("bob"));
+    world.pair(shop, bob);
+    world.set(shop, "order/7/note", "for Alice");
+    world.grant(shop, bob, ["order/7/note"]);
+    world.settle();
+    assert_eq!(world.text(bob, shop, "order/7/note"), "for Alice");
+    let customer = world.relationship_with(shop, alice).unwrap().long();
+    world.done(shop, Link { record: "order/7".parse().unwrap(), customer });
+    world.settle();
+    assert!(world.read(bob, shop, "order/7/note").is_err());
 }
