@@ -12,6 +12,7 @@ everybody again, so delete it after you have restored Tryton from a backup.
 """
 
 import base64
+import http.client
 import json
 import os
 import sqlite3
@@ -26,6 +27,8 @@ from datetime import datetime
 MARK = "allod:"
 # Seconds. It is also how late a copy may be dropped after its time has run out.
 WAIT = 20
+# What a call raises if the other side refuses, is away, or stops in the middle of its answer.
+FAILURES = (OSError, http.client.HTTPException)
 
 
 def call(base, key, method, path, body=None, **query):
@@ -97,7 +100,12 @@ def overwrite(path, values):
 
 def follow(state, person):
     """Fetches what a person lends now, and makes Tryton equal."""
-    loans = [loan for loan in allod("GET", "/v1/people/" + person)["lent"] if loan["record"] == "contact/me"]
+    try:
+        loans = [loan for loan in allod("GET", "/v1/people/" + person)["lent"] if loan["record"] == "contact/me"]
+    except urllib.error.HTTPError as error:
+        if error.code != 404:
+            raise
+        loans = []  # A restored Allod does not know those who joined after its backup.
     lent = {name: value for loan in loans for name, value in loan["fields"].items() if isinstance(value, str)}
     contact = {name: " ".join(value.replace("\0", " ").split())[:250] for name, value in lent.items()}
     times = [loan.get(name) for loan in loans for name in ("ends", "readable_until")]
@@ -113,7 +121,7 @@ def drop_what_ran_out(state):
     for (person,) in state.execute("SELECT person FROM copy WHERE until <= ?", [time.time()]).fetchall():
         try:
             follow(state, person)
-        except OSError:
+        except FAILURES:
             # The copy is made again as soon as Allod answers and still lends it.
             write_party(person, {})
 
@@ -142,7 +150,7 @@ def main():
         for work in (drop_what_ran_out, read_feed):
             try:
                 work(state)
-            except OSError as error:
+            except FAILURES as error:
                 # Tryton's answer may repeat a value, so only the status and the address are printed.
                 print(f"{error} {getattr(error, 'url', '').split('?')[0]}: trying again", file=sys.stderr, flush=True)
                 time.sleep(2)

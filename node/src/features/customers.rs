@@ -7,7 +7,7 @@ pub mod news;
 pub mod page;
 pub mod roster;
 pub mod routes;
-mod wording;
+pub mod wording;
 
 use self::json::{DownloadJson, ListedCustomerJson, WrittenFileJson};
 use crate::cli::notes::Notes;

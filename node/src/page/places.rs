@@ -16,6 +16,7 @@ const COMPANY_PLACES: &[(&str, &str)] = &[
 const CUSTOMER_PLACES: &[(&str, &str)] = &[
     ("/customers", "page-companies-all"),
     ("/code", "page-place-code"),
+    ("/connect", "page-companies-connect"),
     ("/ask-all", "page-place-ask-all"),
     ("/customer-list", "page-place-customer-list"),
     ("/downloads", "page-place-downloads"),

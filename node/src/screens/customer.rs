@@ -91,15 +91,16 @@ fn who(locale: &Locale, peer: &PeerJson) -> Markup {
         @if let Some(account) = &peer.account {
             (locale.say("page-company-account", [("account", account.into())])) " "
         }
-        @if peer.customer.is_none() && peer.account.is_none() {
-            @if peer.self_named { (identity(locale, peer)) } @else { (locale.word("page-serve-named")) }
+        @if peer.self_named {
+            (identity(locale, peer))
+        } @else if peer.customer.is_none() && peer.account.is_none() {
+            (locale.word("page-serve-named"))
         }
     }
 }
 
 fn purpose(locale: &Locale, purpose: &str) -> Markup {
-    let id = format!("purpose-{purpose}");
-    if locale.has(&id) { locale.word(&id) } else { bdi(purpose) }
+    bdi(&crate::features::customers::wording::purpose_name(locale, purpose))
 }
 
 fn is_running(grant: &GrantJson) -> bool {

@@ -34,7 +34,7 @@ pub async fn today(context: PageContext) -> Shown {
     doubted.retain(|peer| !peer.doubts.is_empty());
     items.extend(of_folders.into_iter().chain(ask_items(locale, &asks)));
     items.sort_by_key(|item| item.rank);
-    let count = items.len() + doubted.len() + known.requests - known.due.len();
+    let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0;
     let (shown, rest) = items.split_at(items.len().min(NEEDS_SHOWN));
     let content = html! {

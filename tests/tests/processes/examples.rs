@@ -119,9 +119,17 @@ impl Tryton {
     /// All names, addresses and means of contact, as one text.
     fn all(&self) -> String {
         let tables = ["party?f=name", "address?f=street&f=city", "contact_mechanism?f=value"];
+        self.curl(&tables.map(|table| format!("{}/party.{table}", self.url)))
+    }
+
+    fn add(&self, party: &str) {
+        self.curl(&["--json".to_owned(), party.to_owned(), format!("{}/party.party", self.url)]);
+    }
+
+    fn curl(&self, arguments: &[String]) -> String {
         let mut curl = Command::new("curl");
         curl.args(["-sf", "--noproxy", "*", "-H", &format!("Authorization: bearer {}", self.key)]);
-        Outcome::of(curl.args(tables.map(|table| format!("{}/party.{table}", self.url))), b"").good().said()
+        Outcome::of(curl.args(arguments), b"").good().said()
     }
 
     fn awaits(&self, text: &str) {
@@ -151,6 +159,8 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
         command.arg(world.place().join("state")).env("TRYTON_URL", &tryton.url).env("TRYTON_KEY", &tryton.key);
         Running::start(&mut command)
     };
+    // This party is of somebody whom Allod does not know, as after a restore.
+    tryton.add(r#"{"name":"Lost","identifiers":[["create",[{"code":"allod:c-00000000000000000000000000"}]]]}"#);
     let mut running = connector();
     pair(&shop, &ana);
     ana.does("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");

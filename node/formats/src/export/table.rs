@@ -62,7 +62,8 @@ pub fn no_formula(cell: &str) -> String {
             Some('=' | '@' | '＝' | '＠') => true,
             // Right behind a separator, even a plain number would run on into the next cells of the line.
             Some('+' | '-' | '＋' | '－') => {
-                part.chars().any(char::is_alphabetic) || !(safe.is_empty() || part.starts_with(' '))
+                part.chars().any(|c| c.is_alphabetic() || "\"&".contains(c))
+                    || !(safe.is_empty() || part.starts_with(' '))
             }
             _ => false,
         };
@@ -83,6 +84,7 @@ mod tests {
             ("x\t@A1\r\n-A1\r+A1", "x\t'@A1\r\n'-A1\r'+A1"),
             ("x;\"=A1\"; =A1", "x;'\"=A1\";' =A1"),
             ("x;+1", "x;'+1"),
+            ("-1&\"", "'-1&\""),
             ("=1+1", "'=1+1"),
             ("\t=A1", "\t'=A1"),
         ] {

@@ -180,6 +180,8 @@ impl Database {
         match outcome {
             Ok(()) => Ok(Written::Committed),
             Err(fault) if fault.is_contention() || fault.is_about_rows() => Ok(Written::Refused(fault)),
+            // Somebody who lends thousands of records must not make every batch run out of time.
+            Err(fault) if fault.sqlstate() == "57014" && is_large(people) => Ok(Written::Refused(fault)),
             Err(fault) => Err(fault),
         }
     }
@@ -207,6 +209,11 @@ impl Database {
         }
         commit(tx, &self.is_unreplicated).await
     }
+}
+
+fn is_large(people: &[Person]) -> bool {
+    const RECORDS_USUAL: usize = 1_000;
+    people.iter().any(|person| person.loans.iter().map(|loan| loan.records.len()).sum::<usize>() > RECORDS_USUAL)
 }
 
 impl Drop for Database {

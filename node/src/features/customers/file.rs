@@ -120,5 +120,6 @@ fn cut(text: &str) -> String {
 
 /// A cell that no spreadsheet runs as a formula. An English one splits a French file at its commas.
 fn safe(cell: &str) -> String {
-    plain(&cut(cell)).split_inclusive(',').map(no_formula).collect()
+    // A plain text has no tabs, so they can stand in for the commas.
+    no_formula(&plain(&cut(cell)).replace(',', "\t")).replace('\t', ",")
 }

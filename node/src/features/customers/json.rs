@@ -16,7 +16,7 @@ pub struct CustomerNameJson {
     /// The whole id of the relationship.
     pub person: String,
     pub name: String,
-    /// The customer chose the name, and the company has neither typed one nor linked a customer number.
+    /// The customer chose the name, and the company has typed none. A customer number does not check a name.
     pub self_named: bool,
     /// The customer number, or else the account.
     pub customer: Option<String>,
@@ -139,6 +139,8 @@ pub struct CustomerNewsJson {
     pub asks: Vec<String>,
     /// The ids of up to three customers whose identity is in doubt after a restore.
     pub doubted: Vec<String>,
+    /// How many more asks and doubts there are.
+    pub others: usize,
     /// Set while customers wait to hear that their copies were dropped.
     pub purges: Option<HeldPurgesJson>,
 }

@@ -15,6 +15,7 @@ use allod_core::{config::KindWord, daemon::node::reached, failure::Failure};
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
+        codec::Coded,
         id::{AskId, RelationshipId},
         purpose::Purpose,
         time::Timestamp,
@@ -98,7 +99,7 @@ impl Task for ReadStandings {
             let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
             let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
             all.push(Standing {
-                is_named: chosen.name.is_some() || chosen.number().is_some(),
+                is_named: chosen.name.is_some(),
                 is_doubted: peer
                     .as_ref()
                     .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
@@ -238,7 +239,7 @@ impl Roster {
     }
 }
 
-/// Reads all these people from the engine, in their order.
+/// Reads all these people from the engine, in their order, with at most 512 KiB of the values of each.
 pub async fn read(
     api: &Api,
     people: &[RelationshipId],
@@ -249,9 +250,29 @@ pub async fn read(
     while views.len() < people.len() {
         let people = people[views.len()..].iter().take(READ_AT_ONCE).copied().collect();
         let command = command::ReadPeople { people, purposes: purposes.clone(), usage: usage.clone() };
-        views.extend(api.run(command).await?.0);
+        views.extend(api.run(command).await?.0.into_iter().map(trimmed));
     }
     Ok(views)
+}
+
+/// Leaves out the values beyond what a row can show, since any stranger can lend megabytes.
+fn trimmed(mut view: PersonView) -> PersonView {
+    const PERSON_MAX_BYTES: usize = 512 * 1024;
+    /// What a value takes in memory besides its own bytes.
+    const OVERHEAD_BYTES: usize = 64;
+    let mut spent_bytes = 0;
+    for loan in &mut view.loans {
+        loan.records.retain_mut(|(_, fields)| {
+            fields.retain(|(_, value)| {
+                spent_bytes += value.encode().len() + OVERHEAD_BYTES;
+                spent_bytes <= PERSON_MAX_BYTES
+            });
+            !fields.is_empty()
+        });
+        loan.records.shrink_to_fit();
+    }
+    view.is_cut |= spent_bytes > PERSON_MAX_BYTES;
+    view
 }
 
 /// The roster as it is now. Others wait while it is held.

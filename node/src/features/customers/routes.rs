@@ -158,6 +158,7 @@ async fn customer_news(api: Api) -> Reply<CustomerNewsJson> {
         proposing: roster.people.values().filter(|one| one.standing.proposes).count(),
         asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
         doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
+        others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
         purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: known_time(since), systems }),
     }))
 }

@@ -136,8 +136,9 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     if let Some(peer) = moved {
         return moved_page(context, peer, typed, wrong).await;
     }
-    let missed = missed(context, typed).await?;
-    let is_reachable = context.get::<StatusJson>(&Url::new("/v1/status")).await?.reachable;
+    // A company has too many customers to list those that it can't reach.
+    let missed = if context.is_company() { Markup::default() } else { missed(context, typed).await? };
+    let is_reachable = context.get::<StatusJson>(&Url::new("/v1/status").with("brief", "true")).await?.reachable;
     let locale = &context.locale;
     let content = html! {
         div.top {
