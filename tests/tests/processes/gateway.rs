@@ -295,5 +295,6 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
 
     let first = shop.get(&key, "/v1/people?limit=1");
     let second = shop.get(&key, &format!("/v1/people?limit=1&after={}", text(&first["next"])));
-    assert!(second["next"].is_null() && second["items"][0]["person"].as_str() > first["items"][0]["person"].as_str());
+    let both = json!({ "items": [first["items"][0], second["items"][0]] });
+    assert_eq!((shop.get(&key, "/v1/people"), &second["next"]), (both, &Value::Null));
 }

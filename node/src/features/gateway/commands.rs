@@ -21,6 +21,8 @@ pub struct KeysArgs {
 
 #[derive(Subcommand, Debug)]
 enum KeyAction {
+    // Clap would show the name last, where it is read as another scope.
+    #[command(override_usage = "allod keys add [OPTIONS] <NAME> --scope <SCOPE>...")]
     Add {
         name: String,
         #[arg(long, value_name = "SCOPE", required = true, num_args = 1.., value_delimiter = ',')]
