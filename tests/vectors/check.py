@@ -705,7 +705,7 @@ def protocol_counter(check, file, _):
     ciphertext, shared = xwing_encapsulate(receiver, dice.take(64))
     sealed = sealed_with(dice.take(32), derive(shared, b"allod/code/seal/1"), "allod/pairing-message/1", bound_to,
                          invitation["raw"], "none")
-    signature = sign(seed, "allod/code/issued/1", asked + ciphertext + sealed)
+    signature = sign(seed, b"allod/code/issued/1", asked + ciphertext + sealed)
     issued = {"ciphertext": ciphertext.hex(), "sealed": sealed.hex(), "signature": signature.hex()}
     check.same("issued", encode(PAIR_ANSWER, {"Issued": issued}), file["answers"][0]["frame"])
 
@@ -714,8 +714,8 @@ def protocol_counter(check, file, _):
         if isinstance(answer, str):
             return {"NoSuchCode": "code-unknown-there", "Busy": "code-busy"}[answer]
         (case, parts), = answer.items()
-        said = un(parts.get("ciphertext", "")), un(parts.get("sealed", ""))
-        if not verifies(key, f"allod/code/{case.lower()}/1", asked + b"".join(said), un(parts["signature"])):
+        said = parts.get("ciphertext", b""), parts.get("sealed", b"")
+        if not verifies(key, f"allod/code/{case.lower()}/1".encode(), asked + b"".join(said), parts["signature"]):
             return "code-not-proved"
         if case == "Withdrawn":
             return "code-withdrawn"
