@@ -26,8 +26,8 @@ use crate::{
         rights, terms as signed,
     },
     page::{
-        Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, covers, customer_path, get,
-        get_post, go, lent_row, marked, mention_theirs, record_path, take_back_path, texts,
+        Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers,
+        customer_path, get, get_post, go, lent_row, marked, mention_theirs, record_path, take_back_path, texts,
         things::{self, kind_label, of_fields, parts},
         time,
     },
@@ -177,7 +177,8 @@ fn standing(context: &PageContext, peer: &PeerJson) -> Markup {
             div.note {
                 p { (said) }
                 @if peer.state == "restored" {
-                    form.actions method="post" action=(context.to(&format!("/companies/{}/resume", peer.id))) {
+                    @let resume = format!("{}/resume", company_path(&peer.peer));
+                    form.actions method="post" action=(context.to(&resume)) {
                         button { (locale.word("page-serve-resume")) }
                     }
                 }

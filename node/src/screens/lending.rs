@@ -79,7 +79,7 @@ async fn choose(context: PageContext, id: String, wanted: Sent) -> Shown {
                     @for one in PURPOSES {
                         (Choice::new("radio", "purpose", one, one)
                             .required(true)
-                            .label(html! { div.sentence { (purpose(locale, one)) } }))
+                            .label(html! { (locale.word(&format!("purpose-{one}"))) }))
                     }
                 }
             }

@@ -103,3 +103,22 @@ fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
     shop.does(&format!("rights answer {id} done --yes"));
     assert_eq!(shop.refused("get order/1/item").code, "not_found");
 }
+
+#[test]
+fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared() {
+    let world = World::new(Engine::Sled);
+    let (shop, ana) = (world.vendor("shop"), world.person("Ana"));
+    let words = ana.does(&format!("accept {} --yes", shop.does("code add")["code"].as_str().unwrap()))["words"].clone();
+    let known = || shop.tries("peers show Ana").ok().filter(|peer| peer["state"] == "paired");
+    let peer = allod_tests::process::eventually("she is a customer", 60, known);
+    let (tab, path) = (Tab::of(&shop), format!("/customers/{}/number", peer["id"].as_str().unwrap()));
+    let listed: String =
+        words.as_array().unwrap().iter().flat_map(|it| ["<li>", it.as_str().unwrap(), "</li>"]).collect();
+    assert!(tab.get(&path).contains(&listed));
+    assert!(tab.post(&path, "number=10042").contains("Compare the six words first"));
+    assert_eq!(shop.refused("peers customer Ana 10042").code, "usage");
+    assert!(shop.does("peers show Ana")["customer"].is_null());
+    tab.post(&path, "number=10042&same=yes");
+    assert_eq!(shop.does("peers show 10042")["id"], peer["id"]);
+    assert!(shop.does("peers customer 10042 --remove")["customer"].is_null());
+}

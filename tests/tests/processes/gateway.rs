@@ -2,6 +2,7 @@
 
 mod port;
 mod webhooks;
+mod wording;
 
 use std::{
     io::{Read, Write},

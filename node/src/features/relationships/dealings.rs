@@ -52,7 +52,7 @@ pub struct ReadLentRequest {
 /// What a customer lends for one purpose.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct ReadLentJson {
-    pub values: Vec<LentValueJson>,
+    pub values: Vec<ReadValueJson>,
     /// What is lent without a copy, so that only `/v1/fields` reads it.
     pub live: Vec<String>,
     /// Whether values were left out, because there are more than one answer holds.
@@ -61,7 +61,7 @@ pub struct ReadLentJson {
 
 /// One lent value.
 #[derive(Serialize, Deserialize, ToSchema)]
-pub struct LentValueJson {
+pub struct ReadValueJson {
     pub path: String,
     pub r#type: String,
     pub value: serde_json::Value,
@@ -96,7 +96,7 @@ async fn read_lent(api: Api, PathPart(name): PathPart, Body(request): Body<ReadL
             answer.live.extend(loan.selectors.iter().map(ToString::to_string));
         }
         for (record, fields) in loan.records {
-            answer.values.extend(fields.into_iter().map(|(name, value)| LentValueJson {
+            answer.values.extend(fields.into_iter().map(|(name, value)| ReadValueJson {
                 path: record.field(name).to_string(),
                 r#type: value.kind_of().as_str().into(),
                 value: json::to_json(&value),

@@ -24,7 +24,7 @@ fn words(locale: &Locale, peer: &PeerJson) -> Markup {
     html! {
         @if peer.by_code {
             p { (locale.about("page-serve-by-code", &peer.peer)) }
-            ol.words { @for word in &peer.words { li { (word) } } }
+            ol.words lang="en" { @for word in &peer.words { li { (word) } } }
         }
     }
 }
