@@ -26,7 +26,7 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
 
     shop.does(&format!("code remove {}", &id[..10]));
     assert_eq!(shop.refused(&format!("code remove {id}")).code, "not_found");
-    let said = ben.types(&format!("accept {text} --yes")).said();
+    let said = ben.refused(&format!("accept {text} --yes")).message;
     assert!(said.contains("The company has withdrawn this code."), "{said}");
 
     let mut inviting = shop.begins("invite --customer K-7 --ask contact/me/email --purpose care --yes --json");
