@@ -1,4 +1,4 @@
-//! Seals, signs and opens the answer to `Fetch`, by which a counter code yields an invitation (`docs/PROTOCOL.md` §6.4).
+//! The sealed and signed answer to `Fetch`, by which a counter code yields an invitation (`docs/PROTOCOL.md` §6.4).
 //!
 //! The scanner's fresh key is the nonce. So whoever stands in between can neither read the invitation, nor pass off one
 //! that he fetched himself. He can only forward everything, and the scanner then pairs with the company itself.

@@ -44,7 +44,8 @@ fn a_counter_code_keeps_to_its_vector() {
     let name = invitation.name().unwrap();
     check(
         "counter.json",
-        "A counter code, its fetch, and answers to it. The issue draws from stream 7: 64 bytes for X-Wing, then the seal's.",
+        "A counter code, its fetch, and answers to it. The issue draws from stream 7: 64 bytes for \
+         X-Wing, then the seal's.",
         json!({
             "seed": hex(&bytes32("code key")), "code": code.to_text(), "code_name": hex(&code.name()),
             "receiver_seed": hex(&bytes32("receiver")),

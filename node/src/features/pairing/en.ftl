@@ -144,4 +144,4 @@ page-by-code-sticker = Anybody can print a code, or stick one over another. Conn
 page-by-code-yes = Yes, connect
 page-by-code-no = No, don’t connect
 page-by-code-nothing-lent = Nothing was lent.
-page-by-code-again = Try again
+page-by-code-again = Scan a code

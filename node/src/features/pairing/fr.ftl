@@ -144,4 +144,4 @@ page-by-code-sticker = N’importe qui peut imprimer un code, ou en coller un su
 page-by-code-yes = Oui, me relier
 page-by-code-no = Non, ne pas me relier
 page-by-code-nothing-lent = Rien n’a été prêté.
-page-by-code-again = Réessayer
+page-by-code-again = Scanner un code

@@ -414,7 +414,8 @@ fn stopped(locale: &Locale, title: &str, why: &Markup, by_code: bool) -> Markup 
             p { (locale.word("page-connect-new-code")) }
         }
         div.actions {
-            a.button href="/connect" { (locale.word(if by_code { "page-by-code-again" } else { "page-connect-again" })) }
+            @let again = if by_code { "page-by-code-again" } else { "page-connect-again" };
+            a.button href="/connect" { (locale.word(again)) }
             a href="/companies" { (locale.word("page-place-companies")) }
         }
     }

@@ -77,8 +77,8 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Res
 }
 
 impl Pairings {
-    /// Accepts an invitation or a counter code, and returns the addresses to dial. `connected_at` names a connected peer
-    /// that has these addresses.
+    /// Accepts an invitation or a counter code, and returns the addresses to dial. `connected_at` names a connected
+    /// peer that has these addresses.
     ///
     /// # Errors
     /// [`StepError::Refused`] if the invitation is invalid, expired or our own, or if too many pairings are open.
