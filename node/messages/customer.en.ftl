@@ -6,6 +6,7 @@ page-serve-title = { $count ->
         [one] { $peer } lends you one thing
        *[other] { $peer } lends you { $count } things
     }
+page-company-since-shop = Connected since { $since }. Last heard from: { $heard }.
 page-serve-number = Customer number <b>{ $number }</b>.
 page-serve-named = You typed this name yourself.
 page-serve-resume = Go on with this customer

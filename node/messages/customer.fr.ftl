@@ -6,6 +6,7 @@ page-serve-title = { $count ->
         [one] { $peer } vous prête une information
        *[other] { $peer } vous prête { $count } informations
     }
+page-company-since-shop = En relation depuis le { $since }. Dernières nouvelles : { $heard }.
 page-serve-number = Numéro de client <b>{ $number }</b>.
 page-serve-named = C’est vous qui avez saisi ce nom.
 page-serve-resume = Continuer avec ce client
@@ -21,7 +22,7 @@ page-serve-show-for = Pour le voir, dites à quoi cela vous sert
 page-serve-show-why = Quelques mots, si vous voulez
 page-serve-show-counts = L’afficher compte pour une utilisation. { $peer } la voit, avec l’usage choisi et ces mots.
 page-serve-show = Afficher, pour une utilisation
-page-serve-values = Ce que { $peer } vous prête
+page-serve-values = Ce que vous prête { $peer }
 page-serve-values-only = À n’utiliser que pour ceci : <b>{ $purpose }</b>.
 page-serve-values-none = Rien n’est lisible pour cet usage en ce moment. Aucune utilisation n’a été comptée.
 page-serve-values-counted = Cela compte pour une utilisation, et { $peer } le saura. Allod ne peut pas reprendre ce que vous recopiez d’ici : à la fin du prêt, ce sera à vous de le supprimer.

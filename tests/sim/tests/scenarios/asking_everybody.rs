@@ -8,7 +8,7 @@ use allod_protocol::{
     sharing::ask_everybody::{ASKED_AT_ONCE, Begin, Count, Last, Round, Stage, Tally},
     step::command::{self, AskState, Asking, Mode},
 };
-use allod_sim::{World, network::NodeId, world::Came};
+use allod_sim::{World, network::NodeId};
 
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
@@ -85,15 +85,12 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
 fn a_round_goes_on_after_a_crash_and_asks_nobody_twice() {
     let (mut world, shop, people) = shop_with(3_102, ASKED_AT_ONCE + 2);
     world.give(shop, Begin(question("delivery")));
-    let asked = |world: &mut World| world.done(shop, Last).map_or(0, |round| round.tally.asked);
-    while asked(&mut world) == 0 {
-        assert!(world.step());
-    }
-    let second = world.give(shop, Begin(question("marketing")));
-    let second = world.came_of(second);
-    assert!(matches!(second, Came::Answer(Err(Refusal::StillAskingEverybody { .. }))), "{second:?}");
-    world.crash(shop);
-    world.recover(shop);
+    let second = world.outcome(shop, Begin(question("marketing")));
+    assert!(matches!(second, Err(Refusal::StillAskingEverybody { .. })), "{second:?}");
+    // The first boundary is before the job's first commit, so the crash comes before its second one.
+    world.crash_after(shop, 1);
+    world.run_for(Duration::from_secs(1));
+    assert!(world.recover(shop));
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
     assert_eq!((round.stage, round.tally.asked, round.tally.waiting), (Stage::Done, people.len() as u64, 0));
