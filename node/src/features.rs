@@ -45,6 +45,7 @@ use crate::{
 macro_rules! commands {
     ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
         #[derive(clap::Subcommand, Debug)]
+        #[allow(clippy::large_enum_variant, reason = "a process parses one command")]
         pub enum CliCommand {
             $($verb($options),)+
         }

@@ -30,9 +30,11 @@ const HEADINGS: [&str; 7] = [
 /// The rows so far. They are kept until the end, since the last one can bring a new column.
 pub struct Sheet {
     locale: Locale,
-    /// The cells under [`HEADINGS`], and the values by their selectors.
-    rows: Vec<([String; 7], Vec<(String, String)>)>,
+    rows: Vec<Row>,
 }
+
+/// The cells under [`HEADINGS`], and the values by their selectors.
+type Row = ([String; 7], Vec<(String, String)>);
 
 impl Sheet {
     pub const fn new(locale: Locale) -> Self {

@@ -48,7 +48,7 @@ fn refusal(world: &mut World, node: NodeId, text: &str) -> Option<Refusal> {
 fn a_code_connects_one_after_another_with_nobody_at_the_shop_until_it_is_withdrawn() {
     let (mut world, shop, code) = counter(30_200);
     let [alice, bob, carol] = ["alice", "bob", "carol"].map(|name| world.person_behind_nat(name));
-    let copy = backup(&mut world, shop);
+    let copy = backup(&world, shop);
     world.put_back(shop, copy);
     world.set(alice, CITY, "Lyon");
     // She scans twice, and confirms only the second time.

@@ -146,7 +146,7 @@ fn a_part_goes_with_its_request_or_its_system_and_no_system_sees_a_request_in_do
     assert_eq!((request.outcome, request.covered.unwrap().systems.len()), (None, 1));
 
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
-    let copy = backup(&mut world, alice);
+    let copy = backup(&world, alice);
     restore(&mut world, alice, copy);
     assert!(show(&mut world, shop, id).in_doubt && world.done(shop, ListOpen(all())).items.is_empty());
     assert!(matches!(world.outcome(shop, part("crm", id, &[])), Err(Refusal::NoSuchCase { .. })));
