@@ -464,6 +464,7 @@ mod tests {
     fn ids_in(text: &str, known: &BTreeSet<String>) -> Vec<String> {
         // These also begin HTTP headers, options and codes.
         const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
+        const SSL_MODES: [&str; 2] = ["verify-ca", "verify-full"];
         let is_stem = |word: &str| {
             let stem = format!("{}-", word.trim_end_matches('-'));
             known.range(stem.clone()..).next().is_some_and(|id| id.starts_with(&stem))
@@ -474,6 +475,7 @@ mod tests {
                     .split_once('-')
                     .is_some_and(|(first, _)| !first.is_empty() && !COMMON.contains(&first) && is_stem(first))
                 && !is_stem(word)
+                && !SSL_MODES.contains(word)
         };
         let text = text.split("#[cfg(test)]").next().unwrap();
         text.split('"').skip(1).step_by(2).filter(is_id).map(str::to_owned).collect()

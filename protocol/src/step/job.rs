@@ -31,7 +31,13 @@ pub enum Job {
     /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no longer open.
     Reseal { bucket: u8, stage: ResealStage, again: bool },
     /// Drop these selectors' cells and keys below the given epochs. After a restore, their owner resends everything.
-    DropOlder { grant: Scoped<GrantId>, below: Vec<(u16, u32)>, after: Option<Vec<u8>>, lender: Option<RelationshipId> },
+    DropOlder {
+        grant: Scoped<GrantId>,
+        below: Vec<(u16, u32)>,
+        after: Option<Vec<u8>>,
+        /// Whom to move in a company's feed at the end. An earlier release stored none.
+        lender: Option<RelationshipId>,
+    },
     /// After a start, apply the entries that waited for an update, one relationship per step.
     Reread { after: Option<RelationshipId> },
     /// Send the confirmations of purges that all systems of a company have followed, and then do it `again`.

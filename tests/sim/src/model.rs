@@ -16,7 +16,8 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::relationship::Relationship,
-    step::command::{Direction, FieldView, Mode, PeerState},
+    sharing::reading::parse_pseudonym,
+    step::command::{Direction, FieldView, LoanView, Mode, PeerState},
     wire::header::Hash,
 };
 
@@ -153,6 +154,23 @@ impl Model {
         for grant in fields.iter().filter_map(|field| field.grant.clone()) {
             *self.handed.entry((node, grant)).or_default() += 1;
         }
+    }
+
+    /// Counts each selector of which a download holds a value as one use.
+    pub fn downloaded(&mut self, node: NodeId, loan: &LoanView) {
+        let has_value = |selector: &&Selector| {
+            loan.records.iter().any(|(record, fields)| {
+                let is_covered = match selector {
+                    Selector::Field(path) => path.record == *record,
+                    Selector::Column { kind, .. } => {
+                        *kind == record.kind && parse_pseudonym(record.id.as_str()).is_some()
+                    }
+                };
+                is_covered && fields.iter().any(|(name, _)| name == selector.field())
+            })
+        };
+        let uses = loan.selectors.iter().filter(has_value).count() as u64;
+        *self.handed.entry((node, loan.grant.clone())).or_default() += uses;
     }
 
     /// How many values a node was handed under a grant.

@@ -18,7 +18,10 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         ReadPeople { people, purposes, usage: Usage::Downloaded(id) }.erase(),
     ];
     actors.say(|world| format!("{} downloads {id}", world.name(node)));
-    actors.commands(node, tasks);
+    let [_, read] = actors.commands(node, tasks);
+    if let Some(Ok((people, _))) = read.of::<ReadPeople>().answer {
+        people.iter().flat_map(|person| &person.loans).for_each(|loan| actors.model.downloaded(node, loan));
+    }
     if actors.rng.below(2) == 0 {
         actors.commands(node, [ForgetDownload(id.long()).erase()]);
     }
