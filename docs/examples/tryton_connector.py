@@ -70,26 +70,25 @@ def is_accepted(*arguments):
 
 
 def write_party(person, contact):
-    """Makes a person's party equal to `contact`. What is absent there is emptied here."""
+    """Makes a person's party equal to `contact`. What is absent is emptied, and what the shop added stays."""
     found = search("party.party", [["identifiers.code", "=", MARK + person]], [])
     if not found and not contact:
         return
     new = {"identifiers": [["create", [{"code": MARK + person}]]]}
     party = (found[0] if found else tryton("POST", "/party.party", new))["id"]
-    for mechanism in search("party.contact_mechanism", [["party", "=", party]], []):
+    for mechanism in search("party.contact_mechanism", [["party", "=", party], ["comment", "=", MARK]], []):
         tryton("DELETE", f"/party.contact_mechanism/{mechanism['id']}")
 
-    # An invoice may point to the address or the party, so they are overwritten before they are deleted.
+    # Invoices may point to the party and its first address, so both stay. Further addresses are the shop's own.
     address = {"street": contact.get("street"), "postal_code": contact.get("postcode"), "city": contact.get("city")}
     rows = search("party.address", [["party", "=", party]], [])
-    for row in rows or [tryton("POST", "/party.address", {"party": party})]:
-        overwrite(f"/party.address/{row['id']}", address)
+    first = min(row["id"] for row in rows or [tryton("POST", "/party.address", {"party": party})])
+    overwrite(f"/party.address/{first}", address)
     overwrite(f"/party.party/{party}", {"name": contact.get("name")})
     for kind in ("email", "phone"):
         if kind in contact:
-            is_accepted("POST", "/party.contact_mechanism", {"party": party, "type": kind, "value": contact[kind]})
-    if not contact:
-        is_accepted("DELETE", f"/party.party/{party}")
+            mechanism = {"party": party, "type": kind, "value": contact[kind], "comment": MARK}
+            is_accepted("POST", "/party.contact_mechanism", mechanism)
 
 
 def overwrite(path, values):

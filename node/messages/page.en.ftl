@@ -538,6 +538,7 @@ page-ask-title-plain = { $peer } asks
 page-ask-reason = Why: “{ $reason }”
 page-ask-purpose = It wants this { $purpose }.
 page-ask-words = You compared the six words with it on { $day }.
+page-ask-by-code = You connected by a counter code on { $day }, without comparing the six words.
 page-ask-over = This request no longer needs an answer
 page-ask-exactly = Exactly this would go to { $peer }
 page-ask-untick = Untick what you want to keep. Only what is <mark>marked</mark> goes.

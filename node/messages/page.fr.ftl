@@ -534,6 +534,7 @@ page-ask-title-plain = { $peer } demande
 page-ask-reason = Pourquoi : « { $reason } »
 page-ask-purpose = Elle demande cela { $purpose }.
 page-ask-words = Vous avez comparé les six mots avec elle le { $day }.
+page-ask-by-code = La liaison s’est faite par un code de comptoir le { $day }, sans comparer les six mots.
 page-ask-over = Cette demande n’attend plus de réponse
 page-ask-exactly = Voici exactement ce qui irait à { $peer }
 page-ask-untick = Décochez ce que vous voulez garder. Seul ce qui est <mark>surligné</mark> part.

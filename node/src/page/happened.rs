@@ -1,5 +1,7 @@
 //! The history screen, which shows the logs of both sides as sentences.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use axum::Router;
 use maud::{Markup, Render, html};
 
@@ -41,20 +43,10 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
     let mut events: Vec<Event> = events(locale, &entries).take(most).collect();
     // A company's own page already shows unusual use beside its chart.
     let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
-    let mut uses = std::collections::BTreeMap::<String, Vec<UsedJson>>::new();
+    let uses = name_downloads(context, &mut events).await?;
     for event in &mut events {
         let Some(peer) = event.used_by.take() else { continue };
-        if !uses.contains_key(&peer) {
-            let url = crate::client::Url::new("/v1/used").with("peer", &peer);
-            uses.insert(peer.clone(), context.all(&url, usize::MAX).await?);
-        }
         let used = &uses[&peer];
-        let downloaded = used.iter().filter(|used| used.downloaded && used.at == event.at);
-        let paths = Vec::from_iter(downloaded.map(|used| used.path.as_str()));
-        if !paths.is_empty() {
-            let parts = [("peer", (&peer).into()), ("things", mention(locale, &paths).into())];
-            event.said = locale.say("page-happened-downloaded", parts);
-        }
         if let Some(usual) = usual::exceeded(used).filter(|_| !judged.contains(&peer)) {
             event.said = html! {
                 (event.said) br;
@@ -67,6 +59,28 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         judged.push(peer);
     }
     Ok(events)
+}
+
+/// Rewords the uses that were downloads, which the log does not tell apart. Returns the uses of each company involved.
+async fn name_downloads(
+    context: &PageContext,
+    events: &mut [Event],
+) -> Result<BTreeMap<String, Vec<UsedJson>>, Trouble> {
+    let (locale, mut uses) = (&context.locale, BTreeMap::<String, Vec<UsedJson>>::new());
+    for event in events {
+        let Some(peer) = &event.used_by else { continue };
+        if !uses.contains_key(peer) {
+            let url = crate::client::Url::new("/v1/used").with("peer", peer);
+            uses.insert(peer.clone(), context.all(&url, usize::MAX).await?);
+        }
+        let downloaded = uses[peer].iter().filter(|used| used.downloaded && used.at == event.at);
+        let paths = Vec::from_iter(downloaded.map(|used| used.path.as_str()));
+        if !paths.is_empty() {
+            let parts = [("peer", peer.into()), ("things", mention(locale, &paths).into())];
+            event.said = locale.say("page-happened-downloaded", parts);
+        }
+    }
+    Ok(uses)
 }
 
 fn events(locale: &Locale, entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
@@ -128,6 +142,10 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
         mention(locale, &selectors)
     } else if matches!(id, "page-happened-lent-you" | "page-happened-took-back" | "page-happened-you-gave-back") {
         mention_theirs(locale, &selectors)
+    } else if id == "page-happened-gift" && selectors.iter().all(|selector| things::parts(selector).1 == "*") {
+        // A standing gift names each column of a kind.
+        let kinds = BTreeSet::from_iter(selectors.iter().map(|selector| things::parts(selector).0));
+        locale.some_of(&Vec::from_iter(kinds.into_iter().map(|kind| bdi(&things::kind_label(locale, kind)))))
     } else {
         mention_own(locale, &selectors)
     };
@@ -195,7 +213,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
     let peer = asked.some("peer");
     let (locale, skipped, overview) = (&context.locale, context.skipped(), context.overview().await?);
     let words = asked.one("q").to_lowercase();
-    let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
+    let (mut shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = html! { (words) }.0;
         let found: Vec<Event> =
             events(locale, &overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
@@ -207,6 +225,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
         let entries = context.latest(peer, skipped, LINES + 1).await?;
         (events(locale, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
     };
+    name_downloads(&context, &mut shown).await?;
     let month = |event: &Event| {
         allod_formats::time_text::parse_rfc3339(&event.at).map(|at| locale.month(at)).unwrap_or_default()
     };

@@ -122,8 +122,8 @@ impl Tryton {
         self.curl(&tables.map(|table| format!("{}/party.{table}", self.url)))
     }
 
-    fn add(&self, party: &str) {
-        self.curl(&["--json".to_owned(), party.to_owned(), format!("{}/party.party", self.url)]);
+    fn add(&self, table: &str, row: &str) {
+        self.curl(&["--json".to_owned(), row.to_owned(), format!("{}/party.{table}", self.url)]);
     }
 
     fn curl(&self, arguments: &[String]) -> String {
@@ -160,7 +160,8 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
         Running::start(&mut command)
     };
     // This party is of somebody whom Allod does not know, as after a restore.
-    tryton.add(r#"{"name":"Lost","identifiers":[["create",[{"code":"allod:c-00000000000000000000000000"}]]]}"#);
+    tryton
+        .add("party", r#"{"name":"Lost","identifiers":[["create",[{"code":"allod:c-00000000000000000000000000"}]]]}"#);
     let mut running = connector();
     pair(&shop, &ana);
     ana.does("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");
@@ -172,6 +173,7 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     lend("phone", "CustomerCare");
     let grant = lend("name street city email", "DeliveryOfGoods");
     tryton.awaits("ana@example.org");
+    tryton.add("address", r#"{"party":2,"street":"Warehouse 4"}"#);
     ana.does("set contact/me/city=Grenoble");
     tryton.awaits("Grenoble");
     let all = tryton.all();
@@ -188,5 +190,7 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
 
     let _running = connector();
     until("the confirmation", 120, || purge() == "confirmed");
-    assert_eq!(tryton.all().split_whitespace().collect::<String>(), "[][][]");
+    let all = tryton.all();
+    assert!(["Ana", "Haute", "Grenoble", "example.org", "Lost"].iter().all(|value| !all.contains(value)), "{all}");
+    assert!(all.contains("Warehouse"), "the shop's own address is gone: {all}");
 }

@@ -105,6 +105,9 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     assert!(its.post(&reply, "search=yes&q=martin+690").contains(&card));
     shop.does("peers account Cam 0041");
     assert!(shop.types(&format!("rights show {id}")).said().contains("Same customer number, by what you noted"));
+    let eves = asks(&eve, &shop, "access");
+    let shown = shop.types(&format!("rights show {eves}")).said();
+    assert!(!shown.contains(&card), "the card has another customer's number now: {shown}");
     shop.does("set order/1/item=vase --about E1");
     let answer = format!("rights answer {id} done --yes --include {card}");
     assert_eq!(shop.refused(&format!("{answer} --include order/1")).code, "conflict");

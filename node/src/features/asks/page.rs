@@ -119,7 +119,8 @@ async fn one(context: PageContext, id: String) -> Shown {
             }
             p.soft {
                 (crate::features::domain::page::identity(locale, &view)) " "
-                (locale.say("page-ask-words", [("day", connected.into())]))
+                @let how = if view.by_code { "page-ask-by-code" } else { "page-ask-words" };
+                (locale.say(how, [("day", connected.into())]))
             }
         }
         (crate::features::rules::page::flags(locale, &detail.flags))

@@ -8,7 +8,10 @@ use super::routes::CodeJson;
 use crate::{
     api::json::PeerJson,
     client::{ANSWER_DEADLINE, Body, Url},
-    features::pairing::{page::drawn, routes::PlannedAskJson},
+    features::{
+        node::routes::StatusJson,
+        pairing::{page::drawn, routes::PlannedAskJson},
+    },
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Trouble,
         ask_form::{self, Wish},
@@ -159,6 +162,7 @@ async fn add(context: PageContext, sent: Sent) -> Shown {
 /// The sheet for the counter or a letter. Only the sheet is printed.
 async fn sheet(context: PageContext, id: String) -> Shown {
     let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
+    let status: StatusJson = context.get(&Url::new("/v1/status").with("brief", "true")).await?;
     let locale = &context.locale;
     let content = html! {
         (back("/code", locale.word("page-place-code")))
@@ -168,7 +172,7 @@ async fn sheet(context: PageContext, id: String) -> Shown {
             (warning(locale, &code))
         }
         article.letter {
-            h2 { (locale.word("page-code-sheet-title")) }
+            h2 { (locale.say("page-code-sheet-title", [("name", (&status.name).into())])) }
             p { (locale.word("page-code-sheet-how")) }
             (picture(locale, &code))
             p { (locale.word("page-code-sheet-yours")) }

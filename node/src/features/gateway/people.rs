@@ -156,7 +156,8 @@ pub async fn used(
 }
 
 /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and tells nobody. With
-/// `everybody` as the person it writes a record such as a price list, and makes no gift.
+/// `everybody` as the person it writes a record such as a price list. That makes no new gift, but each
+/// customer with a standing gift of that kind gets it.
 #[utoipa::path(put, path = "/v1/people/{person}/records/{kind}/{id}", request_body = RecordFieldsRequest,
     responses((status = 200, body = GivenJson)))]
 pub async fn give_record(

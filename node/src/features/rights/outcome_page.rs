@@ -119,6 +119,7 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
         @for (heading, list) in lists { (tallies(locale, heading, list)) }
         @if let Some(at) = &outcome.kept_until { p { b { (until("rights-kept-until", at)) } } }
         @if outcome.keeps_without_end() { p { b { (say("rights-kept-no-end")) } } }
+        @if outcome.erased.is_some() { p { (locale.word("rights-connection-stays")) } }
         (systems(locale, &outcome.systems, &[]))
         @if !values.is_empty() {
             section.part {

@@ -15,7 +15,11 @@ use allod_formats::payee::key;
 use allod_protocol::{
     exchanges::rights::names,
     model::path::RecordPath,
-    operations::fulfil::clues::{Clue, Clues, Sort},
+    operations::{
+        customer_list::{Standing, Standings},
+        fulfil::clues::{Clue, Clues, Sort},
+    },
+    step::command::{PeerState, ReadPeople, Usage},
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -102,7 +106,29 @@ pub struct Sought {
 /// Returns `None` for a request whose answer takes no records.
 pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Result<Option<GuessesJson>, Failure> {
     let Some(clues) = asker.clues else { return Ok(None) };
-    with_index(api, move |index| guesses(index, &clues, &asker.paths, sought)).await.map(Some)
+    let mut all = with_index(api, move |index| guesses(index, &clues, &asker.paths, sought)).await?;
+    let number = asker.chosen.number();
+    for list in [&mut all.probable, &mut all.found] {
+        let anothers = anothers(api, list, number.as_deref()).await?;
+        list.retain(|one| !anothers.contains(&one.record));
+    }
+    Ok(Some(all))
+}
+
+/// Those of these records that carry the number of another connected customer. They are never offered for an answer,
+/// since an impostor can match all else that they hold.
+async fn anothers(api: &Api, list: &[UnlinkedJson], number: Option<&str>) -> Result<BTreeSet<String>, Failure> {
+    let records = Vec::from_iter(list.iter().filter_map(|one| one.record.parse::<RecordPath>().ok()));
+    let (standings, _) = api.run(Standings(records.clone())).await?;
+    let mut anothers = BTreeSet::new();
+    for (record, standing) in records.iter().zip(standings) {
+        let Standing::Offered(id, _) = standing else { continue };
+        let (owner, _) = api.run(ReadPeople { people: vec![id], purposes: None, usage: Usage::NoValues }).await?;
+        if owner.iter().any(|owner| owner.state != PeerState::Closed && owner.customer.as_deref() != number) {
+            anothers.insert(record.to_string());
+        }
+    }
+    Ok(anothers)
 }
 
 fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> rusqlite::Result<GuessesJson> {

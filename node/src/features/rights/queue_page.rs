@@ -180,7 +180,11 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
                 }
             }
         } @else if let Some(touches) = &preview.touches {
-            (tallies(locale, &request.right.message("rights-would"), touches))
+            @let heading = request.right.message("rights-would");
+            (tallies(locale, &heading, touches))
+            @if heading == "rights-would-erase" && touches.iter().any(|one| one.kind == "invoice") {
+                p { b { (locale.word("rights-mind-invoices")) } }
+            }
         }
         (systems(locale, &preview.systems, &preview.waiting_for))
         @if preview.is_partial() { p { b { (locale.word("rights-system-makes-partial")) } } }
