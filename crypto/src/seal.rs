@@ -59,11 +59,15 @@ pub enum Domain {
     PairingMessage,
     /// A part of a backup file.
     Backup,
+    /// A quote or a choice, under a secret that was encapsulated for its reader.
+    MarketMessage,
+    /// A message that a market keeps for a peer, under a key from the forward key.
+    Kept,
 }
 
 impl Domain {
     /// All domains, for tests and documents.
-    pub const ALL: [Domain; 10] = [
+    pub const ALL: [Domain; 12] = [
         Domain::VaultSlot,
         Domain::VaultContent,
         Domain::BucketKeys,
@@ -74,6 +78,8 @@ impl Domain {
         Domain::SessionMessage,
         Domain::PairingMessage,
         Domain::Backup,
+        Domain::MarketMessage,
+        Domain::Kept,
     ];
 
     /// The domain's label in key derivation. Changing one would make existing ciphertexts unreadable.
@@ -89,6 +95,8 @@ impl Domain {
             Domain::SessionMessage => "allod/session-message/1",
             Domain::PairingMessage => "allod/pairing-message/1",
             Domain::Backup => "allod/backup/1",
+            Domain::MarketMessage => "allod/market-message/1",
+            Domain::Kept => "allod/kept/1",
         }
     }
 }

@@ -426,6 +426,8 @@ impl Live {
                 self.pairings.called(link, origin);
                 self.link_up(tx, link, None)
             }
+            Event::CalledAtBox { link, .. } => self.link_up(tx, link, None),
+            Event::Stored { .. } | Event::Collected { .. } => Ok(()),
             Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
             Event::Request { link, exchange, channel: Channel::Pair, bytes } => {

@@ -4,6 +4,7 @@ pub mod address;
 pub mod codec;
 pub mod id;
 pub mod limits;
+pub mod market;
 pub mod path;
 pub mod purpose;
 pub mod refusal;

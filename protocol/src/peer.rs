@@ -12,6 +12,7 @@ pub mod doubts;
 pub mod entry_handler;
 pub mod incarnation;
 pub mod log;
+pub mod markets;
 pub mod naming;
 pub mod pairing;
 pub mod petname;

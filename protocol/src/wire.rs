@@ -9,6 +9,8 @@ pub mod header;
 pub mod hint;
 pub mod kind;
 pub mod notice;
+pub mod offer;
 pub mod pair;
+pub mod post;
 pub mod session;
 pub mod statement;

@@ -7,9 +7,10 @@ use std::{io::Read, net::IpAddr, sync::Arc, time::Duration};
 
 use ureq::{
     Agent,
-    config::Config,
+    config::{Config, ConfigBuilder},
     http::Uri,
     tls::{RootCerts, TlsConfig},
+    typestate::AgentScope,
     unversioned::{
         resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver},
         transport::{DefaultConnector, NextTimeout},
@@ -94,16 +95,28 @@ fn fetch(mut uri: Uri, max_bytes: u64, within: Duration, reach: Reach) -> Result
 /// If `is_direct`, it ignores the system's proxy.
 #[must_use]
 pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
-    let tls = TlsConfig::builder()
-        .root_certs(RootCerts::PlatformVerifier)
-        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
-    let mut config =
-        Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod");
+    let mut config = config(within);
     if is_direct || reach == Reach::PublicOnly {
         // A proxy would resolve the name itself, where its addresses cannot be checked.
         config = config.proxy(None);
     }
     Agent::with_parts(config.build(), DefaultConnector::default(), reach)
+}
+
+/// Like [`agent`], but every request goes through this proxy, which also resolves the names. `None` if its URL is
+/// unusable.
+#[must_use]
+pub fn agent_through(within: Duration, proxy: &str) -> Option<Agent> {
+    // With plain `socks5`, our own name server would learn which host is asked.
+    let proxy = ureq::Proxy::new(&proxy.replacen("socks5://", "socks5h://", 1)).ok()?;
+    Some(Agent::with_parts(config(within).proxy(Some(proxy)).build(), DefaultConnector::default(), Reach::Any))
+}
+
+fn config(within: Duration) -> ConfigBuilder<AgentScope> {
+    let tls = TlsConfig::builder()
+        .root_certs(RootCerts::PlatformVerifier)
+        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
+    Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod")
 }
 
 /// The addresses that are checked are the ones that are dialled, so a second DNS answer changes nothing.

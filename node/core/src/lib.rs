@@ -6,7 +6,7 @@
 //!   send commands through its [`daemon::handle::EngineHandle`].
 //! - [`config`] reads and writes a home's settings, and [`backup`] its backups.
 //! - [`index`] offers full-text search and SQL over the node's own records, and [`finance`] prepares sums from them.
-//! - [`http_client`] fetches a file from the web.
+//! - [`http_client`] fetches a file from the web, such as a [`domain_file`], and [`market`] calls markets.
 //! - [`failure::Failure`] is the error that reaches users. It carries a message id and facts, which the program turns
 //!   into a sentence.
 //!
@@ -30,7 +30,9 @@ extern crate self as allod_core;
 mod backup;
 pub mod config;
 pub mod daemon;
+pub mod domain_file;
 pub mod failure;
 pub mod finance;
 pub mod http_client;
 pub mod index;
+pub mod market;

@@ -2,6 +2,8 @@
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 
+use crate::model::limits::DOMAIN_MAX_BYTES;
+
 /// Converts a multiaddr to an invitation's address, if an invitation can hold it.
 #[must_use]
 pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
@@ -33,4 +35,17 @@ pub fn multiaddr(address: &DialAddress) -> String {
         Transport::Tcp => format!("{host}/tcp/{}", address.port),
         Transport::Quic => format!("{host}/udp/{}/quic-v1", address.port),
     }
+}
+
+/// Whether this is a host name with at least two labels, and no IP address.
+#[must_use]
+pub fn is_domain(name: &str) -> bool {
+    let is_label = |label: &str| {
+        (1..=63).contains(&label.len())
+            && label.trim_matches('-') == label
+            && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+    };
+    name.len() <= DOMAIN_MAX_BYTES
+        && name.split('.').all(is_label)
+        && name.rsplit_once('.').is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
 }

@@ -160,6 +160,17 @@ number!(
     /// A request or a dial of ours. The engine numbers them.
     OutboundId);
 
+/// Set in the numbers of links and exchanges that go through a market.
+pub const THROUGH_MARKET: u64 = 1 << 62;
+
+impl Link {
+    /// Whether its frames go through a market's boxes.
+    #[must_use]
+    pub const fn is_through_market(self) -> bool {
+        self.0 & THROUGH_MARKET != 0
+    }
+}
+
 /// An id bound to one relationship, for use in store keys.
 ///
 /// A peer chooses the ids of its logs and grants, so two peers can agree on the same ones. If their rows collided, they

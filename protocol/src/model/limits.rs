@@ -171,3 +171,32 @@ pub(crate) const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
 /// How long a request, its answer or an agreement is kept as proof after the last entry about it: five years, the usual
 /// limitation period.
 pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);
+
+/// The most markets that a node uses, and the most boxes that a wish, an offer or a peer names.
+pub const MARKETS_MAX: usize = 3;
+/// A market's address. Three of them must fit into a wish.
+pub const MARKET_URL_MAX_BYTES: usize = 100;
+/// Any message at a market. The largest is a frame that holds a whole message of a session.
+pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
+/// The size of every posted wish.
+pub const WISH_BYTES: usize = 2_048;
+/// The most computed answers in a wish.
+pub const WISH_ANSWERS_MAX: usize = 3;
+/// The sentence of a wish.
+pub const WISH_SENTENCE_MAX_BYTES: usize = 400;
+/// How long a wish stays open at most, not counting the rest of its last day.
+pub const WISH_LIFETIME_MAX: Duration = Duration::from_secs(30 * 86_400);
+/// A posted offer, with its seller's keys and signature.
+pub const OFFER_MAX_BYTES: usize = 6_144;
+/// An offer without these.
+pub const OFFER_CONTENT_MAX_BYTES: usize = 4_096;
+/// The most areas, rates, criteria, facts, asked things or terms of one offer.
+pub const OFFER_ITEMS_MAX: usize = 32;
+/// How long an offer is valid at most.
+pub const OFFER_LIFETIME_MAX: Duration = Duration::from_secs(366 * 86_400);
+/// The most quotes of one seller for one wish.
+pub const QUOTES_PER_SELLER_MAX: usize = 3;
+/// The size of every posted quote.
+pub const QUOTE_BYTES: usize = 8_192;
+/// The size of every posted choice.
+pub const CHOICE_BYTES: usize = 4_096;

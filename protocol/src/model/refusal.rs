@@ -233,6 +233,9 @@ refusals! {
     OnlyCompaniesProve { } = "domain-only-companies", Usage;
     /// The text is no host name.
     BadDomain { name: Text } = "domain-bad", Usage;
+    TooManyMarkets { most: Number } = "markets-too-many", Conflict;
+    /// Our person has not added this market.
+    NoSuchMarket { market: Text } = "markets-no-such", NotFound;
     /// This node has named no domain.
     NoDomain { } = "domain-none", NotFound;
     /// The rule would apply to everybody and everything, or lend to anybody.

@@ -103,6 +103,13 @@ impl Decimal {
         Self { coefficient: self.coefficient.saturating_neg(), scale: self.scale }
     }
 
+    /// The number in millionths, or `None` if it is finer, too large, or has trailing zeros.
+    #[must_use]
+    pub fn millionths(self) -> Option<i128> {
+        let factor = 10_i128.pow(6_u32.checked_sub(self.scale.into())?);
+        self.coefficient.checked_mul(factor).filter(|_| self.is_canonical())
+    }
+
     /// The sum, or `None` on overflow.
     #[must_use]
     pub fn plus(self, other: Self) -> Option<Self> {

@@ -11,10 +11,10 @@ use serde::{Deserialize, Serialize};
 pub use crate::step::answer::{DomainState as State, DomainView as Standing};
 use crate::{
     model::{
-        address::{dial_address, multiaddr},
+        address::{dial_address, is_domain, multiaddr},
         codec::Coded,
         id::RelationshipId,
-        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, DOMAIN_MAX_BYTES},
+        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -47,18 +47,6 @@ pub struct Claim {
 }
 
 impl Coded for Claim {}
-
-/// Whether this is a host name with at least two labels, and no IP address.
-fn is_domain(name: &str) -> bool {
-    let is_label = |label: &str| {
-        (1..=63).contains(&label.len())
-            && label.trim_matches('-') == label
-            && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
-    };
-    name.len() <= DOMAIN_MAX_BYTES
-        && name.split('.').all(is_label)
-        && name.rsplit_once('.').is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
-}
 
 /// Our own domain and its secret key.
 #[derive(Debug, Serialize, Deserialize)]

@@ -1,10 +1,10 @@
 //! The engine's input.
 
 use crate::{
-    model::id::{Exchange, Link, Origin, OutboundId},
+    model::id::{Exchange, Link, Origin, OutboundId, RelationshipId},
     step::{
         command::{AnyCommand, Ticket},
-        effect::Channel,
+        effect::{Channel, Serves},
     },
 };
 
@@ -23,6 +23,12 @@ pub enum Event {
     LinkUp { link: Link, outbound_id: Option<OutboundId> },
     /// Like `LinkUp`, for a node that called us from a known place.
     Called { link: Link, origin: Origin },
+    /// Like `LinkUp`, for a node that called us through one of our boxes.
+    CalledAtBox { link: Link, serves: Serves },
+    /// A market has stored the post of [`crate::step::effect::Errand::Keep`].
+    Stored { outbound_id: OutboundId },
+    /// A kept message lay in the box of this peer. `post` is its whole bytes, and the same may come again.
+    Collected { peer: RelationshipId, post: Vec<u8> },
     /// A link was closed.
     LinkDown { link: Link },
     /// A dial failed.

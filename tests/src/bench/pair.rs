@@ -256,7 +256,11 @@ impl Pair {
             },
             Effect::Refuse { exchange } => self.refuse(exchange),
             Effect::ReplaceVault => self.inbox.push_front((who, Event::VaultReplaced)),
-            Effect::Happened(_) | Effect::Protect { .. } | Effect::Publish { .. } | Effect::Subscribe { .. } => {}
+            Effect::Happened(_)
+            | Effect::Market(_)
+            | Effect::Protect { .. }
+            | Effect::Publish { .. }
+            | Effect::Subscribe { .. } => {}
         }
     }
 

@@ -267,7 +267,11 @@ impl End {
                 Effect::Refuse { exchange } => self.send(Kind::Refusal, exchange, &[]),
                 Effect::ReplaceVault => self.step(Event::VaultReplaced),
                 Effect::Close { .. } => panic!("nodes that trust each other keep the link"),
-                Effect::Happened(_) | Effect::Protect { .. } | Effect::Publish { .. } | Effect::Subscribe { .. } => {}
+                Effect::Happened(_)
+                | Effect::Market(_)
+                | Effect::Protect { .. }
+                | Effect::Publish { .. }
+                | Effect::Subscribe { .. } => {}
             }
         }
     }

@@ -374,6 +374,7 @@ impl Running {
             Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
             Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
             Effect::Subscribe { topics } => self.driver.bridge.send(NetworkCommand::Subscribe { topics }),
+            Effect::Market(_) => {}
             Effect::ReplaceVault => {
                 self.replace_vault()?;
                 self.step_alone(Event::VaultReplaced)?;

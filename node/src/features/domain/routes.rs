@@ -1,5 +1,6 @@
 //! Routes that manage this node's own domain, and check the domains that peers claim.
 
+use allod_core::domain_file::{self, key_text};
 use allod_protocol::{
     model::refusal::Refusal,
     peer::domain::{Due, Found, Lost, Ours, usable},
@@ -11,13 +12,10 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::check;
-use crate::{
-    api::{
-        Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes,
-        json::{DomainJson, PeerJson},
-        routes,
-    },
-    features::peers::domain::key_text,
+use crate::api::{
+    Api, Body, DoneJson, Items, Parameters, PathPart, Reply, Routes,
+    json::{DomainJson, PeerJson},
+    routes,
 };
 
 pub fn routes() -> Routes {
@@ -56,7 +54,7 @@ pub struct LostDomainJson {
 async fn own(api: &Api, task: Ours, looks: bool) -> Reply<OwnDomainJson> {
     let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
     let (status, _) = api.run(command::Status {}).await?;
-    let (found, listed) = if looks { check::fetch(&claim).await } else { (Found::NoAnswer, Vec::new()) };
+    let (found, listed) = if looks { domain_file::fetch(&claim).await } else { (Found::NoAnswer, Vec::new()) };
     let (addresses, listed) = (usable(&status.addresses), usable(&listed));
     let is_outdated = found == Found::Named && !addresses.iter().all(|address| listed.contains(address));
     let state = match found {
@@ -64,7 +62,7 @@ async fn own(api: &Api, task: Ours, looks: bool) -> Reply<OwnDomainJson> {
         Found::NotNamed => "denied",
         Found::NoAnswer => "unchecked",
     };
-    let (key, url) = (key_text(&claim.key), check::url(&claim));
+    let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
     let file = json!({ "format": 1, "keys": [key], "addresses": addresses }).to_string();
     Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned(), is_outdated }))
 }

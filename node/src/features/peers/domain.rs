@@ -1,21 +1,14 @@
 //! JSON and wording for the domain that a peer claims, and for the state of its proof.
 
+use allod_core::domain_file::key_text;
 use allod_formats::time_text;
-use allod_protocol::{
-    peer::domain::{self, Standing},
-    sharing::grant::hex,
-};
+use allod_protocol::peer::domain::{self, Standing};
 
 use crate::{
     api::{json::DomainJson, reply::known_time},
     cli::screen::Screen,
     messages::Facts,
 };
-
-/// Formats a key as it appears in a domain's file.
-pub fn key_text(key: &[u8; 32]) -> String {
-    format!("ed25519:{}", hex(key))
-}
 
 impl From<Standing> for DomainJson {
     fn from(standing: Standing) -> Self {

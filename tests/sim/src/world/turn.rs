@@ -251,6 +251,7 @@ impl World {
             Effect::Protect { .. } => {}
             Effect::Publish { topic, bytes } => self.publish(id, topic, &bytes),
             Effect::Subscribe { topics } => self.nodes[id.0].topics = topics,
+            Effect::Market(_) => {}
             Effect::ReplaceVault => {
                 let node = &mut self.nodes[id.0];
                 let Some(engine) = &node.engine else { return Err(Gone) };
@@ -329,6 +330,9 @@ fn in_words(event: &Event) -> String {
         }
         Event::Full { is_full } => format!("a disk that is full: {is_full}"),
         Event::VaultReplaced => "its vault is replaced".to_owned(),
+        Event::CalledAtBox { link, .. } => format!("is called at a box over link {link}"),
+        Event::Stored { outbound_id } => format!("outbound {outbound_id} is stored"),
+        Event::Collected { post, .. } => format!("collects {} bytes", post.len()),
         Event::Closing => "closing".to_owned(),
     }
 }
@@ -351,6 +355,7 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),
         Effect::Publish { topic, .. } => format!("hints on topic {topic}"),
         Effect::Subscribe { topics } => format!("listens to {} topics", topics.len()),
+        Effect::Market(_) => "goes to a market".to_owned(),
         Effect::ReplaceVault => "replaces its vault".to_owned(),
     }
 }

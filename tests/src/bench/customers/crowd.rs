@@ -212,7 +212,7 @@ impl Crowd {
                 self.step(customer, Event::VaultReplaced);
                 return None;
             }
-            Effect::Happened(_) | Effect::Publish { .. } | Effect::Subscribe { .. } => return None,
+            Effect::Happened(_) | Effect::Market(_) | Effect::Publish { .. } | Effect::Subscribe { .. } => return None,
         })
     }
 

@@ -30,6 +30,9 @@ impl fmt::Display for Event<'_> {
             Event::Room { is_short } => write!(f, "room: short {is_short}"),
             Event::Full { is_full } => write!(f, "room: full {is_full}"),
             Event::VaultReplaced => f.write_str("vault replaced"),
+            Event::CalledAtBox { link, .. } => write!(f, "link {link} is up through a box"),
+            Event::Stored { outbound_id } => write!(f, "outbound {outbound_id} is stored"),
+            Event::Collected { post, .. } => write!(f, "collected {} bytes", post.len()),
             Event::Closing => f.write_str("closing"),
         }
     }
@@ -57,6 +60,7 @@ impl fmt::Display for Effect<'_> {
             Effect::Refuse { exchange } => write!(f, "exchange {exchange}: refuse"),
             Effect::Publish { topic, .. } => write!(f, "publish in topic {topic}"),
             Effect::Subscribe { topics } => write!(f, "subscribe to {} topics", topics.len()),
+            Effect::Market(_) => f.write_str("go to a market"),
             Effect::ReplaceVault => f.write_str("replace the vault"),
         }
     }

@@ -1,0 +1,174 @@
+//! Calls one market. Every answer is capped, and none is believed beyond what its messages prove.
+
+use std::{io::Read as _, time::Duration};
+
+use allod_protocol::model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy};
+use data_encoding::{BASE64, HEXLOWER};
+use serde::de::{DeserializeOwned, IgnoredAny};
+use ureq::{
+    Agent,
+    http::{Method, Request},
+};
+
+use super::json::{About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S};
+use crate::http_client::{self, Reach};
+
+/// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file first.
+const ANSWER_WITHIN: Duration = Duration::from_secs(15);
+/// Twice what an honest market sends at most.
+const ANSWER_MAX_BYTES: u64 = 8 << 20;
+
+/// Why a call failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MarketError {
+    /// Somebody else named it, and it is not at a public address. Or the proxy's URL is unusable.
+    NotAllowed,
+    /// There was no answer, or only its proxy's. A post may have been stored all the same.
+    Unreachable,
+    /// What answered does not speak this protocol.
+    NotAMarket,
+    Refused {
+        code: ProblemCode,
+        limit: Option<String>,
+    },
+}
+
+/// A client for one market. Its clones share their connections.
+#[derive(Clone)]
+pub struct Client {
+    url: MarketUrl,
+    /// `None` if the market may not be contacted.
+    agent: Option<Agent>,
+}
+
+impl Client {
+    /// Contacts nobody yet.
+    #[must_use]
+    pub fn new(access: &MarketAccess) -> Self {
+        let is_plain = access.url.as_str().starts_with("http:");
+        let agent = match &access.named_by {
+            NamedBy::Others if is_plain => None,
+            NamedBy::Others => Some(http_client::agent(ANSWER_WITHIN, Reach::PublicOnly, true)),
+            NamedBy::Us { proxy: None } => Some(http_client::agent(ANSWER_WITHIN, Reach::Any, is_plain)),
+            NamedBy::Us { proxy: Some(proxy) } => http_client::agent_through(ANSWER_WITHIN, proxy),
+        };
+        Self { url: access.url.clone(), agent }
+    }
+
+    #[must_use]
+    pub fn url(&self) -> &MarketUrl {
+        &self.url
+    }
+
+    pub async fn about(&self) -> Result<About, MarketError> {
+        let about: About = self.call(Method::GET, "market".to_owned(), None, Vec::new(), 0).await?;
+        if about.format == 1 { Ok(about) } else { Err(MarketError::NotAMarket) }
+    }
+
+    /// Opens a box, or renews it.
+    pub async fn open(&self, secret: &BoxSecret) -> Result<Opened, MarketError> {
+        self.call(Method::PUT, box_path(secret.name()), Some(secret), Vec::new(), 0).await
+    }
+
+    /// Closes a box, with its wish. One that is not there counts as closed.
+    pub async fn close(&self, secret: &BoxSecret) -> Result<(), MarketError> {
+        self.call::<IgnoredAny>(Method::DELETE, box_path(secret.name()), Some(secret), Vec::new(), 0).await.map(drop)
+    }
+
+    /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a frame.
+    pub async fn post(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
+        self.call(Method::POST, box_path(to), None, post, 0).await
+    }
+
+    /// Posts to a board. A wish needs the secret of its open box at this market.
+    pub async fn pin(&self, board: &Board, post: Vec<u8>, secret: Option<&BoxSecret>) -> Result<Posted, MarketError> {
+        self.call(Method::POST, format!("boards/{board}"), secret, post, 0).await
+    }
+
+    /// Reads our boxes after their cursors, and waits this long if they have nothing new.
+    pub async fn read(&self, boxes: &[(BoxSecret, Option<String>)], wait: Duration) -> Result<Mail, MarketError> {
+        let one = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
+            secret: HEXLOWER.encode(secret.expose()),
+            after: after.clone(),
+        };
+        let read = Read { boxes: boxes.iter().map(one).collect(), wait_s: wait.as_secs().min(WAIT_MAX_S) };
+        let body = serde_json::to_vec(&read).map_err(|_| MarketError::NotAllowed)?;
+        self.call(Method::POST, "read".to_owned(), None, body, read.wait_s).await
+    }
+
+    /// Reads one page of a board.
+    pub async fn board(&self, board: &Board, after: Option<&str>) -> Result<BoardPage, MarketError> {
+        let after = after.unwrap_or_default();
+        if after.len() > 128 || !after.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte)) {
+            return Err(MarketError::NotAMarket);
+        }
+        self.call(Method::GET, format!("boards/{board}?after={after}"), None, Vec::new(), 0).await
+    }
+
+    /// Runs the request on a thread of its own, so that a read that still waits never holds up a shutdown.
+    async fn call<T: DeserializeOwned>(
+        &self,
+        method: Method,
+        path: String,
+        secret: Option<&BoxSecret>,
+        body: Vec<u8>,
+        wait_s: u64,
+    ) -> Result<T, MarketError> {
+        let agent = self.agent.clone().ok_or(MarketError::NotAllowed)?;
+        let content = if path == "read" { "application/json" } else { "application/octet-stream" };
+        let mut request = Request::builder().method(&method).uri(format!("{}/v1/{path}", self.url));
+        if let Some(secret) = secret {
+            request = request.header("authorization", format!("Bearer {}", HEXLOWER.encode(secret.expose())));
+        }
+        let within = ANSWER_WITHIN + Duration::from_secs(wait_s);
+        let (done, answer) = tokio::sync::oneshot::channel();
+        let call = move || {
+            let answer = match method {
+                Method::GET | Method::DELETE => exchange(&agent, request.body(()), within),
+                _ => exchange(&agent, request.header("content-type", content).body(body), within),
+            };
+            // Nobody waits if the caller gave up.
+            let _ = done.send(answer);
+        };
+        std::thread::Builder::new().name("market".to_owned()).spawn(call).map_err(|_| MarketError::Unreachable)?;
+        let (status, bytes) = answer.await.map_err(|_| MarketError::Unreachable)??;
+        if (200..300).contains(&status) {
+            return serde_json::from_slice(&bytes).map_err(|_| MarketError::NotAMarket);
+        }
+        Err(match serde_json::from_slice(&bytes) {
+            Ok(Refused { error }) => MarketError::Refused { code: error.code, limit: error.limit },
+            Err(_) if status == 413 => MarketError::Refused { code: ProblemCode::TooLarge, limit: None },
+            Err(_) if status >= 500 || status == 429 => MarketError::Unreachable,
+            Err(_) => MarketError::NotAMarket,
+        })
+    }
+}
+
+impl Item {
+    /// The post's bytes, or `None` if the body is not Base64.
+    #[must_use]
+    pub fn bytes(&self) -> Option<Vec<u8>> {
+        BASE64.decode(self.body.as_bytes()).ok()
+    }
+}
+
+fn box_path(name: BoxName) -> String {
+    format!("boxes/{}", HEXLOWER.encode(&name.0))
+}
+
+fn exchange(
+    agent: &Agent,
+    request: Result<Request<impl ureq::AsSendBody>, ureq::http::Error>,
+    within: Duration,
+) -> Result<(u16, Vec<u8>), MarketError> {
+    let request = agent.configure_request(request.map_err(|_| MarketError::NotAllowed)?);
+    let response = agent.run(request.timeout_global(Some(within)).http_status_as_error(false).build());
+    let response = response.map_err(|error| match error {
+        ureq::Error::BadUri(_) => MarketError::NotAllowed,
+        _ => MarketError::Unreachable,
+    })?;
+    let (status, mut bytes) = (response.status().as_u16(), Vec::new());
+    let mut body = response.into_body().into_reader().take(ANSWER_MAX_BYTES);
+    body.read_to_end(&mut bytes).map_err(|_| MarketError::Unreachable)?;
+    Ok((status, bytes))
+}

@@ -1,0 +1,150 @@
+//! The JSON of a market's routes, which its server writes and its clients read.
+//!
+//! Names, secrets and ids are lower-case hexadecimal, and bodies are standard Base64. A cursor is opaque.
+
+use serde::{Deserialize, Serialize};
+
+/// The most boxes in one read.
+pub const BOXES_PER_READ_MAX: usize = 1_000;
+/// The longest wait of a read, in seconds. Proxies commonly give up after 30.
+pub const WAIT_MAX_S: u64 = 25;
+/// The most items on one page of a board.
+pub const PAGE_MAX: usize = 100;
+/// A market adds no further item to an answer whose bodies have this many bytes.
+pub const ANSWER_BODIES_BYTES: usize = 2 << 20;
+
+/// The answer to `GET /v1/market`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct About {
+    /// Always 1.
+    pub format: u32,
+    pub url: String,
+    /// New wishes and closings appear together, once in this many seconds.
+    pub round_s: u64,
+    /// Each limit by the name that a refusal gives it.
+    pub limits: std::collections::BTreeMap<String, u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gossip: Option<Gossip>,
+}
+
+/// Where a market listens for other markets.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Gossip {
+    /// A multiaddr.
+    pub address: String,
+    /// The libp2p peer id of its lasting key.
+    pub key: String,
+}
+
+/// The answer to `PUT /v1/boxes/NAME`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Opened {
+    /// The box was not there, so whatever belongs to it must be posted again.
+    pub created: bool,
+}
+
+/// The answer to a post.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Posted {
+    pub id: String,
+}
+
+/// The body of `POST /v1/read`. It is answered when a box has items or is missing, or after `wait_s`.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Read {
+    pub boxes: Vec<ReadBox>,
+    #[serde(default)]
+    pub wait_s: u64,
+}
+
+/// One box to read.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ReadBox {
+    pub secret: String,
+    /// The `next` of the last answer for this box. Without it, or if it is unknown, the box is read from its start.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<String>,
+}
+
+/// The answer to `POST /v1/read`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mail {
+    /// Only the boxes that have items. One with more than fit is answered at once by the next read.
+    pub boxes: Vec<BoxPage>,
+    /// The names of the boxes that are not open here.
+    pub missing: Vec<String>,
+}
+
+/// The items of one box, oldest first.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BoxPage {
+    #[serde(rename = "box")]
+    pub name: String,
+    pub items: Vec<Item>,
+    pub next: String,
+}
+
+/// The answer to `GET /v1/boards/BOARD?after=`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BoardPage {
+    pub items: Vec<Item>,
+    /// The ids of items that were closed, withdrawn, replaced or banned after the cursor. Readers drop expired items
+    /// by themselves.
+    pub gone: Vec<String>,
+    pub next: String,
+    /// Whether another page follows now.
+    #[serde(default)]
+    pub more: bool,
+    /// The cursor was unknown, so this is the first page again, and the reader drops what it had of this board.
+    #[serde(default)]
+    pub restarted: bool,
+}
+
+/// One message.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Item {
+    pub id: String,
+    pub body: String,
+}
+
+/// The body of every refusal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refused {
+    pub error: Problem,
+}
+
+/// Why a market refused.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Problem {
+    pub code: ProblemCode,
+    /// An English sentence for developers. Allod never shows it, since a stranger wrote it.
+    pub message: String,
+    /// With [`ProblemCode::Limit`], the limit's name in [`About::limits`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<String>,
+}
+
+/// The stable code of a refusal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ProblemCode {
+    /// 400: not a valid message for this place, or one whose times are out of range.
+    Malformed,
+    /// 403: the secret is missing, or not that of this box.
+    Forbidden,
+    /// 403: the seller's domain does not name its key, or could not be asked.
+    Unproven,
+    /// 403: the operator banned the domain or the wish.
+    Banned,
+    /// 404: no such box or route, or a board that this market does not carry.
+    NotFound,
+    /// 409: the wish is closed, or the offer was replaced or withdrawn.
+    Over,
+    /// 413.
+    TooLarge,
+    /// 429: a limit is reached. The market keeps what it has.
+    Limit,
+    /// 500, or a code of a later version.
+    #[serde(other)]
+    Failed,
+}

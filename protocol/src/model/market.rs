@@ -1,0 +1,289 @@
+//! The names that markets use: categories, areas, boards, boxes, and a market's own address (`docs/PROTOCOL.md` §24).
+
+use std::fmt;
+
+use allod_crypto::{CryptoRng, SecretKey, hmac32, sha256};
+use serde::{Deserialize, Serialize};
+
+use crate::model::{id::id, limits::MARKET_URL_MAX_BYTES, words::words};
+
+id!(
+    /// A wish. Its owner and each company that hears of it know it under different ids.
+    IntentId, "i-");
+id!(
+    /// An offer or a quote.
+    OfferId, "o-");
+
+words! {
+    /// What a wish or an offer is about.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum Category {
+        Energy = "energy",
+        Phone = "phone",
+        Insurance = "insurance",
+        Bank = "bank",
+        Home = "home",
+        Moving = "moving",
+        Vehicles = "vehicles",
+        Travel = "travel",
+        Shopping = "shopping",
+        Other = "other",
+    }
+}
+
+words! {
+    /// A rounded value that is computed at home, and can leave in place of the data behind it. Its word is its path.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum ComputedAnswer {
+        Over18 = "answer/age/over-18",
+        AgeBand = "answer/age/band",
+        HomeArea = "answer/home/area",
+        EnergyYearly = "answer/energy/yearly",
+        NightShare = "answer/energy/night-share",
+        SpendMonthly = "answer/spend/monthly",
+        IncomeMonthly = "answer/income/monthly",
+    }
+}
+
+/// A country such as `FR` (ISO 3166-1), or a part of it such as `FR-69`: the first two characters of its postcodes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(try_from = "String")]
+pub struct Area(String);
+
+impl Area {
+    /// Reads an area in either case.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        Self::try_from(text.to_ascii_uppercase()).ok()
+    }
+
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// The whole country that it lies in.
+    #[must_use]
+    pub fn country(&self) -> Self {
+        Self(self.0[..2].to_owned())
+    }
+
+    /// Whether some place lies in both.
+    #[must_use]
+    pub fn overlaps(&self, other: &Self) -> bool {
+        self.0.starts_with(&other.0) || other.0.starts_with(&self.0)
+    }
+}
+
+impl TryFrom<String> for Area {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        let is_area = matches!(
+            text.as_bytes(),
+            [b'A'..=b'Z', b'A'..=b'Z']
+                | [b'A'..=b'Z', b'A'..=b'Z', b'-', b'A'..=b'Z' | b'0'..=b'9', b'A'..=b'Z' | b'0'..=b'9']
+        );
+        if is_area { Ok(Self(text)) } else { Err("not an area") }
+    }
+}
+
+impl fmt::Display for Area {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+words! {
+    /// What a board holds.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum BoardKind {
+        Offers = "offers",
+        Wishes = "wishes",
+    }
+}
+
+/// A list of messages that everybody may read, written as `offers/energy/FR`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Board {
+    pub kind: BoardKind,
+    pub category: Category,
+    /// Always a whole country.
+    pub country: Area,
+}
+
+impl Board {
+    /// The board of the country in which this area lies.
+    #[must_use]
+    pub fn of(kind: BoardKind, category: Category, area: &Area) -> Self {
+        Self { kind, category, country: area.country() }
+    }
+
+    /// Reads the written form, and no other spelling.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let (kind, rest) = text.split_once('/')?;
+        let (category, country) = rest.split_once('/')?;
+        let board = Self::of(BoardKind::parse(kind)?, Category::parse(category)?, &Area::parse(country)?);
+        (board.country.as_str() == country).then_some(board)
+    }
+}
+
+impl fmt::Display for Board {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}/{}/{}", self.kind.as_str(), self.category.as_str(), self.country)
+    }
+}
+
+/// A market's address in its one spelling: `https://HOST[:PORT]`, in lower case and without a path. Plain `http` is
+/// allowed for this machine alone.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(try_from = "String")]
+pub struct MarketUrl(String);
+
+impl MarketUrl {
+    /// Reads what a person typed. The scheme may be left out.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let text = text.trim().trim_end_matches('/').to_ascii_lowercase();
+        let text = if text.contains("://") { text } else { format!("https://{text}") };
+        let text = text.strip_suffix(":443").filter(|_| text.starts_with("https")).unwrap_or(&text);
+        Self::try_from(text.to_owned()).ok()
+    }
+
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// Its host, without scheme and port.
+    #[must_use]
+    pub fn host(&self) -> &str {
+        self.0.split(['/', ':']).nth(3).unwrap_or_default()
+    }
+}
+
+impl TryFrom<String> for MarketUrl {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        let (scheme, rest) = text.split_once("://").unwrap_or_default();
+        let (host, port) = rest.split_once(':').map_or((rest, None), |(host, port)| (host, Some(port)));
+        let is_label = |label: &str| {
+            !label.is_empty() && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+        };
+        let is_port = |port: &str| port.parse::<u16>().is_ok_and(|number| number > 0 && number.to_string() == port);
+        let is_allowed = match scheme {
+            "https" => port != Some("443"),
+            "http" => matches!(host, "localhost" | "127.0.0.1"),
+            _ => false,
+        };
+        let is_url = is_allowed && host.split('.').all(is_label) && port.is_none_or(is_port);
+        if is_url && text.len() <= MARKET_URL_MAX_BYTES { Ok(Self(text)) } else { Err("not a market's address") }
+    }
+}
+
+impl fmt::Display for MarketUrl {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+/// A market, and how it may be contacted.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MarketAccess {
+    pub url: MarketUrl,
+    pub named_by: NamedBy,
+}
+
+/// Who chose a market.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum NamedBy {
+    /// Our own person added it, perhaps with the URL of a proxy.
+    Us { proxy: Option<String> },
+    /// An invitation, a peer, a wish or an offer named it. It is contacted only at a public address.
+    Others,
+}
+
+/// What opens, reads and closes one box at one market.
+#[derive(Clone, PartialEq, Eq)]
+pub struct BoxSecret([u8; 32]);
+
+impl BoxSecret {
+    pub fn random(rng: &mut dyn CryptoRng) -> Self {
+        Self(*SecretKey::random(rng).expose())
+    }
+
+    /// The secret of a seed's box at this market. It differs between markets, so that none can open a box at another.
+    #[must_use]
+    pub fn at(seed: &SecretKey, market: &MarketUrl) -> Self {
+        Self(hmac32(seed, &[b"allod/box-secret/1", market.as_str().as_bytes()]))
+    }
+
+    #[must_use]
+    pub const fn from_bytes(bytes: [u8; 32]) -> Self {
+        Self(bytes)
+    }
+
+    /// Its bytes, which go to its market alone.
+    #[must_use]
+    pub const fn expose(&self) -> &[u8; 32] {
+        &self.0
+    }
+
+    #[must_use]
+    pub fn name(&self) -> BoxName {
+        BoxName(first_half(sha256(&[b"allod/box/1", &self.0])))
+    }
+}
+
+impl Drop for BoxSecret {
+    fn drop(&mut self) {
+        zeroize::Zeroize::zeroize(&mut self.0);
+    }
+}
+
+impl fmt::Debug for BoxSecret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("BoxSecret(..)")
+    }
+}
+
+/// Whoever knows a box's name can post to it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct BoxName(pub [u8; 16]);
+
+/// Where to post for somebody.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct BoxAddress {
+    pub market: MarketUrl,
+    pub name: BoxName,
+}
+
+pub(crate) fn first_half(hash: [u8; 32]) -> [u8; 16] {
+    std::array::from_fn(|index| hash[index])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_market_has_one_spelling() {
+        for typed in ["market.example", "HTTPS://Market.example/", "https://market.example:443"] {
+            assert_eq!(MarketUrl::parse(typed).unwrap().as_str(), "https://market.example");
+        }
+        assert_eq!(MarketUrl::parse("http://127.0.0.1:8080").unwrap().host(), "127.0.0.1");
+        for bad in ["", "http://market.example", "a.example/path", "me@a.example", "a.example:08", "a..example"] {
+            assert_eq!(MarketUrl::parse(bad), None, "{bad}");
+        }
+    }
+
+    #[test]
+    fn a_board_is_of_a_whole_country_and_an_area_overlaps_its_country() {
+        assert_eq!(Board::parse("wishes/energy/FR").unwrap().to_string(), "wishes/energy/FR");
+        assert!(["wishes/energy/FR-69", "wishes/energy/fr", "wishes/gas/FR"].iter().all(|b| Board::parse(b).is_none()));
+        let [france, rhone, paris] = ["fr", "FR-69", "FR-75"].map(|area| Area::parse(area).unwrap());
+        assert!(france.overlaps(&rhone) && rhone.overlaps(&france) && !rhone.overlaps(&paris));
+    }
+}

@@ -1,0 +1,88 @@
+//! The markets that our person chose. A node has none until then, and at most three.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        limits::MARKETS_MAX,
+        market::{Area, Category, MarketAccess, MarketUrl, NamedBy},
+        refusal::Refusal,
+    },
+    step::{
+        store::StoreFault,
+        table::Key,
+        task::Task,
+        tx::{Note, StepError, Tx},
+    },
+};
+
+/// One market of ours.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Market {
+    pub url: MarketUrl,
+    /// The URL of the proxy through which it is contacted.
+    pub proxy: Option<String>,
+    /// The categories whose wishes a company reads there.
+    pub sells: Vec<Category>,
+    /// Where it sells them.
+    pub areas: Vec<Area>,
+}
+
+impl Market {
+    #[must_use]
+    pub fn access(&self) -> MarketAccess {
+        MarketAccess { url: self.url.clone(), named_by: NamedBy::Us { proxy: self.proxy.clone() } }
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct Row(Vec<Market>);
+
+impl Coded for Row {}
+
+/// Our markets, in ascending order of address.
+pub(crate) fn ours(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
+    Ok(tx.get::<Row>(&Key::meta("markets"))?.unwrap_or_default().0)
+}
+
+/// How a market that somebody named may be contacted: like our own if it is one, else only at a public address.
+#[must_use]
+pub fn access(ours: &[Market], url: &MarketUrl) -> MarketAccess {
+    let own = ours.iter().find(|market| market.url == *url);
+    own.map_or_else(|| MarketAccess { url: url.clone(), named_by: NamedBy::Others }, Market::access)
+}
+
+/// Lists or changes our markets. The output is the list afterwards.
+#[derive(Debug)]
+pub enum Markets {
+    List,
+    /// Adds a market, or replaces the one with the same address.
+    Add(Market),
+    Remove(MarketUrl),
+}
+
+impl Task for Markets {
+    type Output = Vec<Market>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Market>, StepError> {
+        let mut markets = ours(tx)?;
+        match self {
+            Self::List => return Ok(markets),
+            Self::Add(market) => match markets.binary_search_by(|known| known.url.cmp(&market.url)) {
+                Ok(index) => markets[index] = market,
+                Err(_) if markets.len() >= MARKETS_MAX => {
+                    return Err(Refusal::TooManyMarkets { most: MARKETS_MAX as u64 }.into());
+                }
+                Err(index) => markets.insert(index, market),
+            },
+            Self::Remove(url) => {
+                let index = markets.iter().position(|known| known.url == url);
+                markets.remove(index.ok_or(Refusal::NoSuchMarket { market: url.to_string() })?);
+            }
+        }
+        tx.put(&Key::meta("markets"), &Row(markets.clone()));
+        tx.note(Note::ProfileChanged);
+        Ok(markets)
+    }
+}

@@ -1,0 +1,159 @@
+//! What a company offers: its price, its criteria and what it wants to know (`docs/PROTOCOL.md` §24).
+//!
+//! An offer is judged on the person's computer. Nothing in it is fetched, and its texts are a stranger's.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        limits::{NAME_MAX_BYTES, OFFER_CONTENT_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, SHORT_TEXT_MAX_BYTES},
+        market::{Area, Category},
+        path::FieldPath,
+        purpose::Purpose,
+        time::Timestamp,
+        value::{Decimal, Scalar, Value},
+    },
+    wire::extras::WithinLimits,
+};
+
+const DAY_MINUTES: u16 = 24 * 60;
+/// Ten years. A longer time is no promise that anybody could check.
+const KEEPS_MAX: Duration = Duration::from_secs(3_653 * 86_400);
+
+/// A standing offer, a quote, or a tariff that a person typed in.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Offer {
+    pub name: String,
+    pub category: Category,
+    /// Where it can be had. A quote may leave it empty.
+    pub areas: Vec<Area>,
+    /// Of two standing offers with one seller and name, the later one counts.
+    pub issued: Timestamp,
+    pub until: Timestamp,
+    pub price: Price,
+    pub requires: Vec<Criterion>,
+    /// The rows of the comparison, in strictly ascending order of name.
+    pub facts: Vec<(String, Scalar)>,
+    /// What is lent to the seller when the offer is chosen.
+    pub asks: Vec<FieldPath>,
+    pub purpose: Purpose,
+    /// How long `asks` are lent, in seconds.
+    pub keeps_s: u64,
+    /// The codes of the ready sets of terms that the seller accepts.
+    pub terms: Vec<String>,
+}
+
+impl Coded for Offer {
+    const MAX_BYTES: usize = OFFER_CONTENT_MAX_BYTES;
+}
+
+/// A price with taxes. No amount is negative, and each is below 10⁹ with six decimals at most.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Price {
+    /// Three capitals (ISO 4217).
+    pub currency: String,
+    pub once: Decimal,
+    pub monthly: Decimal,
+    /// For each kWh that no rate covers.
+    pub kwh: Option<Decimal>,
+    /// The IANA time zone of the rates, or empty if there are none.
+    pub zone: String,
+    /// The first that covers a reading's start applies.
+    pub rates: Vec<Rate>,
+}
+
+/// The price of a kWh at some hours.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rate {
+    pub hours: Hours,
+    /// One bit for each day of the week. The lowest is Monday.
+    pub days: u8,
+    pub kwh: Decimal,
+}
+
+impl Rate {
+    pub const EVERY_DAY: u8 = 0x7f;
+}
+
+/// When a rate applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Hours {
+    /// From this minute of the day up to that one, across midnight if it is lower. The same twice is the whole day.
+    Between { from_minute: u16, to_minute: u16 },
+    /// The off-peak hours that the grid set for the person's meter.
+    Meter,
+}
+
+/// A test of a computed answer, which runs on the person's computer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Criterion {
+    /// The answer's path. One that the reader does not know fails.
+    pub answer: String,
+    pub min: Option<Decimal>,
+    pub max: Option<Decimal>,
+    pub is: Option<Scalar>,
+}
+
+impl WithinLimits for Offer {
+    fn is_within_limits(&self) -> bool {
+        let lists = [self.areas.len(), self.requires.len(), self.facts.len(), self.asks.len(), self.terms.len()];
+        is_name(&self.name)
+            && lists.iter().all(|length| *length <= OFFER_ITEMS_MAX)
+            && self.issued < self.until
+            && self.until.since(self.issued) <= OFFER_LIFETIME_MAX
+            && self.price.is_within_limits()
+            && self.requires.iter().all(Criterion::is_within_limits)
+            && self.facts.is_sorted_by(|one, next| one.0 < next.0)
+            && self.facts.iter().all(|(name, value)| is_name(name) && is_short(value))
+            && self.asks.iter().enumerate().all(|(index, path)| !self.asks[..index].contains(path))
+            && (1..=KEEPS_MAX.as_secs()).contains(&self.keeps_s)
+            && self.terms.iter().all(|code| is_name(code))
+            && self.encoded_bytes() <= Self::MAX_BYTES
+    }
+}
+
+impl WithinLimits for Price {
+    fn is_within_limits(&self) -> bool {
+        let fits = |rate: &Rate| {
+            let is_in_a_day = match rate.hours {
+                Hours::Between { from_minute, to_minute } => from_minute.max(to_minute) < DAY_MINUTES,
+                Hours::Meter => true,
+            };
+            is_in_a_day && (1..=Rate::EVERY_DAY).contains(&rate.days) && is_amount(rate.kwh)
+        };
+        self.currency.len() == 3
+            && self.currency.bytes().all(|byte| byte.is_ascii_uppercase())
+            && [self.once, self.monthly].into_iter().chain(self.kwh).all(is_amount)
+            && if self.rates.is_empty() { self.zone.is_empty() } else { is_name(&self.zone) && self.kwh.is_some() }
+            && self.rates.len() <= OFFER_ITEMS_MAX
+            && self.rates.iter().all(fits)
+    }
+}
+
+impl WithinLimits for Criterion {
+    fn is_within_limits(&self) -> bool {
+        is_name(&self.answer)
+            && (self.min.is_some() || self.max.is_some() || self.is.is_some())
+            && self.min.into_iter().chain(self.max).all(is_amount)
+            && self.is.as_ref().is_none_or(is_short)
+    }
+}
+
+fn is_name(text: &str) -> bool {
+    (1..=NAME_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control)
+}
+
+fn is_short(value: &Scalar) -> bool {
+    match value {
+        Scalar::Text(text) => text.len() <= SHORT_TEXT_MAX_BYTES && !text.contains(char::is_control),
+        Scalar::Boolean(_) | Scalar::Integer(_) | Scalar::Decimal(_) => Value::Scalar(value.clone()).checked().is_ok(),
+        Scalar::Date(_) | Scalar::Instant(_) | Scalar::Bytes(_) => false,
+    }
+}
+
+fn is_amount(amount: Decimal) -> bool {
+    amount.millionths().is_some_and(|millionths| (0..10_i128.pow(15)).contains(&millionths))
+}

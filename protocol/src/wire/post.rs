@@ -1,0 +1,393 @@
+//! The messages that are posted to a market's boxes and boards (`docs/PROTOCOL.md` §24).
+//!
+//! ```text
+//! post = version:u16 = 1 ‖ head ‖ tail
+//! ```
+//!
+//! The head is a [`Head`] in the codec. The tail is the sealed bytes of a frame or of a kept message. For a wish, a
+//! quote and a choice it is zeros up to a fixed size, so that the length shows nothing. [`Post::read`] checks all that
+//! needs no clock and no network: sizes, limits and signatures.
+
+use allod_crypto::{Aad, CryptoRng, Domain, Padding, VerifyKey, XWingSecret, Zeroizing, open, seal, sha256, xwing};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::{self, DecodeError},
+        limits::{
+            CHOICE_BYTES, MARKETS_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, OFFER_MAX_BYTES,
+            POST_MAX_BYTES, QUOTE_BYTES, WISH_ANSWERS_MAX, WISH_BYTES, WISH_SENTENCE_MAX_BYTES,
+        },
+        market::{Area, BoxAddress, Category, ComputedAnswer, IntentId, OfferId, first_half},
+        time::Timestamp,
+        value::Scalar,
+    },
+    wire::{extras::WithinLimits, header::Hash, offer::Offer},
+};
+
+const VERSION: u16 = 1;
+/// The longest text among the answers of a wish, such as `10000 EUR`.
+const TOLD_TEXT_MAX_BYTES: usize = 12;
+/// The plaintext of a quote is padded to this, which leaves room for the longest domain around it.
+const QUOTE_PLAIN_BYTES: usize = OFFER_MAX_BYTES + 256;
+const CHOICE_PLAIN_BYTES: usize = 2_048;
+
+/// One message at a market.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Post {
+    Wish(Wish),
+    Offer(Box<SignedOffer>),
+    Withdrawal(Withdrawal),
+    Quote(Quote),
+    Choice(Envelope),
+    /// A part of a live connection between two nodes. A market does not look inside.
+    Frame(Vec<u8>),
+    /// What a node leaves for a peer that is away. It replaces the earlier one with the same slot.
+    Kept {
+        slot: [u8; 16],
+        sealed: Vec<u8>,
+    },
+}
+
+#[derive(Serialize, Deserialize)]
+enum Head {
+    Wish(Wish),
+    Offer(Box<SignedOffer>),
+    Withdrawal(Withdrawal),
+    Quote(Quote),
+    Choice(Envelope),
+    Frame,
+    Kept { slot: [u8; 16] },
+}
+
+impl Post {
+    /// Its bytes. They read back only if it is within its limits.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        let (head, tail): (Head, &[u8]) = match self {
+            Self::Wish(wish) => (Head::Wish(wish.clone()), &[]),
+            Self::Offer(offer) => (Head::Offer(offer.clone()), &[]),
+            Self::Withdrawal(withdrawal) => (Head::Withdrawal(withdrawal.clone()), &[]),
+            Self::Quote(quote) => (Head::Quote(quote.clone()), &[]),
+            Self::Choice(envelope) => (Head::Choice(envelope.clone()), &[]),
+            Self::Frame(bytes) => (Head::Frame, bytes),
+            Self::Kept { slot, sealed } => (Head::Kept { slot: *slot }, sealed),
+        };
+        let mut bytes = VERSION.to_le_bytes().to_vec();
+        codec::append(&head, &mut bytes);
+        bytes.extend_from_slice(tail);
+        bytes.resize(self.fixed_bytes().unwrap_or(0).max(bytes.len()), 0);
+        bytes
+    }
+
+    /// Reads canonical bytes.
+    ///
+    /// # Errors
+    /// [`DecodeError::Malformed`] also for a broken limit and a signature that does not verify.
+    pub fn read(bytes: &[u8]) -> Result<Self, DecodeError> {
+        if bytes.len() > POST_MAX_BYTES {
+            return Err(DecodeError::TooLarge);
+        }
+        let (version, mut tail) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
+        match u16::from_le_bytes(*version) {
+            VERSION => {}
+            0 => return Err(DecodeError::Malformed),
+            newer => return Err(DecodeError::Newer(newer)),
+        }
+        let post = match codec::take(&mut tail)? {
+            Head::Frame => return Ok(Self::Frame(tail.to_vec())),
+            Head::Kept { slot } => return Ok(Self::Kept { slot, sealed: tail.to_vec() }),
+            Head::Wish(wish) if wish.is_within_limits() => Self::Wish(wish),
+            Head::Offer(offer) if offer.is_valid() && offer.wish.is_none() && !offer.offer.areas.is_empty() => {
+                Self::Offer(offer)
+            }
+            Head::Withdrawal(withdrawal) if withdrawal.is_valid() => Self::Withdrawal(withdrawal),
+            Head::Quote(quote) if quote.is_valid() => Self::Quote(quote),
+            Head::Choice(envelope) => Self::Choice(envelope),
+            _ => return Err(DecodeError::Malformed),
+        };
+        let is_sized = post.fixed_bytes().map_or(tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES, |size| {
+            bytes.len() == size && tail.iter().all(|byte| *byte == 0)
+        });
+        if is_sized { Ok(post) } else { Err(DecodeError::Malformed) }
+    }
+
+    /// The hash of a post's bytes. Its first half is the id of the post, and of the wish or offer in it.
+    #[must_use]
+    pub fn hash(bytes: &[u8]) -> Hash {
+        sha256(&[b"allod/post/1", bytes])
+    }
+
+    /// The id under which every market lists these bytes.
+    #[must_use]
+    pub fn id(bytes: &[u8]) -> [u8; 16] {
+        first_half(Self::hash(bytes))
+    }
+
+    fn fixed_bytes(&self) -> Option<usize> {
+        match self {
+            Self::Wish(_) => Some(WISH_BYTES),
+            Self::Quote(_) => Some(QUOTE_BYTES),
+            Self::Choice(_) => Some(CHOICE_BYTES),
+            Self::Offer(_) | Self::Withdrawal(_) | Self::Frame(_) | Self::Kept { .. } => None,
+        }
+    }
+}
+
+/// What a person wants to buy. It is all that a company learns before it is chosen.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Need {
+    pub category: Category,
+    pub area: Area,
+    /// The last UTC day on which it is open, in days since 1970. A finer time would tell when it was written.
+    pub last_day: u16,
+    /// In strictly ascending order. Income is never among them.
+    pub tells: Vec<(ComputedAnswer, Scalar)>,
+    pub says: String,
+}
+
+impl Need {
+    /// The first moment at which it is over.
+    #[must_use]
+    pub fn until(&self) -> Timestamp {
+        Timestamp::from_millis((u64::from(self.last_day) + 1) * 86_400_000)
+    }
+}
+
+impl WithinLimits for Need {
+    fn is_within_limits(&self) -> bool {
+        let fits = |(answer, value): &(ComputedAnswer, Scalar)| {
+            *answer != ComputedAnswer::IncomeMonthly
+                && match value {
+                    Scalar::Boolean(_) => true,
+                    Scalar::Integer(number) => u16::try_from(*number).is_ok(),
+                    Scalar::Text(text) => text.len() <= TOLD_TEXT_MAX_BYTES && !text.contains(char::is_control),
+                    _ => false,
+                }
+        };
+        self.tells.len() <= WISH_ANSWERS_MAX
+            && self.tells.is_sorted_by(|one, next| one.0 < next.0)
+            && self.tells.iter().all(fits)
+            && self.says.len() <= WISH_SENTENCE_MAX_BYTES
+            && !self.says.contains(char::is_control)
+    }
+}
+
+/// Where sealed messages for somebody go.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Inbox {
+    /// The X-Wing public key that they are sealed to.
+    #[serde(with = "serde_bytes")]
+    pub receiver: Vec<u8>,
+    /// One to three, in strictly ascending order of market.
+    pub boxes: Vec<BoxAddress>,
+}
+
+impl WithinLimits for Inbox {
+    fn is_within_limits(&self) -> bool {
+        self.receiver.len() == xwing::PUBLIC_BYTES
+            && (1..=MARKETS_MAX).contains(&self.boxes.len())
+            && self.boxes.is_sorted_by(|one, next| one.market < next.market)
+    }
+}
+
+/// A need on a board. Its key and its boxes serve this one wish.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wish {
+    pub need: Need,
+    pub inbox: Inbox,
+}
+
+impl Wish {
+    /// The hash of its post, which a quote signs.
+    #[must_use]
+    pub fn hash(&self) -> Hash {
+        Post::hash(&Post::Wish(self.clone()).encode())
+    }
+
+    /// The id under which markets and sellers know it.
+    #[must_use]
+    pub fn id(&self) -> IntentId {
+        first_half(self.hash()).into()
+    }
+}
+
+impl WithinLimits for Wish {
+    fn is_within_limits(&self) -> bool {
+        self.need.is_within_limits() && self.inbox.is_within_limits()
+    }
+}
+
+/// A signature by a domain's key. It proves the domain only once the domain's own file names that key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Seller {
+    pub domain: String,
+    pub key: [u8; 32],
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl Seller {
+    /// The bytes that a domain's key signs for these parts of a message.
+    #[must_use]
+    pub fn statement(domain: &str, parts: &impl Serialize) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        codec::append(&(domain, parts), &mut bytes);
+        bytes
+    }
+
+    fn has_signed(&self, signed_as: &'static str, parts: &impl Serialize) -> bool {
+        crate::model::address::is_domain(&self.domain)
+            && self.signature.as_slice().try_into().is_ok_and(|signature| {
+                let statement = Self::statement(&self.domain, parts);
+                VerifyKey::from_bytes(self.key).verify(signed_as, &statement, signature).is_ok()
+            })
+    }
+}
+
+/// An offer of a company that the reader is not connected with.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SignedOffer {
+    pub offer: Offer,
+    /// Where a choice goes.
+    pub inbox: Inbox,
+    /// The hash of the wish that it answers, if it is a quote.
+    pub wish: Option<Hash>,
+    /// Signs `(offer, inbox, wish)`.
+    pub seller: Seller,
+}
+
+impl SignedOffer {
+    pub const SIGNED_AS: &'static str = "allod/offer/1";
+
+    /// The hash that a choice names.
+    #[must_use]
+    pub fn hash(&self) -> Hash {
+        Post::hash(&Post::Offer(Box::new(self.clone())).encode())
+    }
+
+    #[must_use]
+    pub fn id(&self) -> OfferId {
+        first_half(self.hash()).into()
+    }
+
+    fn is_valid(&self) -> bool {
+        self.offer.is_within_limits()
+            && self.inbox.is_within_limits()
+            && self.seller.has_signed(Self::SIGNED_AS, &(&self.offer, &self.inbox, &self.wish))
+    }
+}
+
+/// Takes a seller's standing offers of this name off a board, if they were issued at or before `at`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Withdrawal {
+    pub name: String,
+    pub category: Category,
+    /// The boards that it is for.
+    pub countries: Vec<Area>,
+    pub at: Timestamp,
+    /// When the last of those offers would have ended. A market keeps it until then.
+    pub until: Timestamp,
+    /// Signs `(name, category, countries, at, until)`.
+    pub seller: Seller,
+}
+
+impl Withdrawal {
+    pub const SIGNED_AS: &'static str = "allod/withdrawal/1";
+
+    fn is_valid(&self) -> bool {
+        let parts = (&self.name, self.category, &self.countries, self.at, self.until);
+        self.name.len() <= NAME_MAX_BYTES
+            && (1..=OFFER_ITEMS_MAX).contains(&self.countries.len())
+            && self.until.since(self.at) <= OFFER_LIFETIME_MAX
+            && self.seller.has_signed(Self::SIGNED_AS, &parts)
+    }
+}
+
+/// A [`SignedOffer`] for one wish, which only that wish's owner can read. A market sees who quoted, and no price.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Quote {
+    pub wish: Hash,
+    pub envelope: Envelope,
+    /// Signs `(wish, envelope)`.
+    pub seller: Seller,
+}
+
+impl Quote {
+    pub const SIGNED_AS: &'static str = "allod/quote/1";
+
+    /// Seals an offer to a wish. `None` if the wish's key is unusable.
+    pub fn seal(offer: &SignedOffer, wish: &Wish, rng: &mut dyn CryptoRng) -> Option<Envelope> {
+        Envelope::seal(b"quote", &wish.inbox.receiver, offer, QUOTE_PLAIN_BYTES, rng)
+    }
+
+    /// The offer inside, if it is valid, answers this quote's wish, and is of the seller whom the market checked.
+    #[must_use]
+    pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
+        let inside: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
+        let is_same_seller = (&inside.seller.domain, inside.seller.key) == (&self.seller.domain, self.seller.key);
+        (inside.is_valid() && inside.wish == Some(self.wish) && is_same_seller).then_some(inside)
+    }
+
+    fn is_valid(&self) -> bool {
+        self.seller.has_signed(Self::SIGNED_AS, &(&self.wish, &self.envelope))
+    }
+}
+
+/// A person's choice of an offer, with the invitation by which its seller connects with her.
+#[derive(Serialize, Deserialize)]
+pub struct Choice {
+    pub offer: Hash,
+    /// The raw bytes of an invitation, which hold its secret.
+    #[serde(with = "serde_bytes")]
+    pub invitation: Vec<u8>,
+}
+
+impl Choice {
+    /// Seals it to a seller. `None` if the seller's key is unusable.
+    pub fn seal(&self, seller: &Inbox, rng: &mut dyn CryptoRng) -> Option<Envelope> {
+        Envelope::seal(b"choice", &seller.receiver, self, CHOICE_PLAIN_BYTES, rng)
+    }
+
+    #[must_use]
+    pub fn open(envelope: &Envelope, secret: XWingSecret) -> Option<Self> {
+        envelope.open(b"choice", secret, CHOICE_PLAIN_BYTES)
+    }
+}
+
+impl Drop for Choice {
+    fn drop(&mut self) {
+        zeroize::Zeroize::zeroize(&mut self.invitation);
+    }
+}
+
+/// A value that is padded with zeros to a fixed size, and sealed to an X-Wing key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Envelope {
+    #[serde(with = "serde_bytes")]
+    pub ciphertext: Vec<u8>,
+    #[serde(with = "serde_bytes")]
+    pub sealed: Vec<u8>,
+}
+
+impl Envelope {
+    fn seal(kind: &[u8], to: &[u8], value: &impl Serialize, size: usize, rng: &mut dyn CryptoRng) -> Option<Self> {
+        let (ciphertext, shared) = xwing::encapsulate(to.try_into().ok()?, rng).ok()?;
+        let mut plain = Zeroizing::new(Vec::with_capacity(size));
+        codec::append(value, &mut plain);
+        if plain.len() > size {
+            return None;
+        }
+        plain.resize(size, 0);
+        let sealed = seal(&shared, Domain::MarketMessage, &Aad::new(kind).finish(), &plain, Padding::None, rng);
+        Some(Self { ciphertext: ciphertext.to_vec(), sealed })
+    }
+
+    fn open<T: Serialize + for<'a> Deserialize<'a>>(&self, kind: &[u8], secret: XWingSecret, size: usize) -> Option<T> {
+        let shared = secret.decapsulate(self.ciphertext.as_slice().try_into().ok()?).ok()?;
+        let plain = open(&shared, Domain::MarketMessage, &Aad::new(kind).finish(), &self.sealed, Padding::None).ok()?;
+        let mut rest = plain.as_slice();
+        let value = codec::take(&mut rest).ok()?;
+        (plain.len() == size && rest.iter().all(|byte| *byte == 0)).then_some(value)
+    }
+}
