@@ -21,6 +21,7 @@ pub mod grants;
 pub mod imports;
 pub mod insights;
 pub mod log;
+pub mod markets;
 pub mod mirror;
 pub mod node;
 pub mod pairing;
@@ -110,6 +111,7 @@ features! {
     peers + page,
     relationships,
     domain + page,
+    markets,
     asks + page,
     grants + page,
     gifts + page,

@@ -36,6 +36,7 @@ use allod_core::{
         vault_file::{Key, VaultFile},
     },
     failure::{Failure, NodeRefusal},
+    market::clients::Clients,
 };
 use allod_crypto::{ProtectionKind, Vault};
 use allod_gateway::listener::Listener;
@@ -196,7 +197,7 @@ impl Daemon {
         let clock = Clock::start();
         let listening = Listening::announcing(announce);
         let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
-        let under = dir.clone();
+        let (under, markets) = (dir.clone(), Clients::default());
         let driver = Driver {
             gate: Arc::clone(&gate),
             store,
@@ -223,6 +224,7 @@ impl Daemon {
             clock,
             listening,
             network: network.clone(),
+            markets,
             engine,
             gate,
             event_buffer,

@@ -114,6 +114,28 @@ allod_protocol::refusals! {
     BadWebhook { } = "node-gateway-bad-webhook", Usage;
     PrivateWebhook { } = "node-gateway-private-webhook", Usage;
 
+    // Choosing and calling a market.
+    BadMarket { } = "node-markets-bad-address", Usage;
+    /// It has no facts, since a proxy's address may hold a password.
+    BadProxy { } = "node-markets-bad-proxy", Usage;
+    /// `what` is `category`, `area`, or `both` if one of the two is missing.
+    BadSelling { what: Text } = "node-markets-bad-selling", Usage;
+    /// Selling needs a domain whose file names our key.
+    SellerUnproven { } = "node-markets-needs-domain", Declined;
+    /// The market calls itself `own`, and takes no message that names it otherwise.
+    MarketElsewhere { market: Text, own: Text } = "node-markets-elsewhere", Conflict;
+    MarketNotAllowed { market: Text } = "node-markets-not-allowed", Declined;
+    MarketUnreachable { market: Text } = "node-markets-unreachable", Unreachable;
+    NotAMarket { market: Text } = "node-markets-not-one", Unreachable;
+    MarketLimit { market: Text } = "node-markets-limit", Declined;
+    MarketUnproven { market: Text } = "node-markets-unproven", Declined;
+    MarketBanned { market: Text } = "node-markets-banned", Declined;
+    /// The market has no such box, or does not carry that board.
+    MarketLacks { market: Text } = "node-markets-lacks", NotFound;
+    MarketOver { market: Text } = "node-markets-over", Expired;
+    MarketRefused { market: Text } = "node-markets-refused", Declined;
+    MarketFailed { market: Text } = "node-markets-failed", Failed;
+
     // Queries.
     BadQuery { why: Text } = "node-bad-query", Usage;
     QueryOnlyReads { } = "node-query-only-reads", Usage;

@@ -29,7 +29,7 @@ const HEADINGS: [(&str, &str); 9] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
     ("help-group-data", "me set get list history remove search query insights"),
     ("help-group-files", "import imports collect customer-list export"),
-    ("help-group-connect", "invite accept invitations code peers customers sync forget domain"),
+    ("help-group-connect", "invite accept invitations code peers customers sync forget domain market markets"),
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
     ("help-group-watch", "access used downloads log watch breaches breach"),
     ("help-group-rights", "companies rights terms agreements receipt"),

@@ -30,6 +30,7 @@ use super::{
 use crate::{
     config::{KindWord, Settings, port_of},
     failure::{Failure, NodeRefusal},
+    market::clients::Clients,
 };
 
 /// A running node.
@@ -39,6 +40,7 @@ pub struct Node {
     pub clock: Clock,
     pub listening: Listening,
     pub network: mpsc::Sender<NetworkCommand>,
+    pub markets: Clients,
     pub engine: EngineHandle,
     pub gate: Arc<Gate>,
     pub event_buffer: Arc<EventBuffer>,
@@ -139,7 +141,9 @@ impl Node {
     /// Wipes all keys from memory.
     pub async fn lock(&self) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
-        self.engine.lock().await
+        let locked = self.engine.lock().await;
+        self.markets.retain(|_| false);
+        locked
     }
 
     /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
@@ -152,6 +156,7 @@ impl Node {
         let opened = fingerprint(&vault);
         self.engine.unlock((self.make_opener)(vault)).await?;
         self.gate.vault.get_or_init(|| opened);
+        self.markets.retain(|_| true);
         Ok(())
     }
 

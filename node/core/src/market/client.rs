@@ -1,6 +1,10 @@
 //! Calls one market. Every answer is capped, and none is believed beyond what its messages prove.
 
-use std::{io::Read as _, time::Duration};
+use std::{
+    io::Read as _,
+    sync::{Arc, Mutex, PoisonError},
+    time::{Duration, Instant},
+};
 
 use allod_protocol::model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy};
 use data_encoding::{BASE64, HEXLOWER};
@@ -11,7 +15,10 @@ use ureq::{
 };
 
 use super::json::{About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S};
-use crate::http_client::{self, Reach};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    http_client::{self, Reach},
+};
 
 /// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file first.
 const ANSWER_WITHIN: Duration = Duration::from_secs(15);
@@ -33,12 +40,39 @@ pub enum MarketError {
     },
 }
 
+impl MarketError {
+    /// The failure that a person reads. It repeats none of the market's own words.
+    #[must_use]
+    pub fn at(&self, market: &MarketUrl) -> Failure {
+        let market = market.to_string();
+        match self {
+            Self::NotAllowed => NodeRefusal::MarketNotAllowed { market },
+            Self::Unreachable => NodeRefusal::MarketUnreachable { market },
+            Self::NotAMarket => NodeRefusal::NotAMarket { market },
+            Self::Refused { code, .. } => match code {
+                ProblemCode::Limit => NodeRefusal::MarketLimit { market },
+                ProblemCode::Unproven => NodeRefusal::MarketUnproven { market },
+                ProblemCode::Banned => NodeRefusal::MarketBanned { market },
+                ProblemCode::NotFound => NodeRefusal::MarketLacks { market },
+                ProblemCode::Over => NodeRefusal::MarketOver { market },
+                ProblemCode::Failed => NodeRefusal::MarketFailed { market },
+                ProblemCode::Malformed | ProblemCode::Forbidden | ProblemCode::TooLarge => {
+                    NodeRefusal::MarketRefused { market }
+                }
+            },
+        }
+        .into()
+    }
+}
+
 /// A client for one market. Its clones share their connections.
 #[derive(Clone)]
 pub struct Client {
     url: MarketUrl,
     /// `None` if the market may not be contacted.
     agent: Option<Agent>,
+    /// When the last call ended, and whether a market answered it.
+    last: Arc<Mutex<Option<(Instant, bool)>>>,
 }
 
 impl Client {
@@ -52,12 +86,25 @@ impl Client {
             NamedBy::Us { proxy: None } => Some(http_client::agent(ANSWER_WITHIN, Reach::Any, is_plain)),
             NamedBy::Us { proxy: Some(proxy) } => http_client::agent_through(ANSWER_WITHIN, proxy),
         };
-        Self { url: access.url.clone(), agent }
+        Self { url: access.url.clone(), agent, last: Arc::default() }
     }
 
     #[must_use]
     pub fn url(&self) -> &MarketUrl {
         &self.url
+    }
+
+    /// Whether the market answered the last call, if that ended within this time.
+    #[must_use]
+    pub fn answered_within(&self, time: Duration) -> Option<bool> {
+        let last = *self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        last.filter(|(at, _)| at.elapsed() <= time).map(|(_, answered)| answered)
+    }
+
+    /// Like [`Client::about`], but a market that takes longer than this counts as unreachable.
+    pub async fn about_within(&self, time: Duration) -> Result<About, MarketError> {
+        let about = tokio::time::timeout(time, self.about()).await;
+        about.unwrap_or_else(|_| self.noted(Err(MarketError::Unreachable)))
     }
 
     pub async fn about(&self) -> Result<About, MarketError> {
@@ -131,17 +178,27 @@ impl Client {
             let _ = done.send(answer);
         };
         std::thread::Builder::new().name("market".to_owned()).spawn(call).map_err(|_| MarketError::Unreachable)?;
-        let (status, bytes) = answer.await.map_err(|_| MarketError::Unreachable)??;
-        if (200..300).contains(&status) {
-            return serde_json::from_slice(&bytes).map_err(|_| MarketError::NotAMarket);
-        }
-        Err(match serde_json::from_slice(&bytes) {
-            Ok(Refused { error }) => MarketError::Refused { code: error.code, limit: error.limit },
-            Err(_) if status == 413 => MarketError::Refused { code: ProblemCode::TooLarge, limit: None },
-            Err(_) if status >= 500 || status == 429 => MarketError::Unreachable,
-            Err(_) => MarketError::NotAMarket,
-        })
+        let answer = answer.await.unwrap_or(Err(MarketError::Unreachable));
+        self.noted(answer.and_then(|(status, bytes)| understood(status, &bytes)))
     }
+
+    fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
+        let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
+        *self.last.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), answered));
+        outcome
+    }
+}
+
+fn understood<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, MarketError> {
+    if (200..300).contains(&status) {
+        return serde_json::from_slice(bytes).map_err(|_| MarketError::NotAMarket);
+    }
+    Err(match serde_json::from_slice(bytes) {
+        Ok(Refused { error }) => MarketError::Refused { code: error.code, limit: error.limit },
+        Err(_) if status == 413 => MarketError::Refused { code: ProblemCode::TooLarge, limit: None },
+        Err(_) if status >= 500 || status == 429 => MarketError::Unreachable,
+        Err(_) => MarketError::NotAMarket,
+    })
 }
 
 impl Item {

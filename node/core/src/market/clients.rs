@@ -1,0 +1,45 @@
+//! The clients that a running node shares, so that connections to a market are reused and all learn when it is away.
+
+use std::{
+    collections::HashMap,
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use allod_protocol::model::market::{MarketAccess, NamedBy};
+use tokio::sync::watch;
+
+use super::client::Client;
+
+/// Strangers name markets too. Beyond this many, the clients of those are made anew.
+const CACHED_MAX: usize = 64;
+
+/// One client for each market. Clones share them.
+#[derive(Clone, Default)]
+pub struct Clients {
+    cached: Arc<Mutex<HashMap<MarketAccess, Client>>>,
+    changed: watch::Sender<()>,
+}
+
+impl Clients {
+    /// The client for this market. It contacts nobody yet.
+    #[must_use]
+    pub fn get(&self, access: &MarketAccess) -> Client {
+        let mut cached = self.cached.lock().unwrap_or_else(PoisonError::into_inner);
+        if cached.len() >= CACHED_MAX && !cached.contains_key(access) {
+            cached.retain(|known, _| known.named_by != NamedBy::Others);
+        }
+        cached.entry(access.clone()).or_insert_with(|| Client::new(access)).clone()
+    }
+
+    /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and wakes the watchers.
+    pub fn retain(&self, stays: impl Fn(&MarketAccess) -> bool) {
+        self.cached.lock().unwrap_or_else(PoisonError::into_inner).retain(|access, _| stays(access));
+        self.changed.send_replace(());
+    }
+
+    /// Wakes its holder when a market is added, changed or removed, and when the node is locked or unlocked.
+    #[must_use]
+    pub fn changes(&self) -> watch::Receiver<()> {
+        self.changed.subscribe()
+    }
+}

@@ -1,0 +1,54 @@
+//! The markets that a person or a company chose, and the clients through which other features call them.
+
+pub mod commands;
+pub mod routes;
+
+use std::time::Duration;
+
+use allod_core::{failure::Failure, market::client::Client};
+use allod_protocol::{
+    model::market::MarketUrl,
+    peer::markets::{self, Market, Markets},
+};
+use tokio::sync::watch;
+
+use self::routes::MarketJson;
+use crate::{api::Api, cli::notes::Notes};
+
+/// How long a command waits for markets.
+pub const WAIT_MAX: Duration = Duration::from_secs(5);
+
+super::commands! {
+    Market(commands::MarketArgs) => commands::market,
+        Notes::items::<MarketJson>().example("allod market add market.example");
+    Markets(crate::cli::Page) => commands::markets, Notes::items::<MarketJson>();
+}
+
+/// Our markets, each with its client. A call's error becomes a [`Failure`] by `error.at(client.url())`.
+///
+/// # Errors
+/// While the node is locked. Keep no client beyond one round of work, so that locking ends all contact.
+pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
+    let with_client = |market: Market| {
+        let client = api.node().markets.get(&market.access());
+        (market, client)
+    };
+    Ok(api.run(Markets::List).await?.0.into_iter().map(with_client).collect())
+}
+
+/// The client for any market. One that is not ours is contacted only at a public address.
+pub async fn client(api: &Api, url: &MarketUrl) -> Result<Client, Failure> {
+    let (ours, _) = api.run(Markets::List).await?;
+    Ok(api.node().markets.get(&markets::access(&ours, url)))
+}
+
+/// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it before [`clients`].
+#[must_use]
+pub fn changes(api: &Api) -> watch::Receiver<()> {
+    api.node().markets.changes()
+}
+
+/// The markets that come with Allod as suggestions. None is contacted before a person adds it.
+fn shipped() -> impl Iterator<Item = MarketUrl> {
+    include_str!("markets/shipped.txt").lines().filter_map(MarketUrl::parse)
+}

@@ -1,0 +1,180 @@
+//! Routes under `/v1/markets`, which add, remove and list our markets.
+
+use std::collections::BTreeSet;
+
+use allod_core::{
+    domain_file,
+    failure::{Failure, NodeRefusal},
+    http_client,
+    market::client::Client,
+};
+use allod_protocol::{
+    model::{
+        limits::OFFER_ITEMS_MAX,
+        market::{Area, Category, MarketUrl, NamedBy},
+    },
+    peer::{
+        domain::{Found, Ours},
+        markets::{Market, Markets},
+    },
+};
+use axum::Json;
+use futures::future::join_all;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::WAIT_MAX;
+use crate::api::{Api, Body, Items, Reply, Routes, routes};
+
+const PROXY_MAX_BYTES: usize = 512;
+
+pub fn routes() -> Routes {
+    routes!("markets", [list_markets, add_market, remove_market])
+}
+
+/// What `POST /v1/markets` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AddMarketRequest {
+    /// `https://HOST[:PORT]`, or the host alone.
+    market: String,
+    /// The categories whose wishes a company reads there. It needs `areas` and a proven domain.
+    #[serde(default)]
+    sells: Vec<String>,
+    /// Where it sells, such as `FR` or `FR-69`.
+    #[serde(default)]
+    areas: Vec<String>,
+    /// An `http://`, `https://`, `socks5://` or `socks5h://` proxy for every call to this market.
+    proxy: Option<String>,
+}
+
+/// What `POST /v1/markets/remove` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RemoveMarketRequest {
+    market: String,
+}
+
+/// One of our markets.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MarketJson {
+    pub market: String,
+    /// Whether it answered just now.
+    pub online: bool,
+    /// How often it releases new wishes, in seconds. It is null while the market does not answer.
+    pub round_s: Option<u64>,
+    pub sells: Vec<String>,
+    pub areas: Vec<String>,
+    /// The proxy, without its user name and password.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxy: Option<String>,
+}
+
+/// Our markets. Each is asked first, for at most five seconds.
+#[utoipa::path(get, path = "/v1/markets", responses((status = 200, body = Items<MarketJson>)))]
+async fn list_markets(api: Api) -> Reply<Items<MarketJson>> {
+    let asked = super::clients(&api).await?.into_iter().map(|(market, client)| async move {
+        let round_s = client.about_within(WAIT_MAX).await.ok().map(|about| about.round_s);
+        MarketJson {
+            market: market.url.to_string(),
+            online: round_s.is_some(),
+            round_s,
+            sells: market.sells.iter().map(|category| category.as_str().to_owned()).collect(),
+            areas: market.areas.iter().map(Area::to_string).collect(),
+            proxy: market.proxy.as_deref().map(without_login),
+        }
+    });
+    Ok(Json(Items::all(join_all(asked).await)))
+}
+
+/// Adds a market, or replaces the settings of one. This request is the consent to contact it. A new market must answer.
+#[utoipa::path(post, path = "/v1/markets", request_body = AddMarketRequest,
+    responses((status = 200, body = Items<MarketJson>)))]
+async fn add_market(api: Api, Body(request): Body<AddMarketRequest>) -> Reply<Items<MarketJson>> {
+    let market = request.market()?;
+    let (ours, _) = api.run(Markets::List).await?;
+    if !market.sells.is_empty() {
+        let claim = api.run(Ours::Show).await?.0.ok_or(NodeRefusal::SellerUnproven {})?;
+        if domain_file::fetch(&claim).await.0 != Found::Named {
+            return Err(NodeRefusal::SellerUnproven {}.into());
+        }
+    }
+    if !ours.iter().any(|known| known.access() == market.access()) {
+        confirm(&Client::new(&market.access())).await?;
+    }
+    change(&api, Markets::Add(market)).await?;
+    list_markets(api).await
+}
+
+/// Stops using a market.
+#[utoipa::path(post, path = "/v1/markets/remove", request_body = RemoveMarketRequest,
+    responses((status = 200, body = Items<MarketJson>)))]
+async fn remove_market(api: Api, Body(request): Body<RemoveMarketRequest>) -> Reply<Items<MarketJson>> {
+    let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
+    change(&api, Markets::Remove(url)).await?;
+    list_markets(api).await
+}
+
+async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
+    let (ours, _) = api.run(task).await?;
+    let is_ours = |access: &_| ours.iter().any(|market| market.access() == *access);
+    api.node().markets.retain(|access| access.named_by == NamedBy::Others || is_ours(access));
+    Ok(())
+}
+
+/// Checks that a market answers at this address, and knows itself by it.
+async fn confirm(client: &Client) -> Result<(), Failure> {
+    let market = client.url();
+    let about = client.about().await.map_err(|error| error.at(market))?;
+    match MarketUrl::parse(&about.url) {
+        Some(own) if own == *market => Ok(()),
+        Some(own) => Err(NodeRefusal::MarketElsewhere { market: market.to_string(), own: own.to_string() }.into()),
+        None => Err(NodeRefusal::NotAMarket { market: market.to_string() }.into()),
+    }
+}
+
+impl AddMarketRequest {
+    fn market(self) -> Result<Market, NodeRefusal> {
+        let url = MarketUrl::parse(&self.market).ok_or(NodeRefusal::BadMarket {})?;
+        let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
+        let sells: Option<BTreeSet<_>> = self.sells.iter().map(|word| Category::parse(word)).collect();
+        let areas: Option<BTreeSet<_>> = self.areas.iter().map(|word| Area::parse(word)).collect();
+        let sells = sells.ok_or_else(|| bad("category"))?;
+        let areas = areas.filter(|areas| areas.len() <= OFFER_ITEMS_MAX).ok_or_else(|| bad("area"))?;
+        if sells.is_empty() != areas.is_empty() {
+            return Err(bad("both"));
+        }
+        if self.proxy.as_deref().is_some_and(|proxy| !is_proxy(proxy)) {
+            return Err(NodeRefusal::BadProxy {});
+        }
+        Ok(Market { url, proxy: self.proxy, sells: Vec::from_iter(sells), areas: Vec::from_iter(areas) })
+    }
+}
+
+/// SOCKS 4 is left out, since our own name server would learn the market's name.
+fn is_proxy(url: &str) -> bool {
+    let (scheme, rest) = url.split_once("://").unwrap_or_default();
+    url.len() <= PROXY_MAX_BYTES
+        && matches!(scheme, "http" | "https" | "socks5" | "socks5h")
+        && !rest.trim_end_matches('/').contains(['/', '?', '#'])
+        && http_client::agent_through(WAIT_MAX, url).is_some()
+}
+
+fn without_login(proxy: &str) -> String {
+    let (scheme, rest) = proxy.split_once("://").unwrap_or_default();
+    format!("{scheme}://{}", rest.rsplit('@').next().unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_proxy_is_shown_without_its_password_and_never_leaves_names_to_our_own_name_server() {
+        assert_eq!(without_login("socks5://ana:p@ss@127.0.0.1:9050"), "socks5://127.0.0.1:9050");
+        assert!(is_proxy("socks5://ana:secret@127.0.0.1:9050") && is_proxy("http://proxy.example:3128/"));
+        for bad in ["socks4://127.0.0.1:9050", "127.0.0.1:9050", "http://ana:1/x@proxy.example", "http://"] {
+            assert!(!is_proxy(bad), "{bad}");
+        }
+    }
+}
