@@ -28,6 +28,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("vcard", files::vcard),
     ("csv", files::csv),
     ("json", files::json),
+    ("offer_file", files::offer_file),
     ("frames", frames::frames),
     ("ics", files::ics),
     ("ofx", files::ofx),

@@ -7,6 +7,7 @@
 mod import;
 
 use allod_crypto::PhraseError;
+use allod_formats::offer::OfferError;
 use allod_protocol::model::refusal::{Code, Fact, Refusal};
 
 allod_protocol::refusals! {
@@ -198,6 +199,12 @@ allod_protocol::refusals! {
     /// The file is neither of the two public lists.
     NotAList { from: Text } = "node-not-a-list", Invalid;
 
+    // An offer's file.
+    /// The fields are those of [`OfferError`].
+    BadOffer { member: Text, fault: Text, detail: Text } = "node-bad-offer", Invalid;
+    /// The text is no amount such as `620.00 EUR`.
+    BadAmount { text: Text } = "node-bad-amount", Usage;
+
     // The mirror.
     /// `fault` is `shape`, `options`, `sslmode` or `roots`.
     MirrorBadUrl { fault: Text } = "node-mirror-bad-url", Usage;
@@ -261,6 +268,12 @@ impl From<Refusal> for Failure {
 impl From<NodeRefusal> for Failure {
     fn from(refusal: NodeRefusal) -> Self {
         Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+    }
+}
+
+impl From<OfferError> for Failure {
+    fn from(OfferError { member, fault, detail }: OfferError) -> Self {
+        NodeRefusal::BadOffer { member, fault: fault.as_str().to_owned(), detail }.into()
     }
 }
 

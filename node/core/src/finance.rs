@@ -11,21 +11,23 @@ mod owner;
 pub mod readings;
 mod refunds;
 pub mod row;
+pub mod tariff;
 #[cfg(test)]
 mod tests;
 mod transfers;
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::{Arc, LazyLock},
+    sync::{Arc, LazyLock, OnceLock},
 };
 
+use allod_formats::offer::HourRange;
 use allod_formats::payee::{
     self, Payee,
     means::Dealings,
     merged::{self, Merged},
 };
-use allod_protocol::sharing::gift::SOURCE_PREFIX;
+use allod_protocol::{sharing::gift::SOURCE_PREFIX, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::Deserialize;
@@ -34,12 +36,14 @@ use self::{
     contracts::Contract,
     movement::{Movement, Movements, Role},
     owner::Owner,
-    readings::Usage,
+    readings::{Reading, Usage},
     row::Row,
+    tariff::{Cost, Unpriced, Year},
 };
 
 /// The record kinds from which [`Books`] are made.
-pub const KINDS: [&str; 7] = ["transaction", "consumption", "steps", "contact", "account", "request", "company"];
+pub const KINDS: [&str; 8] =
+    ["preference", "transaction", "consumption", "steps", "contact", "account", "request", "company"];
 /// Larger amounts are left out, so that no sum can overflow.
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 /// The category of a card repayment when the card's own payments were not imported.
@@ -102,7 +106,10 @@ pub struct Books {
     pub skipped: u64,
     /// Who was paid and how. It comes from the person's own statements only, since what a company lists proves nothing.
     pub dealings: Dealings,
+    /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing or unreadable.
+    pub off_peak: Vec<HourRange>,
     merged: Merged,
+    year: OnceLock<Year>,
 }
 
 impl Books {
@@ -130,7 +137,12 @@ impl Books {
         each("consumption", &mut |row| meters.add(row, &zone))?;
         each("steps", &mut |row| meters.add_steps(row, &zone))?;
         let skipped = movements.skipped + meters.skipped;
-        let mut books = Self { skipped, usage: meters.usage(), ..Self::default() };
+        let mut books = Self { skipped, usage: meters.usage(&zone), ..Self::default() };
+        each("preference", &mut |row| {
+            if row.id == "energy" {
+                books.off_peak = HourRange::parse_all(row.label("off_peak")).unwrap_or_default();
+            }
+        })?;
         books.enter(movements, today);
         books.contracts = contracts::find(&books.payments);
         Ok(books)
@@ -164,6 +176,22 @@ impl Books {
         }
         let future = future.into_iter().filter(|one| !one.is_credit);
         self.left_out.extend(future.map(|one| Payment { category: FUTURE, ..one.payment }));
+    }
+
+    /// The electricity that the person drew, oldest first, with each reading counted once.
+    #[must_use]
+    pub fn electricity(&self) -> &[Reading] {
+        self.usage.iter().find(|usage| !usage.readings.is_empty()).map_or(&[], |usage| &usage.readings)
+    }
+
+    /// The newest year of [`Self::electricity`]. It is prepared at the first call.
+    pub fn year(&self) -> &Year {
+        self.year.get_or_init(|| Year::of(self.electricity(), &TimeZone::system()))
+    }
+
+    /// What a price would cost the person in its first year.
+    pub fn cost(&self, price: &Price) -> Result<Cost, Unpriced> {
+        tariff::cost(price, self.year(), &self.off_peak)
     }
 
     /// Returns the payments and then the refunds, each with what it adds to spending, which is negative for a refund.

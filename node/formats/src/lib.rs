@@ -4,6 +4,7 @@
 //!   [`import::read`] does so in this process, and [`import::confined::read`] in a sandbox.
 //! - [`export`] writes records as JSON, vCard, CSV or iCalendar.
 //! - [`json`] converts values to and from JSON, and [`time_text`] converts times to and from text.
+//! - [`offer`] reads and writes an offer's file.
 //! - [`payee`] finds out from a bank's label who was paid.
 //! - [`qr`] draws and reads QR codes.
 //! - [`lang`] names the supported languages, and [`text`] has helpers for untrusted text.
@@ -24,6 +25,7 @@ pub mod export;
 pub mod import;
 pub mod json;
 pub mod lang;
+pub mod offer;
 pub mod payee;
 pub mod qr;
 pub mod text;

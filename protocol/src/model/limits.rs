@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 /// Longest name of a kind or field: enough for a column header.
-pub(crate) const NAME_MAX_BYTES: usize = 64;
+pub const NAME_MAX_BYTES: usize = 64;
 /// Longest record id: enough for a UUID, a date with a counter, or a short title.
 pub(crate) const RECORD_ID_MAX_BYTES: usize = 128;
 /// Longest label by which sums are grouped, such as a meter or a payee. Banks' own labels end at 140 letters.

@@ -1,6 +1,7 @@
 //! Enums whose cases each have a fixed word on the command line and in JSON.
 
 /// Declares such an enum. Its cases keep their order, which is their number in rows and on the wire.
+#[macro_export]
 macro_rules! words {
     ($(#[$of:meta])* pub enum $name:ident { $( $(#[$doc:meta])* $case:ident = $word:literal, )* }) => {
         $(#[$of])*
@@ -24,4 +25,4 @@ macro_rules! words {
         }
     };
 }
-pub(crate) use words;
+pub(crate) use crate::words;

@@ -21,7 +21,7 @@ use crate::{
 
 const DAY_MINUTES: u16 = 24 * 60;
 /// Ten years. A longer time is no promise that anybody could check.
-const KEEPS_MAX: Duration = Duration::from_secs(3_653 * 86_400);
+pub const KEEPS_MAX: Duration = Duration::from_secs(3_653 * 86_400);
 
 /// A standing offer, a quote, or a tariff that a person typed in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -154,6 +154,8 @@ fn is_short(value: &Scalar) -> bool {
     }
 }
 
-fn is_amount(amount: Decimal) -> bool {
+/// Whether it is below 10⁹, not negative, and has six decimals at most.
+#[must_use]
+pub fn is_amount(amount: Decimal) -> bool {
     amount.millionths().is_some_and(|millionths| (0..10_i128.pow(15)).contains(&millionths))
 }

@@ -5,7 +5,7 @@ use std::io::Cursor;
 use allod_core::failure::Failure;
 use allod_formats::{
     import::{self, Archive, Format, Hints, mail::Survey},
-    json,
+    json, offer,
 };
 use allod_node::{
     client::Client,
@@ -14,6 +14,7 @@ use allod_node::{
 use allod_protocol::model::{
     codec::Coded,
     path::Kind,
+    time::Timestamp,
     value::{Type, Value},
 };
 use tokio::io::AsyncReadExt;
@@ -33,13 +34,23 @@ fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
                 }
             }
         }
-        Err(error) => {
-            let failure = Failure::from(error);
-            for lang in Lang::ALL {
-                let (what, attempt) = Messages::of(lang).two_lines(failure.id, &failure.facts.clone().into());
-                assert!(what.ends_with('.') && what.len() > failure.id.len() && !attempt.is_empty(), "{lang:?} {what}");
-            }
-        }
+        Err(error) => is_explained(&error.into()),
+    }
+}
+
+fn is_explained(failure: &Failure) {
+    for lang in Lang::ALL {
+        let (what, attempt) = Messages::of(lang).two_lines(failure.id, &failure.facts.clone().into());
+        assert!(what.ends_with('.') && what.len() > failure.id.len() && !attempt.is_empty(), "{lang:?} {what}");
+    }
+}
+
+/// An offer's file: what is read is written and read again as the same offer.
+pub fn offer_file(bytes: &[u8]) {
+    let (now, defaults) = (Timestamp::from_millis(1_798_000_000_000), offer::Defaults::default());
+    match offer::read(bytes, now, &defaults) {
+        Ok(read) => assert_eq!(offer::from_value(&offer::write(&read), now, &defaults), Ok(read)),
+        Err(error) => is_explained(&error.into()),
     }
 }
 

@@ -1,6 +1,8 @@
-//! Sums meter readings by day.
+//! Sums meter readings by day, and keeps those of electricity with their times.
 //!
 //! The same energy is often reported several times: by half hour, by day and on a bill. It is counted once.
+
+mod timed;
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -8,6 +10,8 @@ use allod_formats::payee::key;
 use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
+use self::timed::Counted;
+pub use self::timed::Reading;
 use super::{amount, day, row::Row};
 
 const DAY_SECONDS: i64 = 86_400;
@@ -28,6 +32,8 @@ pub struct Usage {
     pub days: BTreeMap<Date, Decimal>,
     /// The first and the last day of each source.
     pub sources: BTreeMap<String, (Date, Date)>,
+    /// For electricity in kWh, the finest readings that there are, oldest first. It is empty for other quantities.
+    pub readings: Vec<Reading>,
 }
 
 /// An interned name of a meter or a source, so that no name is copied for each day.
@@ -52,16 +58,21 @@ fn add_to(sums: &mut Vec<(Name, Decimal)>, source: Name, amount: Decimal) {
 }
 
 impl Day {
-    fn total(mut self) -> Decimal {
+    fn counted(mut self, meter: Name) -> Counted {
         self.intervals.sort_by_key(|(start, end, _)| (*start, -end));
         let (mut sum, mut covered, mut reached) = (Decimal::ZERO, 0, i64::MIN);
-        for (start, end, amount) in self.intervals {
-            if start >= reached {
-                (sum, covered, reached) = (sum + amount, covered + end - start, end);
+        self.intervals.retain(|(start, end, amount)| {
+            let is_new = *start >= reached;
+            if is_new {
+                (sum, covered, reached) = (sum + amount, covered + end - start, *end);
             }
-        }
+            is_new
+        });
         let most = |sums: Vec<(Name, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
-        most(self.whole).or(most(self.shares).filter(|_| covered < SHORT_DAY_SECONDS)).unwrap_or(sum)
+        let has_gaps = covered < SHORT_DAY_SECONDS;
+        let whole = most(self.whole).or(most(self.shares).filter(|_| has_gaps));
+        let intervals = if whole.is_some() && has_gaps { Vec::new() } else { self.intervals };
+        Counted { meter, total: whole.unwrap_or(sum), intervals }
     }
 }
 
@@ -173,16 +184,18 @@ impl Meters {
         }
     }
 
-    pub(super) fn usage(self) -> Vec<Usage> {
-        let usage = |((group, unit), Series { days, sources })| {
+    pub(super) fn usage(self, zone: &TimeZone) -> Vec<Usage> {
+        let usage = |((group, unit), Series { days, sources }): ((String, String), Series)| {
             // A supplier's file often names no meter. It is then taken to count the same energy as those that do.
-            let mut totals: BTreeMap<Date, [Option<Decimal>; 2]> = BTreeMap::new();
+            let mut counted: BTreeMap<Date, [Vec<Counted>; 2]> = BTreeMap::new();
             for ((day, meter), readings) in days {
-                *totals.entry(day).or_default()[usize::from(meter == UNNAMED)].get_or_insert_default() +=
-                    readings.total();
+                counted.entry(day).or_default()[usize::from(meter == UNNAMED)].push(readings.counted(meter));
             }
-            let days = totals.into_iter().map(|(day, [named, unnamed])| (day, named.max(unnamed).unwrap_or_default()));
-            Usage { group, unit, days: days.collect(), sources }
+            let total = |sides: &[Vec<Counted>; 2]| sides.iter().filter_map(|side| timed::total(side)).max();
+            let days = counted.iter().map(|(day, sides)| (*day, total(sides).unwrap_or_default())).collect();
+            let is_electricity = group == "electricity" && unit == "kWh";
+            let readings = if is_electricity { timed::readings(counted, zone) } else { Vec::new() };
+            Usage { group, unit, days, sources, readings }
         };
         self.series.into_iter().map(usage).collect()
     }
@@ -213,7 +226,7 @@ mod tests {
         add(&mut meters, "own", 1, &format!("commodity=gas,{bill}"));
         assert_eq!((meters.skipped, meters.series.len()), (54 + 69, SERIES_MAX + 1));
         assert!(meters.names.keys().all(|name| name.len() <= 256));
-        assert!(meters.usage().iter().any(|usage| usage.group == "gas" && usage.days.len() == 790));
+        assert!(meters.usage(&TimeZone::UTC).iter().any(|usage| usage.group == "gas" && usage.days.len() == 790));
     }
 
     /// Returns the daily totals, with each reading from a different source.
@@ -222,7 +235,7 @@ mod tests {
         for (source, reading) in readings.iter().enumerate() {
             add(&mut meters, "", source, reading);
         }
-        let days = meters.usage().into_iter().flat_map(|usage| usage.days.into_values());
+        let days = meters.usage(&TimeZone::UTC).into_iter().flat_map(|usage| usage.days.into_values());
         days.map(|total| total.normalize().to_string()).collect::<Vec<_>>().join(" ")
     }
 
@@ -242,5 +255,34 @@ mod tests {
         assert_eq!(totals(&[day, "meter=1,date=2026-03-01,amount=4,direction=fed in"]), "10 4");
         assert_eq!(totals(&["date=2026-03-01,amount=6,unit=kVA"]), "");
         assert_eq!(totals(&["date=2199-03-01,amount=6"]), "");
+    }
+
+    /// Returns the timed readings as `START+MINUTES=KWH`, with the start in hours from the first of March.
+    fn timed(readings: &[String]) -> String {
+        let mut meters = Meters::until(TODAY);
+        for (source, reading) in readings.iter().enumerate() {
+            add(&mut meters, "", source, reading);
+        }
+        let march = "2026-03-01T00:00:00Z".parse::<Timestamp>().unwrap().as_second();
+        let shown = |one: Reading| {
+            format!("{}+{}={}", (one.start_s - march) / 3_600, (one.end_s - one.start_s) / 60, one.kwh.normalize())
+        };
+        let readings = meters.usage(&TimeZone::UTC).into_iter().flat_map(|usage| usage.readings);
+        readings.map(shown).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn the_finest_readings_of_electricity_are_kept_and_each_counts_once() {
+        let early = "from=2026-03-01T00:00:00Z,to=2026-03-01T12:00:00Z,amount=4".to_owned();
+        let late = "from=2026-03-01T12:00:00Z,to=2026-03-02T00:00:00Z,amount=6".to_owned();
+        let day = |more: &str| format!("date=2026-03-01,amount=10.1,{more}");
+        assert_eq!(timed(&[early.clone(), late.clone(), early.clone(), day("")]), "0+720=4 12+720=6");
+        assert_eq!(timed(&[early.clone(), late.clone(), day("meter=1")]), "0+720=4 12+720=6");
+        assert_eq!(timed(&[early.clone(), day("")]), "0+1440=10.1");
+        assert_eq!(timed(&[early.clone(), late, day("meter=1"), day("meter=2")]), "0+1440=10.1 0+1440=10.1");
+        assert_eq!(timed(&[early.clone(), format!("date=2026-02-28,{early}")]), "0+720=4");
+        assert_eq!(timed(&[day("commodity=gas"), day("direction=fed in")]), "");
+        let without_end = [1, 2, 9].map(|hour| format!("from=2026-03-01T0{hour}:00:00Z,amount=1"));
+        assert_eq!(timed(&without_end), "1+60=1 2+60=1 9+60=1");
     }
 }

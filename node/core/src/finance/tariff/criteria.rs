@@ -1,0 +1,71 @@
+//! Tests an offer's criteria against the person's computed answers.
+
+use allod_protocol::{
+    model::{
+        market::ComputedAnswer,
+        value::{Decimal, Scalar},
+    },
+    wire::offer::Criterion,
+};
+
+allod_protocol::words! {
+    /// Whether a criterion is met, or why not. All but the first make the offer fail.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Verdict {
+        Met = "met",
+        TooLow = "too_low",
+        TooHigh = "too_high",
+        /// The answer is not the one that `is` names.
+        Differs = "differs",
+        /// The person has too little data for the answer.
+        Missing = "missing",
+        /// The answer is an amount in another currency than the offer's.
+        OtherCurrency = "other_currency",
+        /// This version does not know the answer, or the test does not fit its type.
+        Unknown = "unknown",
+    }
+}
+
+/// Tests one criterion of an offer whose price is in `currency`.
+#[must_use]
+pub fn judge(criterion: &Criterion, currency: &str, answers: &[(ComputedAnswer, Option<Scalar>)]) -> Verdict {
+    failure(criterion, currency, answers).err().unwrap_or(Verdict::Met)
+}
+
+fn failure(criterion: &Criterion, currency: &str, answers: &[(ComputedAnswer, Option<Scalar>)]) -> Result<(), Verdict> {
+    let answer = ComputedAnswer::parse(&criterion.answer).ok_or(Verdict::Unknown)?;
+    let value = answers.iter().find(|(known, _)| *known == answer).and_then(|(_, value)| value.as_ref());
+    let value = value.ok_or(Verdict::Missing)?;
+    let unless = |holds: bool, verdict| if holds { Ok(()) } else { Err(verdict) };
+    if let Some(min) = criterion.min {
+        unless(number(value, currency)? >= min.millionths().ok_or(Verdict::Unknown)?, Verdict::TooLow)?;
+    }
+    if let Some(max) = criterion.max {
+        unless(number(value, currency)? <= max.millionths().ok_or(Verdict::Unknown)?, Verdict::TooHigh)?;
+    }
+    let is_same = match (value, &criterion.is) {
+        (_, None) => true,
+        (Scalar::Boolean(value), Some(Scalar::Boolean(wanted))) => value == wanted,
+        // A country takes in all its areas.
+        (Scalar::Text(area), Some(Scalar::Text(wanted))) if answer == ComputedAnswer::HomeArea => {
+            area == wanted || area.split('-').next() == Some(wanted)
+        }
+        (_, Some(wanted)) => number(value, currency)? == number(wanted, currency)?,
+    };
+    unless(is_same, Verdict::Differs)
+}
+
+/// A number, or an amount such as `1250 EUR`, in millionths.
+fn number(value: &Scalar, currency: &str) -> Result<i128, Verdict> {
+    let number = match value {
+        Scalar::Integer(whole) => Some(Decimal::new(*whole, 0)),
+        Scalar::Decimal(number) => Some(*number),
+        Scalar::Text(text) => match text.split_once(' ') {
+            Some((number, unit)) if unit == currency => Decimal::parse(number),
+            Some((number, _)) if Decimal::parse(number).is_some() => return Err(Verdict::OtherCurrency),
+            _ => None,
+        },
+        _ => None,
+    };
+    number.and_then(Decimal::millionths).ok_or(Verdict::Unknown)
+}

@@ -1,0 +1,201 @@
+//! The newest year of readings, arranged so that a tariff is priced without looking at each of them.
+
+use std::{
+    collections::HashMap,
+    ops::Range,
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use allod_formats::time_text;
+use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
+use rust_decimal::{Decimal, prelude::ToPrimitive};
+
+use crate::finance::readings::Reading;
+
+pub(super) const DAY_MINUTES: u16 = 24 * 60;
+const DAY_SECONDS: i64 = 86_400;
+pub(super) const YEAR_SECONDS: i64 = 365 * DAY_SECONDS;
+/// Strangers choose the zones. The buckets of one take about 200 KB for half-hours.
+const ZONES_MAX: usize = 16;
+
+/// A calendar month with readings, by the person's own clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Month {
+    pub first_day: Date,
+    /// How much of it the readings cover.
+    pub covered_s: i64,
+    pub length_s: i64,
+}
+
+impl Month {
+    /// Whether more than half a day of it has no readings.
+    #[must_use]
+    pub const fn is_partial(&self) -> bool {
+        self.length_s - self.covered_s > DAY_SECONDS / 2
+    }
+}
+
+/// The readings of the 365 days that end with the newest one.
+#[derive(Default)]
+pub struct Year {
+    months: Vec<Month>,
+    /// Each reading of less than a day: its start, the index of its month, and billionths of a kWh.
+    timed: Vec<(Timestamp, usize, i128)>,
+    /// The daily readings, by month and weekday.
+    daily: Vec<[i128; 7]>,
+    has_daily_readings: bool,
+    by_zone: Mutex<HashMap<String, Arc<Buckets>>>,
+}
+
+impl Year {
+    /// The readings are sorted by their start. `zone` is the person's, and decides where days and months begin.
+    #[must_use]
+    pub fn of(readings: &[Reading], zone: &TimeZone) -> Self {
+        let mut year = Self::default();
+        let end = readings.iter().filter_map(|reading| Timestamp::from_second(reading.end_s).ok()).max();
+        let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else { return year };
+        let mut reached_s = end.saturating_sub(Span::new().days(365)).timestamp().as_second();
+        for reading in &readings[readings.partition_point(|reading| reading.start_s < reached_s)..] {
+            // Two meters may cover the same time.
+            let new_s = (reading.end_s - reading.start_s.max(reached_s)).max(0);
+            if year.add(reading, new_s, zone).is_some() {
+                reached_s = reached_s.max(reading.end_s);
+            }
+        }
+        year
+    }
+
+    fn add(&mut self, reading: &Reading, new_s: i64, zone: &TimeZone) -> Option<()> {
+        let start = Timestamp::from_second(reading.start_s).ok()?;
+        let energy = reading.kwh.checked_mul(Decimal::from(1_000_000_000))?.round().to_i128()?;
+        let day = zone.to_datetime(start).date();
+        let first_day = day.first_of_month();
+        if self.months.last().is_none_or(|month| month.first_day < first_day) {
+            let midnight = |day: Date| Some(day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_second());
+            let length_s = midnight(day.last_of_month().tomorrow().ok()?)? - midnight(first_day)?;
+            self.months.push(Month { first_day, covered_s: 0, length_s });
+            self.daily.push([0; 7]);
+        }
+        let month = self.months.len() - 1;
+        self.months[month].covered_s += new_s;
+        if reading.is_daily() {
+            self.daily[month][weekday(day)] += energy;
+            self.has_daily_readings = true;
+        } else {
+            self.timed.push((start, month, energy));
+        }
+        Some(())
+    }
+
+    /// The months with readings, oldest first. They are thirteen if the year begins within one.
+    #[must_use]
+    pub fn months(&self) -> &[Month] {
+        &self.months
+    }
+
+    /// How many whole days the readings cover.
+    #[must_use]
+    pub fn days(&self) -> u16 {
+        u16::try_from(self.covered_s() / DAY_SECONDS).unwrap_or(u16::MAX)
+    }
+
+    /// The energy of all readings, not scaled up.
+    #[must_use]
+    pub fn kwh(&self) -> Decimal {
+        let energy = self.timed.iter().map(|(.., energy)| energy).chain(self.daily.iter().flatten()).sum();
+        Decimal::try_from_i128_with_scale(energy, 9).unwrap_or(Decimal::MAX).normalize()
+    }
+
+    #[must_use]
+    pub const fn has_daily_readings(&self) -> bool {
+        self.has_daily_readings
+    }
+
+    /// The time that the readings cover. Whole days count as such, although a change of the clock adds or takes an hour.
+    pub(super) fn covered_s(&self) -> i64 {
+        let covered_s: i64 = self.months.iter().map(|month| month.covered_s).sum();
+        let whole_days_s = (covered_s + DAY_SECONDS / 2) / DAY_SECONDS * DAY_SECONDS;
+        if (covered_s - whole_days_s).abs() == 3_600 { whole_days_s } else { covered_s }
+    }
+
+    /// The readings by the clock of a zone, or `None` if no zone has this name.
+    pub(super) fn buckets(&self, zone: &str) -> Option<Arc<Buckets>> {
+        let mut by_zone = self.by_zone.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(buckets) = by_zone.get(zone) {
+            return Some(Arc::clone(buckets));
+        }
+        let buckets = Arc::new(Buckets::of(self, &time_text::zone(zone)?));
+        if by_zone.len() == ZONES_MAX {
+            by_zone.clear();
+        }
+        by_zone.insert(zone.to_owned(), Arc::clone(&buckets));
+        Some(buckets)
+    }
+}
+
+/// Some minutes of a weekday, and what a kWh costs then. Monday is 0.
+pub(super) struct Band {
+    pub(super) weekday: usize,
+    pub(super) minutes: Range<u16>,
+    pub(super) millionths: i128,
+}
+
+/// The energy of all Mondays, say, of one month.
+#[derive(Default)]
+struct Weekday {
+    daily: i128,
+    /// Each minute at which readings start, with the energy of all that start then or earlier.
+    running: Vec<(u16, i128)>,
+}
+
+impl Weekday {
+    /// The energy before a minute, times the minutes of a day, so that a daily reading is spread without a remainder.
+    fn before(&self, minute: u16) -> Option<i128> {
+        let earlier = &self.running[..self.running.partition_point(|(start, _)| *start < minute)];
+        let timed = earlier.last().map_or(0, |(_, energy)| *energy);
+        timed.checked_mul(DAY_MINUTES.into())?.checked_add(self.daily.checked_mul(minute.into())?)
+    }
+}
+
+/// A year's energy by month, weekday and minute.
+pub(super) struct Buckets(Vec<[Weekday; 7]>);
+
+impl Buckets {
+    fn of(year: &Year, zone: &TimeZone) -> Self {
+        let week = |days: &[i128; 7]| days.map(|daily| Weekday { daily, running: Vec::new() });
+        let mut months: Vec<[Weekday; 7]> = year.daily.iter().map(week).collect();
+        for (start, month, energy) in &year.timed {
+            let local = zone.to_datetime(*start);
+            let minute = u16::from(local.hour().unsigned_abs()) * 60 + u16::from(local.minute().unsigned_abs());
+            let starts = &mut months[*month][weekday(local.date())].running;
+            match starts.binary_search_by_key(&minute, |(minute, _)| *minute) {
+                Ok(at) => starts[at].1 += energy,
+                Err(at) => starts.insert(at, (minute, *energy)),
+            }
+        }
+        for day in months.iter_mut().flatten() {
+            let mut sum = 0;
+            for (_, energy) in &mut day.running {
+                sum += *energy;
+                *energy = sum;
+            }
+        }
+        Self(months)
+    }
+
+    /// What the energy of each month costs, or `None` on overflow.
+    pub(super) fn costs(&self, bands: &[Band]) -> Option<Vec<i128>> {
+        let month = |week: &[Weekday; 7]| {
+            bands.iter().try_fold(0_i128, |sum, band| {
+                let day = &week[band.weekday];
+                let energy = day.before(band.minutes.end)?.checked_sub(day.before(band.minutes.start)?)?;
+                sum.checked_add(energy.checked_mul(band.millionths)?)
+            })
+        };
+        self.0.iter().map(month).collect()
+    }
+}
+
+fn weekday(day: Date) -> usize {
+    usize::from(day.weekday().to_monday_zero_offset().unsigned_abs())
+}

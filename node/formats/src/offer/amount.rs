@@ -1,0 +1,54 @@
+//! An amount of money, written as `620.00 EUR`.
+
+use std::fmt;
+
+use allod_protocol::{model::value::Decimal, wire::offer::is_amount};
+
+/// Hundredths of a currency's unit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Amount {
+    pub cents: i128,
+    /// Three capitals (ISO 4217).
+    pub currency: String,
+}
+
+impl Amount {
+    /// Reads a number with a point and two decimals at most, a space, and a currency. It is below 10⁹ and not negative.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let (number, code) = text.trim().split_once(' ')?;
+        let millionths = Decimal::parse(number).filter(|number| is_amount(*number))?.millionths()?;
+        let currency = currency(code.trim_start())?;
+        (millionths % 10_000 == 0).then_some(Self { cents: millionths / 10_000, currency })
+    }
+
+    /// Its number with two decimals, such as `620.00`.
+    #[must_use]
+    pub fn number(&self) -> String {
+        let (sign, cents) = (if self.cents < 0 { "-" } else { "" }, self.cents.unsigned_abs());
+        format!("{sign}{}.{:02}", cents / 100, cents % 100)
+    }
+
+    #[must_use]
+    pub fn decimal(&self) -> Decimal {
+        Decimal::new(self.cents, 2)
+    }
+
+    /// The difference, or `None` between two currencies.
+    #[must_use]
+    pub fn minus(&self, other: &Self) -> Option<Self> {
+        let cents = self.cents.checked_sub(other.cents).filter(|_| self.currency == other.currency)?;
+        Some(Self { cents, currency: self.currency.clone() })
+    }
+}
+
+impl fmt::Display for Amount {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.number(), self.currency)
+    }
+}
+
+/// Reads a currency's code in either case.
+pub(super) fn currency(code: &str) -> Option<String> {
+    (code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic())).then(|| code.to_ascii_uppercase())
+}

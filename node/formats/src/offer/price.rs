@@ -1,0 +1,80 @@
+//! The member `price` of an offer's file.
+
+use allod_protocol::{
+    model::value::Decimal,
+    wire::offer::{Hours, Price, Rate},
+};
+use serde_json::{Value as Json, json};
+
+use super::{
+    amount::currency,
+    error::{Fault, OfferError},
+    hours::{minute_of, time_of},
+    member::Member,
+};
+use crate::time_text;
+
+pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
+    let price = price.object(&["currency", "once", "monthly", "kwh", "zone", "rates"])?;
+    let currency = price.required("currency")?.parsed(Fault::Currency, currency)?;
+    let [once, monthly, kwh] = ["once", "monthly", "kwh"].map(|name| price.get(name).map(|n| n.number()).transpose());
+    let (once, monthly, kwh) = (once?, monthly?, kwh?);
+    let rates = price.list("rates", rate)?.unwrap_or_default();
+    let zone_name = |name: &str| Some(time_text::zone(name)?.iana_name()?.to_owned());
+    let zone = price.get("zone").map(|zone| zone.parsed(Fault::Zone, zone_name)).transpose()?;
+    if !rates.is_empty() {
+        price.required("kwh")?;
+        price.required("zone")?;
+    }
+    if once.or(monthly).or(kwh).is_none() {
+        return Err(price.error(Fault::NoAmount));
+    }
+    let [once, monthly] = [once, monthly].map(|amount| amount.unwrap_or(Decimal::new(0, 0)));
+    Ok(Price { currency, once, monthly, kwh, zone: zone.filter(|_| !rates.is_empty()).unwrap_or_default(), rates })
+}
+
+fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
+    let rate = rate.object(&["from", "to", "hours", "days", "kwh"])?;
+    let minute = |name| rate.required(name)?.parsed(Fault::Time, minute_of);
+    let day = |day: Member<'_>| match day.json.as_u64() {
+        Some(number @ 1..=7) => Ok(1_u8 << (number - 1)),
+        _ => Err(day.error(Fault::Days)),
+    };
+    let days = rate.list("days", day)?.map(|days| days.into_iter().sum::<u8>());
+    if days == Some(0) {
+        return Err(rate.required("days")?.error(Fault::Days));
+    }
+    let hours = match (rate.get("hours"), rate.get("from").or(rate.get("to"))) {
+        (Some(_), Some(_)) => return Err(rate.error(Fault::Hours)),
+        (Some(hours), None) => hours.word(["meter"], |word| (word == "meter").then_some(Hours::Meter))?,
+        (None, None) if days.is_some() => Hours::Between { from_minute: 0, to_minute: 0 },
+        (None, _) => Hours::Between { from_minute: minute("from")?, to_minute: minute("to")? },
+    };
+    Ok(Rate { hours, days: days.unwrap_or(Rate::EVERY_DAY), kwh: rate.required("kwh")?.number()? })
+}
+
+pub(super) fn write(price: &Price) -> Json {
+    let rate = |rate: &Rate| {
+        let mut written = match rate.hours {
+            Hours::Between { from_minute, to_minute } => {
+                json!({ "from": time_of(from_minute), "to": time_of(to_minute) })
+            }
+            Hours::Meter => json!({ "hours": "meter" }),
+        };
+        if rate.days != Rate::EVERY_DAY {
+            written["days"] = (1..=7_u8).filter(|day| rate.days & (1 << (day - 1)) != 0).collect();
+        }
+        written["kwh"] = rate.kwh.to_string().into();
+        written
+    };
+    let mut written =
+        json!({ "currency": price.currency, "once": price.once.to_string(), "monthly": price.monthly.to_string() });
+    if let Some(kwh) = price.kwh {
+        written["kwh"] = kwh.to_string().into();
+    }
+    if !price.rates.is_empty() {
+        written["zone"] = price.zone.clone().into();
+        written["rates"] = price.rates.iter().map(rate).collect();
+    }
+    written
+}
