@@ -6,6 +6,7 @@
 
 // These are declared outside the table because rustfmt does not follow modules that a macro declares.
 pub mod agents;
+pub mod answers;
 pub mod asks;
 pub mod backup;
 pub mod codes;
@@ -103,6 +104,7 @@ features! {
     node,
     records,
     insights + page,
+    answers + page,
     imports,
     collect + page,
     customer_list + page,

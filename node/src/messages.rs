@@ -5,6 +5,8 @@
 //! reverse its text. The French no-break spaces before `: ; ! ?` and inside « » are inserted here, so that nobody has
 //! to type them.
 
+pub mod answers;
+
 use std::{borrow::Cow, io, sync::LazyLock};
 
 use allod_formats::time_text;

@@ -1,6 +1,7 @@
 //! Basic types that all other layers use: ids, paths, values, times, purposes, limits and refusals.
 
 pub mod address;
+pub mod answer;
 pub mod codec;
 pub mod id;
 pub mod limits;

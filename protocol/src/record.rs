@@ -3,6 +3,7 @@
 //! A record is one row with its current fields. Each superseded version and each long value has a row of its own. A
 //! version number is never reused within a record, even if the record is removed and created again.
 
+pub mod answers;
 pub(crate) mod import_digests;
 pub(crate) mod writing;
 
@@ -17,6 +18,7 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::EXPORT_PAGE_MAX_BYTES,
+        market::ComputedAnswer,
         path::{FieldName, FieldPath, Kind, RecordId, RecordPath},
         refusal::Refusal,
         suggest,
@@ -143,8 +145,12 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Va
     }
 }
 
-/// A field's current value, if there is one. The built-in field `id` holds the record's id, at [`ID_VERSION`].
+/// A field's current value, if there is one. The built-in field `id` holds the record's id, at [`ID_VERSION`]. A
+/// computed answer has the value that left last.
 pub fn present(tx: &Tx<'_>, path: &FieldPath) -> Result<Option<Present>, StoreFault> {
+    if let Some(answer) = ComputedAnswer::at(path) {
+        return answers::newest(tx, answer, |_, _| true);
+    }
     let Some(row) = row_of(tx, &path.record)? else { return Ok(None) };
     present_in(tx, &row, &path.field)
 }
@@ -163,6 +169,9 @@ pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> Res
 
 /// A field as it was at one version, unless it was removed since.
 pub(crate) fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<Option<Present>, StoreFault> {
+    if let Some(answer) = ComputedAnswer::at(path) {
+        return answers::newest(tx, answer, |_, its| its == version);
+    }
     let former = Key::version(tx.record_tag(&path.record), tx.field_tag(&path.field), version);
     match tx.get::<VersionRow>(&former)? {
         Some(VersionRow(field)) => Ok(Some(Present { value: load(tx, path, &field)?, version, at: field.at })),

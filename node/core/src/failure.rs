@@ -84,6 +84,9 @@ allod_protocol::refusals! {
     TooSlow { seconds: Number } = "node-too-slow", Failed;
     TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;
 
+    /// A computed answer lacks its inputs. `missing` is the word of a [`crate::computed::Lack`].
+    AnswerLacks { path: Text, missing: Text } = "node-answer-lacks", NotFound;
+
     // Assistants and other callers.
     /// The request needs the passphrase, because an assistant is connected.
     AgentGate { } = "node-agent-gate", Locked;

@@ -98,6 +98,8 @@ pub struct Books {
     pub payments: Vec<Payment>,
     /// The refunds, oldest first, each with the payee and the category of its purchase.
     pub refunds: Vec<Payment>,
+    /// Credits of the person's own statements that are neither refunds nor transfers between their accounts.
+    pub income: Vec<Payment>,
     /// Debits that are not spending. The category gives the reason: [`OWN`], [`REPAID`] or [`FUTURE`].
     pub left_out: Vec<Payment>,
     pub contracts: Vec<Contract>,
@@ -164,6 +166,7 @@ impl Books {
             }
             match (role, is_credit) {
                 (Role::Refund, _) => self.refunds.push(payment),
+                (Role::Income, true) if !payment.is_foreign => self.income.push(payment),
                 (Role::Income, _) | (_, true) => {}
                 (Role::Spent, _) => self.payments.push(payment),
                 (Role::Own, _) => self.left_out.push(Payment { category: OWN, ..payment }),

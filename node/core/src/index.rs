@@ -220,6 +220,12 @@ impl Index {
         Ok(())
     }
 
+    /// One field as text, unless it is a given value that is not accepted.
+    pub(crate) fn text(&self, record: &str, field: &str) -> rusqlite::Result<Option<String>> {
+        let sql = "SELECT text FROM fields WHERE record = ?1 AND field = ?2 AND NOT waits";
+        self.tables.prepare_cached(sql)?.query_row([record, field], |row| row.get(0)).optional()
+    }
+
     /// Each kind with how many records it has.
     pub fn kinds(&self) -> rusqlite::Result<Vec<(String, u64)>> {
         let mut query = self.tables.prepare_cached("SELECT kind, count(*) FROM records GROUP BY kind")?;

@@ -6,6 +6,7 @@
 //!   send commands through its [`daemon::handle::EngineHandle`].
 //! - [`config`] reads and writes a home's settings, and [`backup`] its backups.
 //! - [`index`] offers full-text search and SQL over the node's own records, and [`finance`] prepares sums from them.
+//! - [`computed`] rounds them to answers such as "over 18", and [`country`] reads the names of countries.
 //! - [`http_client`] fetches a file from the web, such as a [`domain_file`], and [`market`] calls markets.
 //! - [`failure::Failure`] is the error that reaches users. It carries a message id and facts, which the program turns
 //!   into a sentence.
@@ -28,7 +29,9 @@
 extern crate self as allod_core;
 
 mod backup;
+pub mod computed;
 pub mod config;
+pub mod country;
 pub mod daemon;
 pub mod domain_file;
 pub mod failure;

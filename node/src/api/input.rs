@@ -164,9 +164,17 @@ pub(crate) fn read_purpose(word: &str) -> Result<Purpose, Failure> {
     })
 }
 
-pub(crate) fn read_mode(word: Option<&str>) -> Result<Mode, Failure> {
-    let Some(word) = word else { return Ok(Mode::Follow) };
+pub(crate) fn read_mode(word: &str) -> Result<Mode, Failure> {
     Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
+}
+
+/// Reads the mode for these selectors. With a computed answer among them it is `once`, and no other can be named.
+pub(crate) fn read_mode_for(word: Option<&str>, selectors: [&[Selector]; 2]) -> Result<Mode, Failure> {
+    let usual = Mode::usual_for(selectors.into_iter().flatten());
+    match word.map_or(Ok(usual), read_mode)? {
+        mode if usual == Mode::Once && mode != usual => Err(Refusal::AnswersOnce {}.into()),
+        mode => Ok(mode),
+    }
 }
 
 pub fn read_kind(text: &str) -> Result<Kind, Failure> {

@@ -5,8 +5,10 @@ use std::time::Duration;
 use allod_formats::time_text::{self, Meaning, now};
 use allod_protocol::{
     model::{
+        answer::SOURCE_COMPUTED,
         id::abridged,
-        path::{FieldPath, Path},
+        market::ComputedAnswer,
+        path::{FieldPath, Path, Selector},
         purpose::Purpose,
         refusal::Refusal,
         schema::Schema,
@@ -24,8 +26,11 @@ use super::{
 };
 pub use crate::api::json::value_text as value;
 use crate::{
-    api::{json::Text, reply::ToldJson},
-    messages::{Facts, Lang, plain},
+    api::{
+        json::{FieldJson, Text},
+        reply::ToldJson,
+    },
+    messages::{Facts, Lang, answers as wording, plain},
     typed,
 };
 
@@ -66,7 +71,22 @@ pub fn things(screen: &Screen, selectors: &[String]) -> String {
 /// Describes one selector in words, or else returns its path.
 #[must_use]
 pub fn thing(screen: &Screen, selector: &str) -> String {
+    if let Some(answer) = ComputedAnswer::parse(selector) {
+        return wording::unproven_label(screen.lang(), answer);
+    }
     own_field(screen, selector).unwrap_or_else(|| selector.to_owned())
+}
+
+/// A value that would leave. A computed answer is worded, and says that it is not proven.
+#[must_use]
+pub fn leaving_value(screen: &Screen, field: &FieldJson) -> String {
+    match ComputedAnswer::parse(&field.path).filter(|_| field.source == SOURCE_COMPUTED) {
+        Some(answer) => {
+            let worded = wording::json_value(screen.lang(), answer, &field.value);
+            screen.text("answers-unproven-label", &Facts::none().text("label", worded))
+        }
+        None => value(&field.value),
+    }
 }
 
 fn own_field(screen: &Screen, selector: &str) -> Option<String> {
@@ -179,4 +199,18 @@ pub fn purpose(typed: &str) -> Done<String> {
     Purpose::parse(typed)
         .map(|purpose| purpose.as_str().to_owned())
         .map_err(|nearest| Refusal::UnknownPurpose { word: typed.to_owned(), nearest: nearest.join(", ") }.into())
+}
+
+/// Whether any of these selectors is of the kind of computed answers.
+#[must_use]
+pub fn names_an_answer(selectors: &[String]) -> bool {
+    selectors.iter().any(|text| text.parse::<Selector>().is_ok_and(|selector| selector.kind().is_computed()))
+}
+
+/// Refuses a mode other than `once` if a computed answer is among the selectors.
+pub fn check_answer_mode(mode: Option<&str>, selectors: &[String]) -> Done {
+    if names_an_answer(selectors) && mode.is_some_and(|mode| mode != "once") {
+        return Err(Refusal::AnswersOnce {}.into());
+    }
+    Ok(())
 }

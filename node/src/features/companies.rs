@@ -1,7 +1,6 @@
 //! The register of companies that hold the person's data, with the evidence for each and the address for letters.
 
 pub mod commands;
-mod country;
 pub mod directory;
 pub mod mail;
 mod merge;

@@ -1,5 +1,6 @@
 //! Records and their fields: writing, reading, searching and removing them.
 
+pub mod computed;
 pub mod get;
 pub mod give;
 pub mod me;

@@ -2,7 +2,7 @@
 //!
 //! A screen puts [`fields`] into its own `form`, and gives what comes back to [`Wish::read`].
 
-use allod_protocol::model::limits::TEXT_MAX_BYTES;
+use allod_protocol::model::{limits::TEXT_MAX_BYTES, market::ComputedAnswer};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -12,6 +12,7 @@ use super::{
     sent::Sent,
     things::{ME, gather},
 };
+use crate::messages::answers;
 
 /// The things that are offered, each with its name in the form and its fields of the person's own details.
 const THINGS: [(&str, &[&str]); 6] = [
@@ -22,6 +23,12 @@ const THINGS: [(&str, &[&str]); 6] = [
     ("birthday", &["birthday"]),
     ("organisation", &["organisation"]),
 ];
+
+/// Everything that can be asked for, each with its name in the form and its selectors. Computed answers come last.
+fn offered() -> Vec<(String, Vec<String>)> {
+    let things = THINGS.iter().map(|(name, fields)| ((*name).to_owned(), selectors(fields)));
+    things.chain(ComputedAnswer::ALL.map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
+}
 
 /// The purposes that are offered, the usual ones first.
 pub const PURPOSES: [&str; 11] = [
@@ -65,8 +72,7 @@ impl Wish {
     /// The id of the sentence that says what is missing.
     pub fn read(sent: &Sent) -> Result<Self, &'static str> {
         let chosen = |answer: &str| -> Vec<String> {
-            let things = THINGS.iter().filter(|(name, _)| sent.one(name) == answer);
-            things.flat_map(|(_, fields)| selectors(fields)).collect()
+            offered().into_iter().filter(|(name, _)| sent.one(name) == answer).flat_map(|thing| thing.1).collect()
         };
         let (selectors, optional) = (chosen("needed"), chosen("optional"));
         if selectors.is_empty() && optional.is_empty() {
@@ -96,11 +102,20 @@ fn selectors(fields: &[&str]) -> Vec<String> {
 /// Renders the questions, filled in as `sent` says. With an empty `sent` nothing is asked for.
 #[must_use]
 pub fn fields(locale: &Locale, sent: &Sent) -> Markup {
+    let offered = offered();
+    let (things, answers) = offered.split_at(THINGS.len());
     html! {
         fieldset.part {
             legend { (locale.word("page-asking-what")) }
             p.soft { (locale.word("page-asking-what-how")) }
-            div.wanted { @for (name, fields) in THINGS { (thing(locale, sent, name, fields)) } }
+            div.wanted { @for (name, selectors) in things { (thing(locale, sent, name, selectors)) } }
+            details open[answers.iter().any(|(name, _)| matches!(sent.one(name), "needed" | "optional"))] {
+                summary { span { (locale.word("answers-asking")) } }
+                div.opened {
+                    p.soft { (locale.word("answers-asking-how")) }
+                    div.wanted { @for (name, selectors) in answers { (thing(locale, sent, name, selectors)) } }
+                }
+            }
         }
         div.part {
             div.field {
@@ -138,8 +153,7 @@ pub fn fields(locale: &Locale, sent: &Sent) -> Markup {
     }
 }
 
-fn thing(locale: &Locale, sent: &Sent, name: &str, fields: &[&str]) -> Markup {
-    let selectors = selectors(fields);
+fn thing(locale: &Locale, sent: &Sent, name: &str, selectors: &[String]) -> Markup {
     let things = gather(locale, selectors.iter().map(|selector| (selector.as_str(), None)).collect());
     html! {
         fieldset {
@@ -158,6 +172,7 @@ fn thing(locale: &Locale, sent: &Sent, name: &str, fields: &[&str]) -> Markup {
 /// Renders the answers as hidden inputs, for a screen that asks for a confirmation.
 #[must_use]
 pub fn hidden(sent: &Sent) -> Markup {
-    let names = THINGS.iter().map(|(name, _)| *name).chain(["purpose", "reason", "days"]);
+    let offered = offered();
+    let names = offered.iter().map(|(name, _)| name.as_str()).chain(["purpose", "reason", "days"]);
     html! { @for name in names { input type="hidden" name=(name) value=(sent.one(name)); } }
 }

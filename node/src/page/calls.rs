@@ -106,7 +106,7 @@ impl PageContext {
 
     /// The values that a peer gets under these selectors.
     pub async fn preview(&self, peer: &str, selectors: &[&str]) -> Result<Vec<FieldJson>, Trouble> {
-        let asked = json!({ "peer": peer, "selectors": selectors, "skip_missing": true });
+        let asked = json!({ "peer": peer, "selectors": selectors, "skip_missing": true, "as_lent": true });
         Ok(self.post_for::<Items<FieldJson>>(&Url::new("/v1/preview"), asked).await?.items)
     }
 }

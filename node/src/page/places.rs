@@ -39,7 +39,7 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
         ["terms"] | ["terms", "choose" | "letter"] => "/shop/terms",
         ["requests", "new" | "correct"] => "/requests",
         ["import", "how", _] => "/import",
-        ["insights" | "move" | "rules" | "happened", ..] | ["first", "details"] => "/",
+        ["insights" | "answers" | "move" | "rules" | "happened", ..] | ["first", "details"] => "/",
         _ => return None,
     })
 }
@@ -50,13 +50,17 @@ pub fn customer_path(id: &str) -> String {
     Url::new("/customers").part(id).as_str().to_owned()
 }
 
-const DATA_PLACES: [(&str, &str); 3] =
-    [("/data", "page-data-records"), ("/insights", "insights-place"), ("/import", "page-data-import")];
+const DATA_PLACES: [(&str, &str); 4] = [
+    ("/data", "page-data-records"),
+    ("/answers", "answers-place"),
+    ("/insights", "insights-place"),
+    ("/import", "page-data-import"),
+];
 
 /// Renders the navigation within My data.
 #[must_use]
 pub fn data_places(locale: &Locale, here: &str) -> Markup {
-    let [records, _, import] = DATA_PLACES;
+    let [records, .., import] = DATA_PLACES;
     let of_a_company = [records, import];
     local(locale, "page-place-data", here, if locale.for_company { &of_a_company } else { &DATA_PLACES })
 }

@@ -3,6 +3,7 @@
 //! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
 
 use allod_protocol::model::{
+    market::ComputedAnswer,
     path::{FieldName, Kind, Selector},
     schema::Schema,
 };
@@ -13,7 +14,7 @@ use super::locale::{Locale, bdi, time};
 use crate::{
     api::json::{FieldJson, Text},
     letter::long_date,
-    messages::{Lang, plain},
+    messages::{Lang, answers, plain},
 };
 
 /// The record of the person's own details.
@@ -132,6 +133,9 @@ fn as_words(name: &str) -> String {
 /// Returns a selector's label. Unless it is one of the person's own details, the label also names the record or kind.
 #[must_use]
 pub fn selector_label(locale: &Locale, selector: &str) -> String {
+    if let Some(answer) = ComputedAnswer::parse(selector) {
+        return answers::unproven_label(locale.lang(), answer);
+    }
     let (kind, id, field) = parts(selector);
     let label = if field == "id" { locale.text("page-thing-exists", []) } else { field_label(locale, kind, field) };
     match id {
@@ -177,6 +181,9 @@ pub fn text_field(text: String) -> FieldJson {
 /// A value of this type at this path, as people read it.
 #[must_use]
 pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> String {
+    if let Some(answer) = ComputedAnswer::parse(path) {
+        return answers::json_value(locale.lang(), answer, value);
+    }
     match (of_type, value) {
         ("date", Value::String(written)) => {
             written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))

@@ -297,6 +297,7 @@ async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown 
             p { (locale.word("page-serve-values-none")) }
         } @else {
             dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
+            @if fields.iter().any(|field| parts(&field.path).0 == "answer") { p { (locale.word("answers-held")) } }
             p { (locale.about("page-serve-values-counted", &peer.peer)) }
         }
         @if is_cut { p { (locale.word("page-serve-values-cut")) } }

@@ -75,6 +75,10 @@ impl Live {
         }
         let output = match command {
             AnyCommand::Task(task) => return self.task(tx, ticket, task),
+            AnyCommand::WithAnswers(answers, command) => {
+                record::answers::fix(tx, answers)?;
+                return self.command(tx, ticket, *command);
+            }
             // Only a `Host` runs assistants, and it handles these commands itself.
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());

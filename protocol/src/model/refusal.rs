@@ -324,6 +324,15 @@ refusals! {
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.
     ReservedKind { kind: Text } = "reserved-kind", Usage;
+    /// A computed answer can't be written or removed.
+    AnswersAreComputed { } = "answers-are-computed", Usage;
+    /// Computed answers can't be selected by `*`.
+    AnswersByName { } = "answers-by-name", Usage;
+    AnswersOnce { } = "answers-once", Usage;
+    AnswersOfPersons { } = "answers-of-persons", NotFound;
+    NoSuchAnswer { path: Text } = "answers-unknown", NotFound;
+    /// No value of this answer was handed to the engine.
+    AnswerNotComputed { path: Text } = "answers-not-computed", NotFound;
     /// The grant is one that we gave, so we cannot give it back.
     OwnGrant { id: Text } = "own-grant", Usage;
     /// The grant was ended before.

@@ -11,6 +11,7 @@ use std::sync::LazyLock;
 use serde::{Deserialize, Deserializer, de::Error};
 
 use crate::model::{
+    market::ComputedAnswer,
     path::{FieldName, Kind, Selector},
     value::Type,
 };
@@ -167,6 +168,7 @@ impl Selector {
     #[must_use]
     pub fn is_delicate(&self) -> bool {
         match self {
+            Self::Field(path) if ComputedAnswer::at(path).is_some_and(ComputedAnswer::is_delicate) => true,
             Self::Field(path) => is_delicate(&path.record.kind, path.record.id.as_str(), &path.field),
             Self::Column { kind, field } => is_delicate(kind, "*", field),
         }

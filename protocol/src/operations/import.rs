@@ -156,6 +156,7 @@ impl Import {
     /// # Errors
     /// [`StepError::Refused`] if a value or the number of fields exceeds the limits.
     pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, StepError> {
+        record::answers::refuse_writing(&item.record.kind)?;
         let said = item.about.as_ref().map(|word| about::read(tx, word, about::Origin::File)).transpose()?;
         let unsaid = if about::is_companys(tx)? { Whose::Nobody } else { Whose::Ours };
         let taken = &self.done.view.so_far.taken;

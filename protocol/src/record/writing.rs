@@ -14,7 +14,7 @@ use crate::{
         value::{Type, Value},
     },
     peer::about,
-    record::import_digests::ImportDigests,
+    record::{answers, import_digests::ImportDigests},
     step::{
         command::{Input, Removed, SetItem, Whose, Written},
         store::StoreFault,
@@ -60,6 +60,7 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, StepError
 }
 
 pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, StepError> {
+    answers::refuse_writing(&path.record.kind)?;
     let mut writing = Writing::begin(tx, &path.record, Tombstones::Some)?;
     let written = writing.write(tx, &path.field, value, source)?;
     let added = writing.finish(tx);
@@ -78,6 +79,9 @@ pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -
             brought.note(tx, &one.name, &load(tx, &record.field(one.name.clone()), one)?);
         }
         brought.save(tx);
+    } else {
+        // A home from before computed answers may have records of that kind, and they can be removed.
+        answers::refuse_writing(&record.kind)?;
     }
     take_out(tx, record, field)
 }

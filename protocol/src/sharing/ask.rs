@@ -8,9 +8,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
+        answer::names_an_answer,
         codec::Coded,
         id::{AskId, GrantId, RelationshipId},
         limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
+        market::ComputedAnswer,
         path::Selector,
         purpose::Purpose,
         refusal::Refusal,
@@ -28,7 +30,7 @@ use crate::{
         grant::{Grant, check_terms},
     },
     step::{
-        command::{AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, PeerState, WatchEvent},
+        command::{AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState, WatchEvent},
         store::StoreFault,
         table::{Key, Table},
         tx::{Note, StepError, Tx},
@@ -383,7 +385,10 @@ impl EntryHandler for Asked {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let mut asked = said.body().required.iter().chain(&said.body().optional);
-        if said.body().mode == Mode::Give || asked.any(|selector| selector.kind().is_reserved()) {
+        let is_never_lent = |selector: &Selector| {
+            selector.kind().is_reserved() || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
+        };
+        if said.body().mode == Mode::Give || asked.any(is_never_lent) {
             return Ok(());
         }
         // An ask over the limit stays in the log and is not shown.
@@ -409,6 +414,10 @@ impl EntryHandler for Asked {
             grant: None,
             terms: said.extras().get(),
         };
+        // An older program asks for an answer as for any field. The person is shown the mode in which it would leave.
+        if names_an_answer(ask.selectors()) && peer.their_profile.kind != NodeKind::Agent {
+            ask.mode = Mode::Once;
+        }
         ask.begin(tx)?;
         tell(tx, peer, &ask, "asked");
         tx.note(Note::Asked(peer.id, ask.id));

@@ -101,7 +101,11 @@ pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudon
 
 fn stored_kind(kind: &Kind) -> Kind {
     // Otherwise a company could write the person's rules, or the address that their letters go to.
-    if kind.is_reserved() { Kind::parse(&format!("their_{kind}")).expect("a plain name") } else { kind.clone() }
+    if kind.is_reserved() || kind.is_computed() {
+        Kind::parse(&format!("their_{kind}")).expect("a plain name")
+    } else {
+        kind.clone()
+    }
 }
 
 /// Whether a record's id has the prefix of given records.

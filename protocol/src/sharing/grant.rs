@@ -16,6 +16,7 @@ use crate::{
         codec::Coded,
         id::{AskId, GrantId, LogId, Pseudonym, RelationshipId, Scoped},
         limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN, SELECTORS_MAX},
+        market::ComputedAnswer,
         path::{FieldPath, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
@@ -412,6 +413,7 @@ pub(crate) fn check_terms(
     if let Some(reserved) = selectors.iter().map(Selector::kind).find(|kind| kind.is_reserved()) {
         return Err(Refusal::ReservedKind { kind: reserved.to_string() });
     }
+    selectors.iter().try_for_each(|selector| ComputedAnswer::named_by(selector).map(drop))?;
     if until.is_some_and(|until| until <= now) {
         return Err(Refusal::BadEnd {});
     }

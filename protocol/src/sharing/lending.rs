@@ -4,6 +4,7 @@ use allod_crypto::SecretKey;
 
 use crate::{
     model::{
+        answer::names_an_answer,
         id::GrantId,
         limits::{LEASE_DEFAULT, READS_PER_HOUR},
         path::Selector,
@@ -12,6 +13,7 @@ use crate::{
     peer::{about, case::Case, log, relationship::Relationship},
     record,
     sharing::{
+        agent::Agent,
         delivery,
         field_keys::{FieldKeyRow, keys_payload},
         flight, gift,
@@ -38,12 +40,10 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesGive {}.into());
     }
-    for selector in &terms.selectors {
-        if let Selector::Field(path) = selector {
-            record::field(tx, path)?;
-            about::refuse_another(tx, Some(relationship.id), path)?;
-        }
+    if names_an_answer(&terms.selectors) && terms.mode != Mode::Once && !Agent::is(tx, relationship)? {
+        return Err(Refusal::AnswersOnce {}.into());
     }
+    terms.selectors.iter().try_for_each(|selector| check_lendable(tx, relationship, selector))?;
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(LEASE_DEFAULT)),
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
@@ -85,4 +85,15 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     grant.begin(tx)?;
     receipt::sign(tx, relationship, &grant)?;
     Ok(grant)
+}
+
+/// Refuses a named field that has no value, or that is about another peer.
+fn check_lendable(tx: &Tx<'_>, relationship: &Relationship, selector: &Selector) -> Result<(), StepError> {
+    let Selector::Field(path) = selector else { return Ok(()) };
+    if !path.record.kind.is_computed() {
+        record::field(tx, path)?;
+    } else if record::present(tx, path)?.is_none() {
+        return Err(Refusal::AnswerNotComputed { path: path.text() }.into());
+    }
+    about::refuse_another(tx, Some(relationship.id), path)
 }

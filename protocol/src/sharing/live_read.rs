@@ -6,6 +6,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{GrantId, Pseudonym},
+        market::ComputedAnswer,
         path::Selector,
     },
     peer::{
@@ -155,7 +156,9 @@ fn present_of(
 ) -> Result<Option<record::Present>, StepError> {
     match (selector, record) {
         (Selector::Field(path), None) if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) => {
-            Ok(record::present(tx, path)?)
+            // An assistant reads the answer that it was lent, even if another month has begun since.
+            let lent = |answer| record::answers::newest(tx, answer, |fixed, _| fixed.at <= grant.not_before);
+            Ok(ComputedAnswer::at(path).map_or_else(|| record::present(tx, path), lent)?)
         }
         (Selector::Column { kind, field }, Some(wanted)) => {
             let mut after = None;

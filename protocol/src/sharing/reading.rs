@@ -15,8 +15,10 @@ use choice::{Candidate, Choice, Question, why_not};
 
 use crate::{
     model::{
+        answer::SOURCE_COMPUTED,
         codec::Coded,
         id::{GrantId, Pseudonym, Scoped},
+        market::ComputedAnswer,
         path::{FieldPath, Kind, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
@@ -178,7 +180,8 @@ fn open_held(
 
 fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64, at_s: u64) -> FieldView {
     let at = Timestamp::from_millis(at_s.saturating_mul(1_000));
-    let view = FieldView::new(path, value, version, at, ["peer:", peer].concat());
+    let source = ComputedAnswer::parse(&path).map_or_else(|| ["peer:", peer].concat(), |_| SOURCE_COMPUTED.to_owned());
+    let view = FieldView::new(path, value, version, at, source);
     FieldView { peer: Some(peer.to_owned()), grant: Some(grant), ..view }
 }
 

@@ -12,6 +12,7 @@ use std::{fmt::Debug, time::Duration};
 pub use crate::step::answer::*;
 use crate::{
     model::{
+        answer::MonthlyAnswers,
         id::{AgentId, InvitationId, RelationshipId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         purpose::Purpose,
@@ -202,6 +203,18 @@ impl<C: Command> Command for AsAgent<C> {
     }
 }
 
+/// Runs a command that lends computed answers, and fixes them in its step. If it is refused, nothing is fixed.
+#[derive(Debug)]
+pub struct WithAnswers<C>(pub MonthlyAnswers, pub C);
+
+impl<C: Command> Command for WithAnswers<C> {
+    type Output = C::Output;
+
+    fn erase(self) -> AnyCommand {
+        AnyCommand::WithAnswers(self.0, Box::new(self.1.erase()))
+    }
+}
+
 /// Makes a struct that is a [`Command`], and a case of [`AnyCommand`], from each line.
 macro_rules! commands {
     ($( $(#[$doc:meta])* $name:ident { $($(#[$note:meta])* $field:ident: $of:ty),* $(,)? } -> $output:ty; )*) => {
@@ -212,6 +225,8 @@ macro_rules! commands {
             Task(Box<dyn AnyTask>),
             #[non_exhaustive]
             AsAgent(AgentId, Box<AnyCommand>),
+            #[non_exhaustive]
+            WithAnswers(MonthlyAnswers, Box<AnyCommand>),
             $( #[non_exhaustive] $name { $($field: $of),* }, )*
         }
         $(

@@ -85,6 +85,11 @@ words! {
 }
 
 impl Mode {
+    /// The mode in which these selectors are lent unless another is named: `once` if an answer is among them.
+    pub fn usual_for<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> Self {
+        if crate::model::answer::names_an_answer(selectors) { Self::Once } else { Self::Follow }
+    }
+
     /// Whether later versions are delivered too.
     #[must_use]
     pub const fn follows(self) -> bool {

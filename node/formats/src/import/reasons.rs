@@ -153,6 +153,8 @@ allod_protocol::refusals! {
     AboutOther { record: Text, about: Text } = "import-skip-about-other";
     /// Rules, terms, companies or requests in a file that the user did not declare as their own.
     Reserved { kind: Text } = "import-skip-reserved";
+    /// Records of the kind that computed answers have.
+    Computed { } = "import-skip-computed";
     /// A gift in an export that was not accepted.
     WaitingGift { } = "import-skip-waiting-gift";
     /// A gift in an export that does not say whether it was accepted.

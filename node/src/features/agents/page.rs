@@ -14,7 +14,6 @@ use serde_json::json;
 use super::{
     routes::{AgentJson, HERE},
     shown::{goes_to, may_keep, passphrase, path, when, wrong},
-    tools::handed,
 };
 use crate::{
     api::json::{AskJson, GrantJson, Text, UsedJson},
@@ -281,7 +280,7 @@ async fn one(context: PageContext, name: String) -> Shown {
                         @let last = reads.last().map(|at| locale.moment(*at)).unwrap_or_default();
                         div {
                             dt { (bdi(&selector_label(locale, &value.path))) }
-                            dd.value { (marked(handed(&value.value))) }
+                            dd.value { (marked(super::shown::value(locale, value))) }
                             dd.small.soft {
                                 (locale.say("agent-read-at", [("count", reads.len().into()), ("when", last.into())]))
                             }

@@ -43,8 +43,8 @@ fn longer(locale: &Locale, detail: &AskDetailJson) -> Option<Timestamp> {
     Some(tonight.min(now.after(AGENT_LOAN_MAX))).filter(|end| *end > now.after(AGENT_LOAN))
 }
 
-fn value<'a>(detail: &'a AskDetailJson, path: &str) -> Option<&'a str> {
-    detail.values.iter().find(|value| value.path == path).map(|value| value.value.as_text())
+fn value(locale: &Locale, detail: &AskDetailJson, path: &str) -> Option<String> {
+    detail.values.iter().find(|value| value.path == path).map(|value| super::shown::value(locale, value))
 }
 
 /// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
@@ -63,7 +63,7 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
                 p { (locale.word("page-ask-untick")) }
                 div.asked {
                     @for (place, path) in paths.iter().enumerate() {
-                        @let value = value(detail, path);
+                        @let value = value(locale, detail, path);
                         @let is_delicate = ask.selectors[place].delicate;
                         @let is_ticked =
                             value.is_some() && sent.map_or(!is_delicate, |sent| sent.all("lend").contains(path));
@@ -72,7 +72,7 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
                                 disabled[value.is_none()];
                             label for={ "thing" (place) } {
                                 span.what { (bdi(&selector_label(locale, path))) } " "
-                                @if let Some(value) = value {
+                                @if let Some(value) = &value {
                                     span.value { (marked(value)) }
                                     " "
                                     span.stays {
@@ -141,7 +141,7 @@ fn once_more(
         div.top { h1 { (locale.say("agent-longer-ask", title())) } p.lead { (goes_to(locale, runs_at(detail))) } }
         dl.record {
             @for path in sent.all("lend") {
-                (lent_row(&selector_label(locale, path), value(detail, path).unwrap_or_default()))
+                (lent_row(&selector_label(locale, path), &value(locale, detail, path).unwrap_or_default()))
             }
         }
         form.part method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {

@@ -1,18 +1,24 @@
 //! Markup shared by an assistant's screen and the screen of its ask.
 
 use allod_formats::time_text;
-use allod_protocol::model::time::Timestamp;
+use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
 use maud::{Markup, html};
 
-use super::routes::HERE;
+use super::{routes::HERE, tools::handed};
 use crate::{
+    api::json::FieldJson,
     client::ClientError,
-    page::{Field, Locale, PageContext, Trouble, auth::ASSISTANTS, bdi, company_path},
+    page::{Field, Locale, PageContext, Trouble, auth::ASSISTANTS, bdi, company_path, things},
 };
 
 /// Returns the path of an assistant's screen, followed by `below`.
 pub fn path(name: &str, below: &str) -> String {
     company_path(name).replacen("/companies", ASSISTANTS, 1) + below
+}
+
+/// A value as an assistant gets it. A computed answer is worded, since its bare number says little.
+pub fn value(locale: &Locale, field: &FieldJson) -> String {
+    if field.source == SOURCE_COMPUTED { things::value(locale, field) } else { handed(&field.value) }
 }
 
 pub fn goes_to(locale: &Locale, runs_at: &str) -> Markup {

@@ -14,11 +14,13 @@ use allod_core::failure::{Failure, NodeRefusal};
 use allod_platform::desktop::autostart::Autostart;
 use allod_protocol::{
     model::{
+        answer::SOURCE_COMPUTED,
         limits::{AGENT_LOAN, AGENT_LOAN_MAX, SHORT_TEXT_MAX_BYTES},
         path::{FieldPath, Path, Selector},
         purpose::Purpose,
         refusal::Code,
     },
+    record::SOURCE_TYPED,
     sharing::agent::{AgentId, Borrowed, Loan, PERSON},
     step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
 };
@@ -78,6 +80,9 @@ impl From<Failure> for Denied {
     fn from(Failure { id, code, .. }: Failure) -> Self {
         match (id, code) {
             ("too-many-reads" | "too-many-asks", _) => TOO_MANY,
+            ("answers-unknown", _) => {
+                Self(code, "There is no such answer.", "Use one of the answers that the description of ask names.")
+            }
             ("agent-unknown", _) => NOT_RUNNING,
             ("node-agent-file" | "node-agent-keyring", _) => Self(
                 Code::Locked,
@@ -217,15 +222,19 @@ impl Caller {
                 let reason = reason[..reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES)].to_owned();
                 Why { purpose: Some(loan.purpose.clone()), reason }
             });
+            let is_computed = path.record.kind.is_computed();
             let paths = vec![Path::Field(path)];
             let get = command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
             let fields = self.run(get).await?;
             // The source is not passed on, because it names a file or a company, which was not lent.
-            let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
-            let is_typed = own.iter().all(|field| field.source == allod_protocol::record::SOURCE_TYPED);
+            let source = if is_computed {
+                SOURCE_COMPUTED
+            } else {
+                let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
+                if own.iter().all(|field| field.source == SOURCE_TYPED) { SOURCE_TYPED } else { "imported" }
+            };
             values.extend(fields.iter().map(|field| {
-                let (value, source) =
-                    (handed(&allod_formats::json::to_json(&field.value)), if is_typed { "typed" } else { "imported" });
+                let value = handed(&allod_formats::json::to_json(&field.value));
                 json!({ "field": field.path, "value": value, "at": known_time(field.at), "source": source })
             }));
         }

@@ -88,7 +88,11 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
     let answer = session.post(&Url::new("/v1/asks"), request).await?;
     let Some(answer) = screen.json_or::<AskedJson>(&answer)? else { return Ok(()) };
     let facts = Facts::none().text("ask", &answer.ask).text("peer", args.peer);
-    screen.say(if answer.state == "queued" { "ask-queued" } else { "ask-sent" }, &facts)
+    screen.say(if answer.state == "queued" { "ask-queued" } else { "ask-sent" }, &facts)?;
+    if args.mode.is_none() && forms::names_an_answer(&[args.paths, args.optional].concat()) {
+        screen.say("answers-asked-once", &Facts::none())?;
+    }
+    Ok(())
 }
 
 /// Lists the selectors of an ask, and marks the optional ones.
@@ -257,8 +261,8 @@ fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
 }
 
 fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
-    let row = |_: &Screen, item: &FieldJson| {
-        vec![("column-path", forms::text(&item.path)), ("column-value", forms::value(&item.value))]
+    let row = |screen: &Screen, item: &FieldJson| {
+        vec![("column-path", forms::text(&item.path)), ("column-value", forms::leaving_value(screen, item))]
     };
     screen.tabulate(values, row)
 }
@@ -316,6 +320,11 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
     let missing: Vec<&str> =
         unset.iter().copied().filter(|selector| is_field(selector) && is_chosen(selector)).collect();
+    forms::check_answer_mode(args.mode.as_deref(), &chosen)?;
+    if let Some(answer) = missing.iter().find(|selector| forms::names_an_answer(&[(**selector).to_owned()])) {
+        // Reading it fails, and says what it lacks.
+        session.get(&Url::new("/v1/fields").with("path", answer)).await?;
+    }
     if let Some(first) = missing.first() {
         let mut lent = lendable(&ask, &unset);
         lent.retain(|selector| is_chosen(selector));
@@ -457,7 +466,7 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     if consent == Consent::Asked || !screen.is_json() {
         let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
         let row = |_: &Screen, value: &&FieldJson| {
-            vec![("column-path", forms::text(&value.path)), ("column-value", forms::value(&value.value))]
+            vec![("column-path", forms::text(&value.path)), ("column-value", forms::leaving_value(screen, value))]
         };
         screen.note(&screen.text("agent-would-get", &facts));
         screen.note(&screen.draw(screen.tabulate(&values, row)));

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 use crate::{
     api::{
         Api, Body, Reply, Routes,
-        input::{read_mode, read_purpose, selectors},
+        input::{read_mode_for, read_purpose, selectors},
         known_time, read_time, routes,
     },
     cli::{CliError, Consent, Done, Screen, Session, answers, asking, forms},
@@ -106,13 +106,15 @@ impl From<Round> for RoundJson {
 #[utoipa::path(post, path = "/v1/ask-everybody", request_body = AskEverybodyRequest,
     responses((status = 200, body = RoundJson)))]
 async fn ask_everybody(api: Api, Body(request): Body<AskEverybodyRequest>) -> Reply<RoundJson> {
+    let (required, optional) = (selectors(&request.selectors)?, selectors(&request.optional)?);
+    let mode = read_mode_for(request.mode.as_deref(), [&required, &optional])?;
     let question = Asking {
         lasts: None,
-        required: selectors(&request.selectors)?,
-        optional: selectors(&request.optional)?,
+        required,
+        optional,
         purpose: read_purpose(&request.purpose)?,
         until: request.until.as_deref().map(read_time).transpose()?,
-        mode: read_mode(request.mode.as_deref())?,
+        mode,
         terms: request.terms,
         reason: request.reason,
         benefit: request.benefit,

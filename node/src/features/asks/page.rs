@@ -105,6 +105,8 @@ async fn one(context: PageContext, id: String) -> Shown {
     }
     let things = things(locale, ask, &detail.values);
     let missing = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
+    let is_answer = |selector: &str| parts(selector).0 == "answer";
+    let (uncomputed, missing): (Vec<_>, Vec<_>) = missing.into_iter().partition(|selector| is_answer(selector));
     let mine = own_details(&context).await?;
     let connected = locale.day(&view.since);
     let content = html! {
@@ -125,6 +127,7 @@ async fn one(context: PageContext, id: String) -> Shown {
         }
         (crate::features::rules::page::flags(locale, &detail.flags))
         (write_down(&context, &id, missing, &detail, &mine))
+        (not_computed(locale, &uncomputed))
         form.stack method="post" action=(context.to(&format!("/asks/{id}"))) {
             fieldset.part {
                 legend { (locale.about("page-ask-exactly", peer)) }
@@ -133,6 +136,9 @@ async fn one(context: PageContext, id: String) -> Shown {
                     @for (place, (thing, needed)) in things.iter().enumerate() {
                         (item(locale, ask, peer, place, thing, *needed))
                     }
+                }
+                @if detail.values.iter().any(|value| is_answer(&value.path)) {
+                    p.soft { (locale.word("answers-leaving")) }
                 }
             }
             (until(locale, ask, peer))
@@ -150,6 +156,18 @@ async fn one(context: PageContext, id: String) -> Shown {
         }
     };
     Ok(context.question(Tab::Companies, &locale.text("page-ask-title-plain", [("peer", peer.into())]), &content))
+}
+
+/// Says which of the computed answers that were asked for lack their inputs. They can't be typed in.
+fn not_computed(locale: &Locale, answers: &[&str]) -> Markup {
+    html! {
+        @if !answers.is_empty() {
+            p {
+                (locale.say("answers-ask-missing", [("things", mention_own(locale, answers).into())])) " "
+                a href="/answers" { (locale.word("answers-ask-see")) }
+            }
+        }
+    }
 }
 
 /// Renders a thing's checkbox. It is ticked only if the thing is required, has a value and is not delicate.

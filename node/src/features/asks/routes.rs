@@ -1,6 +1,7 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_protocol::{
+    model::answer::SOURCE_COMPUTED,
     sharing::terms::choice::Loan,
     step::command::{self, AskDirection, AskState, AskView, Delivery, Lending},
 };
@@ -12,13 +13,14 @@ use super::alike;
 use crate::{
     api::{
         Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter,
-        input::{read_mode, read_purpose, selectors},
+        input::{read_mode, read_mode_for, read_purpose, selectors},
         json::{AskDetailJson, AskFlagJson, AskJson, AskedSelectorJson, FieldJson},
         known_time, read_time, routes, time,
     },
     features::{
         agents,
         grants::routes::{GrantedJson, granted},
+        records::computed,
         terms,
     },
 };
@@ -42,7 +44,7 @@ pub struct AskRequest {
     benefit: Option<String>,
     /// RFC 3339.
     until: Option<String>,
-    /// `follow` unless given, `once` or `reference`.
+    /// `follow` unless given, `once` or `reference`. With a computed answer it is always `once`.
     mode: Option<String>,
     /// The name of the company's own terms.
     terms: Option<String>,
@@ -106,15 +108,16 @@ pub struct DeclineRequest {
 /// Asks a peer to lend.
 #[utoipa::path(post, path = "/v1/asks", request_body = AskRequest, responses((status = 200, body = AskedJson)))]
 async fn ask(api: Api, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
+    let (required, optional) = (selectors(&request.selectors)?, selectors(&request.optional)?);
+    let mode = read_mode_for(request.mode.as_deref(), [&required, &optional])?;
     let lending = Lending {
         peer: request.peer,
-        selectors: selectors(&request.selectors)?,
+        selectors: required,
         purpose: read_purpose(&request.purpose)?,
         until: request.until.as_deref().map(read_time).transpose()?,
-        mode: read_mode(request.mode.as_deref())?,
+        mode,
         terms: request.terms,
     };
-    let optional = selectors(&request.optional)?;
     let command = command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
     let (ask, told) = api.run(command).await?;
     let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
@@ -135,15 +138,21 @@ async fn asks(api: Api, parameters: Parameters) -> Reply<Items<AskJson>> {
 #[utoipa::path(get, path = "/v1/asks/{id}", operation_id = "ask_detail",
     responses((status = 200, body = AskDetailJson)))]
 async fn detail(api: Api, PathPart(id): PathPart) -> Reply<AskDetailJson> {
-    let ((ask, values), _) = api.run(command::AskDetail { ask: id }).await?;
+    let ((ask, mut values), _) = api.run(command::AskDetail { ask: id }).await?;
     let flags = AskFlagJson::of(api.run(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?.0);
     let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
+    if waits {
+        let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
+        computed::preview(&api, &asked, command::Missing::Skipped, &mut values).await?;
+    }
     let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
     let alike = alike::find(&api, &ask, &values).await?;
     let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
     let agent = agents::routes::asking(&api, &ask).await?;
     if agent.is_some() {
-        values.iter_mut().for_each(|field| field.value = agents::tools::handed(&field.value).into());
+        // A computed answer holds no text to clean, and keeps its type so that it can be worded.
+        let stored = values.iter_mut().filter(|field| field.source != SOURCE_COMPUTED);
+        stored.for_each(|field| field.value = agents::tools::handed(&field.value).into());
     }
     Ok(Json(AskDetailJson { ask: ask.into(), values, flags, under, alike, agent }))
 }
@@ -159,7 +168,7 @@ async fn answer(
 ) -> Reply<GrantedJson> {
     agents::routes::check_answer(&api, &id, proved).await?;
     let until = request.until.as_deref().map(read_time).transpose()?;
-    let mode = request.mode.as_deref().map(|mode| read_mode(Some(mode))).transpose()?;
+    let mode = request.mode.as_deref().map(read_mode).transpose()?;
     let only = match request.only {
         Some(only) => selectors(&only)?,
         None => {
@@ -171,8 +180,9 @@ async fn answer(
     if only.is_empty() {
         return Err(bad_parameter("only", "names nothing").into());
     }
-    let command =
-        || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
+    let answers = computed::leaving(&api, &only).await?;
+    let lend = || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
+    let command = || command::WithAnswers(answers.clone(), lend());
     granted(terms::routes::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?)
 }
 

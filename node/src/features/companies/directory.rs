@@ -12,6 +12,7 @@ use std::{
     time::Duration,
 };
 
+use allod_core::country;
 use allod_core::{
     daemon::node::blocking,
     failure::{Failure, NodeRefusal},
@@ -27,7 +28,6 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use super::{
-    country,
     register::{Entry, short_key},
     stored::now,
 };

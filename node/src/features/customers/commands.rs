@@ -5,6 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_protocol::model::market::ComputedAnswer;
 use clap::{Args, Subcommand};
 use serde_json::json;
 
@@ -74,7 +75,13 @@ fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
             let things = plain(&labels(&locale, &loan.selectors).join(", "));
             return format!("{things} ({})", screen.purpose(&loan.purpose));
         }
-        let values = loan.values.iter().map(|one| things::written(&locale, &one.selector, &one.r#type, &one.value));
+        let values = loan.values.iter().map(|one| {
+            let value = things::written(&locale, &one.selector, &one.r#type, &one.value);
+            match ComputedAnswer::parse(&one.selector) {
+                Some(_) => locale.text("answers-unproven-label", [("label", value.into())]),
+                None => value,
+            }
+        });
         Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ")
     };
     let lends = if one.state == "closed" {

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use allod_protocol::model::answer::SOURCE_COMPUTED;
 use allod_protocol::model::limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
@@ -55,6 +56,8 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
         let facts = Facts::none().number("least_s", LEASE_MIN.as_secs()).number("most_s", LEASE_MAX.as_secs());
         return Err(CliError::usage("bad-lease", facts));
     }
+    // A wrong mode is refused before the values are shown under it.
+    forms::check_answer_mode(mode, &args.selectors)?;
     let request = forms::without_nulls(json!({
         "peer": args.peer, "selectors": args.selectors, "purpose": purpose, "until": until,
         "terms": args.terms, "mode": mode, "lease_s": lease.map(|lease| lease.as_secs()),
@@ -106,7 +109,7 @@ pub fn show_leaving(
         let selector = forms::text(&item.selector);
         let path = forms::text(&item.path);
         let selector = if selector == path { String::new() } else { selector };
-        table.row([path, forms::value(&item.value), selector, forms::about(screen, &item.about)]);
+        table.row([path, forms::leaving_value(screen, item), selector, forms::about(screen, &item.about)]);
     }
     let leaving = screen.text("leaving", &Facts::none().text("peer", whom.name));
     let mut lines = vec![format!("{leaving} {}", whom.unproven)];
@@ -122,9 +125,10 @@ pub fn show_leaving(
         None => screen.word("leaving-no-end"),
         Some(until) => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
     });
-    lines.push(
-        screen.text(&format!("leaving-mode-{}", mode.unwrap_or("follow")), &Facts::none().text("peer", whom.name)),
-    );
+    let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
+    let mode = mode.unwrap_or(if has_answer { "once" } else { "follow" });
+    lines.push(screen.text(&format!("leaving-mode-{mode}"), &Facts::none().text("peer", whom.name)));
+    lines.extend(has_answer.then(|| screen.word("answers-leaving")));
     let text = lines.join("\n");
     if consent == Consent::Asked || screen.is_json() {
         screen.note(&text)

@@ -16,10 +16,11 @@ use utoipa::ToSchema;
 
 use crate::api::{
     Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
-    input::{field_path, read_mode, read_purpose, selectors},
+    input::{field_path, read_mode_for, read_purpose, selectors},
     json::{EntryJson, FieldJson, GrantJson, UnusualJson, UsedJson},
     known_time, read_time, routes, time, told,
 };
+use crate::features::records::computed;
 
 pub fn routes() -> Routes {
     routes!("grants", [grant, grants, preview, detail, revoke, give_back, used, access])
@@ -34,7 +35,7 @@ pub struct GrantRequest {
     purpose: String,
     /// RFC 3339.
     until: Option<String>,
-    /// `follow` unless given, `once` or `reference`.
+    /// `follow` unless given, `once` or `reference`. With a computed answer it is always `once`.
     mode: Option<String>,
     /// How long after our last word it may still be read, in seconds.
     #[serde(default, deserialize_with = "allod_formats::json::integer")]
@@ -134,6 +135,9 @@ pub struct PreviewRequest {
     /// Leaves out fields that are not there, or not for this peer; they are refused unless it is true.
     #[serde(default)]
     skip_missing: bool,
+    /// Shows a computed answer as `peer` was lent it, which may have been in an earlier month.
+    #[serde(default)]
+    as_lent: bool,
 }
 
 /// What was taken back. What was read before stays known.
@@ -223,16 +227,20 @@ pub fn revoked((view, who): Answer<RevokedView>) -> Reply<RevokedJson> {
 /// Lends without being asked.
 #[utoipa::path(post, path = "/v1/grants", request_body = GrantRequest, responses((status = 200, body = GrantedJson)))]
 async fn grant(api: Api, Body(request): Body<GrantRequest>) -> Reply<GrantedJson> {
+    let selectors = selectors(&request.selectors)?;
+    let mode = read_mode_for(request.mode.as_deref(), [&selectors, &[]])?;
     let lending = Lending {
         peer: request.peer,
-        selectors: selectors(&request.selectors)?,
+        selectors,
         purpose: read_purpose(&request.purpose)?,
         until: request.until.as_deref().map(read_time).transpose()?,
-        mode: read_mode(request.mode.as_deref())?,
+        mode,
         terms: request.terms,
     };
     let loan = Loan::Unasked { peer: lending.peer.clone(), purpose: lending.purpose.clone() };
-    let command = || command::Grant { lending: lending.clone(), lease: request.lease_s.map(Duration::from_secs) };
+    let (answers, lease) =
+        (computed::leaving(&api, &lending.selectors).await?, request.lease_s.map(Duration::from_secs));
+    let command = || command::WithAnswers(answers.clone(), command::Grant { lending: lending.clone(), lease });
     granted(crate::features::terms::routes::lend(&api, loan, lending.terms.clone(), command).await?)
 }
 
@@ -240,9 +248,18 @@ async fn grant(api: Api, Body(request): Body<GrantRequest>) -> Reply<GrantedJson
 #[utoipa::path(post, path = "/v1/preview", request_body = PreviewRequest,
     responses((status = 200, body = Items<FieldJson>)))]
 async fn preview(api: Api, Body(request): Body<PreviewRequest>) -> Reply<Items<FieldJson>> {
-    let PreviewRequest { peer, selectors: texts, skip_missing } = request;
+    let PreviewRequest { peer, selectors: texts, skip_missing, as_lent } = request;
     let missing = if skip_missing { Missing::Skipped } else { Missing::Refused };
-    let (fields, _) = api.run(command::Preview { peer, selectors: selectors(&texts)?, missing }).await?;
+    let all = selectors(&texts)?;
+    let (mut fields, mut stored) = (Vec::new(), all.clone());
+    stored.retain(|selector| !selector.kind().is_computed());
+    if !stored.is_empty() || all.is_empty() {
+        (fields, _) = api.run(command::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
+    }
+    computed::preview(&api, &all, missing, &mut fields).await?;
+    if let Some(peer) = peer.filter(|_| as_lent) {
+        computed::as_lent(&api, peer, &all, &mut fields).await?;
+    }
     Ok(Json(Items::all(fields)))
 }
 

@@ -330,6 +330,9 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     if !wants_reserved {
         skipped.extend(leave_out_reserved(&mut records));
     }
+    if records.extract_if(.., |item| item.record.kind.is_computed()).count() > 0 {
+        skipped.push(Skipped { place: Position::List("answer".to_owned()), reason: Reason::Computed {} });
+    }
     if let Some(columns) = number::columns(format, &records).filter(|_| asks_number) {
         return Ok(Json(ImportedJson { format: format.as_str().to_owned(), columns, ..ImportedJson::default() }));
     }

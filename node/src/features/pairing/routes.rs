@@ -29,7 +29,7 @@ use utoipa::ToSchema;
 use crate::api::{
     Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
     errors::{ErrorBody, ErrorJson},
-    input::{read_mode, read_purpose, selectors},
+    input::{read_mode_for, read_purpose, selectors},
     known_time, read_time, routes, time,
 };
 
@@ -101,15 +101,17 @@ impl PlannedAskJson {
         if self.lasts_s.is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds)) {
             return Err(bad_parameter("lasts_s", "must be from a second to a hundred years"));
         }
+        let (required, optional) = (selectors(&self.selectors)?, selectors(&self.optional)?);
+        let mode = read_mode_for(self.mode.as_deref(), [&required, &optional])?;
         Ok(Box::new(Asking {
-            required: selectors(&self.selectors)?,
-            optional: selectors(&self.optional)?,
+            required,
+            optional,
             purpose: read_purpose(&self.purpose)?,
             reason: self.reason,
             benefit: self.benefit,
             until: self.until.as_deref().map(read_time).transpose()?,
             lasts: self.lasts_s.map(Duration::from_secs),
-            mode: read_mode(self.mode.as_deref())?,
+            mode,
             terms: self.terms,
         }))
     }

@@ -6,6 +6,7 @@
 use std::io::{self, IsTerminal};
 
 use allod_protocol::model::{
+    answer::SOURCE_COMPUTED,
     path::{FieldPath, Kind},
     schema::Schema,
 };
@@ -46,6 +47,9 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
     if let ([path], [item]) = (&args.paths[..], items)
         && path.parse::<FieldPath>().is_ok()
     {
+        if item.source == SOURCE_COMPUTED {
+            screen.note(&screen.word(if item.peer.is_some() { "answers-held" } else { "answers-leaving" }));
+        }
         let value = forms::value(&item.value);
         return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
     }
@@ -71,7 +75,8 @@ fn is_technical(field: &str) -> bool {
 }
 
 fn field(screen: &Screen, item: &FieldJson) -> Row {
-    let source = item.peer.clone().unwrap_or_else(|| source(screen, &item.source));
+    let source =
+        item.peer.clone().filter(|_| item.source != SOURCE_COMPUTED).unwrap_or_else(|| source(screen, &item.source));
     vec![
         ("column-path", forms::text(&item.path)),
         ("column-value", in_table(screen, item)),

@@ -7,6 +7,7 @@ use allod_formats::{export, json};
 use allod_protocol::{
     exchanges::rights::CONCLUDED,
     model::{
+        market::ComputedAnswer,
         path::{FieldPath, Path, RecordPath},
         refusal::{Code, Refusal},
         schema::Schema,
@@ -24,6 +25,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Map;
 use utoipa::ToSchema;
 
+use super::computed;
 use crate::{
     api::{
         Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, bad_parameter,
@@ -302,6 +304,9 @@ async fn fields(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing").into());
     }
+    if from.is_none() && paths.iter().any(|path| record_of(path.clone()).kind.is_computed()) {
+        return Ok(Json(Items::all(computed::get(&api, paths).await?)));
+    }
     let (fields, _) = api.run(command::Get { paths, from, why }).await?;
     Ok(Json(Items::all(fields)))
 }
@@ -330,6 +335,10 @@ async fn records(api: Api, parameters: Parameters) -> Reply<Items<RecordJson>> {
 async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
     let text = parameters.required("path")?;
     let page = parameters.page()?;
+    if let Some(answer) = ComputedAnswer::parse(&text) {
+        let versions = computed::history(&api, answer).await?;
+        return Ok(Json(Items::of(page.of(versions, |view| view.version.to_string()))));
+    }
     let (listing, _) = api.run(command::History { path: field_path(&text)?, page }).await?;
     Ok(Json(Items::of(listing)))
 }

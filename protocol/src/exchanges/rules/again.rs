@@ -8,7 +8,7 @@ use crate::{
         breach,
         rights::{Request, Right},
     },
-    model::{path::Selector, time::Timestamp},
+    model::{market::ComputedAnswer, path::Selector, time::Timestamp},
     peer::{
         case::Case,
         domain::{self, State},
@@ -77,7 +77,10 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>,
             // A column may since have gained records that the person never lent.
             let Selector::Field(path) = &lent.selector else { continue };
             let mut later = taken_back.iter().filter(|taken| taken.taken_back >= Some(grant.not_before));
+            // Each month's answer needs its own yes, since a series of them shows more than one does.
+            let holds = |answer| record::answers::holds_since(tx, answer, grant.not_before);
             if !lent.selector.is_delicate()
+                && ComputedAnswer::at(path).map_or(Ok(true), holds)?
                 && !later.any(|taken| overlap(&taken.selector, &lent.selector))
                 && record::present(tx, path)?.is_some()
             {

@@ -179,7 +179,9 @@ pub struct FieldView {
 }
 
 impl FieldView {
-    pub(crate) fn new(path: String, value: Value, version: u64, at: Timestamp, source: String) -> Self {
+    /// A field of our own.
+    #[must_use]
+    pub fn new(path: String, value: Value, version: u64, at: Timestamp, source: String) -> Self {
         Self { path, value, version, at, source, peer: None, grant: None, selector: None, about: None }
     }
 }

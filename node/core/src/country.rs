@@ -24,7 +24,7 @@ struct Country {
 }
 
 static COUNTRIES: LazyLock<Countries> =
-    LazyLock::new(|| toml::from_str(include_str!("../../../letters/countries.toml")).expect("a test reads it"));
+    LazyLock::new(|| toml::from_str(include_str!("../../letters/countries.toml")).expect("a test reads it"));
 
 /// The code of a country that is written as a name or as a code, if Allod knows it.
 pub fn code(written: &str) -> Option<&'static str> {

@@ -1,0 +1,42 @@
+//! Computed answers, such as "over 18", which leave in place of the data behind them.
+//!
+//! [`allod_core::computed`] computes them, and the engine fixes each for its month when it leaves. Reading and lending
+//! them goes through [`super::records::computed`]. A feature that lets one leave in another way calls [`release`] first.
+
+pub mod commands;
+pub mod page;
+pub mod routes;
+
+use allod_core::failure::Failure;
+use allod_protocol::{
+    model::{market::ComputedAnswer, value::Scalar},
+    record::answers::Fix,
+};
+
+use self::routes::ComputedAnswerJson;
+use super::records::computed;
+pub use crate::messages::answers::{json_value, label, unproven_label, value};
+use crate::{api::Api, cli::notes::Notes};
+
+super::commands! {
+    Answers(commands::AnswersArgs) => commands::answers, Notes::items::<ComputedAnswerJson>();
+}
+
+/// Each answer with the value that would leave now, or `None` if its inputs are missing. Nothing is fixed.
+pub async fn current(api: &Api) -> Result<Vec<(ComputedAnswer, Option<Scalar>)>, Failure> {
+    if computed::is_company(api) {
+        return Ok(ComputedAnswer::ALL.map(|answer| (answer, None)).into());
+    }
+    let all = computed::all(api, &computed::as_of(api), &ComputedAnswer::ALL).await?;
+    Ok(all.into_iter().map(|one| (one.answer, one.value.ok())).collect())
+}
+
+/// Fixes these answers for the month, durably, and returns the values that may leave. From then on the engine can lend
+/// them by itself, in the mode `once`.
+///
+/// # Errors
+/// An answer lacks its inputs. None is fixed then.
+pub async fn release(api: &Api, answers: &[ComputedAnswer]) -> Result<Vec<(ComputedAnswer, Scalar)>, Failure> {
+    let selectors = Vec::from_iter(answers.iter().map(|answer| answer.selector()));
+    Ok(api.run(Fix(computed::leaving(api, &selectors).await?)).await?.0)
+}

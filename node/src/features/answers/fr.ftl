@@ -1,0 +1,94 @@
+## Les réponses calculées.
+
+help-answers = Montre les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
+help-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. get, ask et grant acceptent leurs chemins. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
+
+answers-are-computed = Ce qui se trouve sous « answer » est calculé par Allod. On ne peut ni l’écrire, ni l’importer, ni le retirer.
+    .try = allod answers
+answers-by-name = Les réponses calculées se demandent et se prêtent une par une, sans *.
+    .try = allod answers
+answers-once = Une réponse calculée se prête une fois, telle qu’elle est ce mois-ci, avec tout ce qui l’accompagne.
+    .try = utilisez --mode once, ou bien prêtez ou demandez les autres informations à part
+answers-of-persons = Une entreprise n’a pas de réponses calculées à elle.
+    .try = allod ask CLIENT answer/age/over-18 --purpose AgeVerification
+answers-unknown = Aucune réponse calculée ne s’appelle { $path }.
+    .try = allod answers
+answers-not-computed = La réponse { $path } n’a pas encore été calculée.
+    .try = allod get { $path }
+node-answer-lacks = Pour { $path }, il faut { $missing ->
+        [birthday] votre date de naissance, avec l’année.
+        [address] votre code postal, et votre pays, par son nom ou ses deux lettres.
+        [readings] des relevés d’électricité sur 90 jours des douze mois qui précèdent celui-ci.
+        [hourly_readings] des relevés d’électricité à l’heure ou plus fins, sur 90 jours des douze mois qui précèdent celui-ci.
+       *[statements] des relevés bancaires pour trois des douze mois qui précèdent celui-ci.
+    }
+    .try = { $missing ->
+        [birthday] allod set contact/me/birthday
+        [address] allod set contact/me/postcode contact/me/country
+        [statements] téléchargez-les chez votre banque, puis : allod import FICHIER
+       *[readings] téléchargez-les chez votre fournisseur ou votre gestionnaire de réseau, puis : allod import FICHIER
+    }
+import-skip-computed = passerait pour des réponses calculées, que seul Allod produit
+
+source-computed = calculé, sans preuve
+answers-column-label = Sujet
+answers-fixed = figée pour ce mois
+answers-as-of = Elles sont calculées au { $day }, d’après les douze mois précédents, et personne ne les a prouvées. Une fois partie, une réponse reste la même pour tout le monde jusqu’à la fin du mois.
+answers-for-companies = Vous pouvez les demander à un client. C’est son Allod qui les calcule, et personne ne les a prouvées.
+answers-leaving = Une réponse est calculée d’après vos propres données, sans preuve. Ces données ne partent pas. Une fois prêtée, la réponse reste la même pour tout le monde jusqu’à la fin du mois.
+answers-held = L’Allod de la personne a calculé cette réponse d’après ce qu’elle a saisi ou importé, au premier du mois où elle l’a prêtée. Personne ne l’a prouvée.
+answers-asked-once = Une réponse calculée se prête une fois : vous recevrez toute cette demande telle qu’elle est, sans les changements à venir.
+
+answers-unproven-label = { $label } (calculé, sans preuve)
+answers-label-age-over-18 = Majorité
+answers-label-age-band = Tranche d’âge
+answers-label-home-area = Zone du domicile
+answers-label-energy-yearly = Électricité consommée
+answers-label-energy-night-share = Électricité consommée la nuit
+answers-label-spend-monthly = Dépenses
+answers-label-income-monthly = Revenus
+
+answers-adult = 18 ans ou plus
+answers-minor = Moins de 18 ans
+answers-band = De { $number } à { $last } ans
+answers-band-last = { $number } ans ou plus
+answers-area = { $country }, code postal commençant par { $start }
+answers-yearly = Environ { $number } kWh par an
+answers-yearly-most = Environ { $number } kWh par an, ou plus
+answers-night = Environ { $number } % entre 22 h et 6 h
+answers-monthly = { $has-currency ->
+        [yes] Environ { $number } { $currency } par mois
+       *[no] Environ { $number } par mois, dans une monnaie inconnue
+    }
+answers-monthly-most = { $has-currency ->
+        [yes] Environ { $number } { $currency } par mois, ou plus
+       *[no] Environ { $number } par mois ou plus, dans une monnaie inconnue
+    }
+
+answers-from-age-over-18 = D’après votre date de naissance. Elle dit si vous aviez 18 ans ou plus le premier du mois.
+answers-from-age-band = D’après votre date de naissance.
+answers-from-home-area = D’après votre pays et les deux premiers caractères de votre code postal.
+answers-from-energy-yearly = D’après vos relevés d’électricité, ramenés à un an et arrondis à 500 kWh.
+answers-from-energy-night-share = D’après vos relevés horaires, arrondis à 10 %.
+answers-from-spend-monthly = D’après vos relevés bancaires, sans les remboursements ni les virements à vous-même, arrondis à 250.
+answers-from-income-monthly = D’après tout l’argent reçu, sans les remboursements ni vos propres virements, arrondi à 500.
+
+answers-place = Réponses
+answers-page-title = Des réponses à la place de vos données
+answers-page-lead = Une entreprise n’a souvent besoin que d’une réponse, comme « 18 ans ou plus ». Elle ne voit jamais ce qui a servi au calcul.
+answers-page-fixed = Elle est partie ce mois-ci et ne changera donc pas avant le prochain.
+answers-page-delicate = Celle-ci est sensible : il lui faut toujours un oui à part.
+answers-page-holder = { $peer } a la réponse que vous avez prêtée en { $month }.
+answers-page-lacks = Pour cela, il faut à Allod { $missing ->
+        [birthday] votre date de naissance, avec l’année.
+        [address] votre code postal, et votre pays, par son nom ou ses deux lettres.
+        [readings] des relevés d’électricité sur 90 jours des douze mois qui précèdent celui-ci.
+        [hourly_readings] des relevés d’électricité à l’heure ou plus fins, sur 90 jours des douze mois qui précèdent celui-ci.
+       *[statements] des relevés bancaires pour trois des douze mois qui précèdent celui-ci.
+    }
+answers-page-fill = Compléter vos coordonnées
+answers-page-import = Ajouter un fichier
+answers-ask-missing = Allod ne peut pas encore calculer ceci : { $things }.
+answers-ask-see = Voir ce qui manque
+answers-asking = Demander une réponse à la place des données
+answers-asking-how = « 18 ans ou plus » suffit souvent, à la place d’une date de naissance. C’est l’Allod du client qui calcule la réponse, au premier du mois, et personne ne l’a prouvée. Avec une réponse, toute la demande est prêtée une fois, sans les changements à venir.

@@ -1,0 +1,103 @@
+//! Words computed answers for people, on the page and in the terminal alike.
+
+use allod_core::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
+use allod_protocol::model::{
+    market::{Area, ComputedAnswer},
+    value::{Scalar, Value},
+};
+use serde_json::Value as Json;
+
+use super::{Facts, Lang, Messages, plain};
+
+/// The end of the ids of an answer's messages, such as `age-band`.
+#[must_use]
+pub fn key(answer: ComputedAnswer) -> String {
+    answer.as_str().trim_start_matches("answer/").replace('/', "-")
+}
+
+/// What an answer is about, such as "Electricity used".
+#[must_use]
+pub fn label(lang: Lang, answer: ComputedAnswer) -> String {
+    Messages::of(lang).word(&format!("answers-label-{}", key(answer)))
+}
+
+/// The label for a place where an answer stands among other things. It adds that the answer is not proven.
+#[must_use]
+pub fn unproven_label(lang: Lang, answer: ComputedAnswer) -> String {
+    Messages::of(lang).text("answers-unproven-label", &Facts::none().text("label", label(lang, answer)))
+}
+
+/// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to escape.
+#[must_use]
+pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
+    json_value(lang, answer, &allod_formats::json::to_json(&Value::Scalar(value.clone())))
+}
+
+/// Like [`value`], for a value as the API gives it. A stranger may send any value, which is then shown as it is.
+#[must_use]
+pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
+    match sentence(answer, value) {
+        Some((id, facts)) => Messages::of(lang).text(id, &facts),
+        None => plain(&value.as_str().map_or_else(|| value.to_string(), str::to_owned)),
+    }
+}
+
+fn sentence(answer: ComputedAnswer, value: &Json) -> Option<(&'static str, Facts)> {
+    let number = |number: u64| Facts::none().number("number", number);
+    Some(match answer {
+        ComputedAnswer::Over18 => (if value.as_bool()? { "answers-adult" } else { "answers-minor" }, Facts::none()),
+        ComputedAnswer::AgeBand => {
+            let lower = value.as_u64()?;
+            let bands = AGE_BANDS.map(|band| u64::from(band.unsigned_abs()));
+            match bands.get(bands.iter().position(|band| *band == lower)? + 1) {
+                _ if lower == 0 => ("answers-minor", Facts::none()),
+                Some(next) => ("answers-band", number(lower).number("last", next - 1)),
+                None => ("answers-band-last", number(lower)),
+            }
+        }
+        ComputedAnswer::HomeArea => {
+            let area = Area::parse(value.as_str()?)?;
+            let (country, start) = area.as_str().split_once('-')?;
+            ("answers-area", Facts::none().text("country", country).text("start", start))
+        }
+        ComputedAnswer::EnergyYearly => {
+            let kwh = value.as_u64()?;
+            (if kwh == YEARLY_MAX_KWH.unsigned_abs() { "answers-yearly-most" } else { "answers-yearly" }, number(kwh))
+        }
+        ComputedAnswer::NightShare => ("answers-night", number(value.as_u64()?)),
+        ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
+            let (amount, currency) = value.as_str()?.split_once(' ').filter(|(_, currency)| currency.len() == 3)?;
+            let amount: u64 = amount.parse().ok()?;
+            let id = if amount == MONTHLY_MAX.unsigned_abs() { "answers-monthly-most" } else { "answers-monthly" };
+            (id, number(amount).text("currency", if currency == NO_CURRENCY { "" } else { currency }))
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn values_read_as_words_and_a_strangers_value_as_it_is() {
+        for (answer, value, expected) in [
+            (ComputedAnswer::Over18, json!(true), "Over 18"),
+            (ComputedAnswer::AgeBand, json!(35), "35 to 49 years"),
+            (ComputedAnswer::AgeBand, json!(65), "65 years or older"),
+            (ComputedAnswer::EnergyYearly, json!(3_000), "About 3,000 kWh a year"),
+            (ComputedAnswer::SpendMonthly, json!("10000 EUR"), "About 10,000 EUR a month, or more"),
+            (ComputedAnswer::SpendMonthly, json!("250 XXX"), "About 250 a month, in an unknown currency"),
+            (ComputedAnswer::Over18, json!("proven"), "proven"),
+            (ComputedAnswer::AgeBand, json!(41), "41"),
+        ] {
+            assert_eq!(json_value(Lang::English, answer, &value), expected);
+        }
+        for answer in ComputedAnswer::ALL {
+            for family in ["label", "from"] {
+                assert!(Messages::of(Lang::French).has(&format!("answers-{family}-{}", key(answer))));
+            }
+        }
+    }
+}

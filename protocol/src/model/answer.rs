@@ -1,0 +1,101 @@
+//! The paths of computed answers, and the month for which their values hold (`docs/PROTOCOL.md` §10).
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::{
+    market::ComputedAnswer,
+    path::{FieldPath, Kind, Selector},
+    refusal::Refusal,
+    time::Timestamp,
+    value::Scalar,
+};
+
+/// The source of a computed answer, for its owner and for its holders.
+pub const SOURCE_COMPUTED: &str = "computed";
+
+/// A calendar month in the person's time zone, which the engine does not know.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Month {
+    pub year: i16,
+    /// From 1 to 12.
+    pub month: i8,
+    /// When the next month begins.
+    pub ends: Timestamp,
+}
+
+/// Answers as they were computed for one month.
+#[derive(Clone, Debug)]
+pub struct MonthlyAnswers {
+    pub month: Month,
+    pub values: Vec<(ComputedAnswer, Scalar)>,
+}
+
+impl Kind {
+    /// Whether this is `answer`, the kind in the paths of computed answers. No record can be written under it.
+    #[must_use]
+    pub fn is_computed(&self) -> bool {
+        self.as_str() == "answer"
+    }
+}
+
+impl ComputedAnswer {
+    /// The answer at this path.
+    #[must_use]
+    pub fn at(path: &FieldPath) -> Option<Self> {
+        path.record.kind.is_computed().then(|| Self::parse(&path.text()))?
+    }
+
+    /// The answer that a selector names, or `None` if it selects ordinary fields.
+    ///
+    /// # Errors
+    /// The selector is of the kind `answer`, and has a `*` or an unknown name.
+    pub fn named_by(selector: &Selector) -> Result<Option<Self>, Refusal> {
+        match selector {
+            _ if !selector.kind().is_computed() => Ok(None),
+            Selector::Column { .. } => Err(Refusal::AnswersByName {}),
+            Selector::Field(path) => {
+                Self::at(path).map(Some).ok_or_else(|| Refusal::NoSuchAnswer { path: path.text() })
+            }
+        }
+    }
+
+    /// Its path.
+    #[must_use]
+    pub fn path(self) -> FieldPath {
+        self.as_str().parse().expect("the word of each answer is a path, as a test checks")
+    }
+
+    /// The selector under which it is asked for and lent.
+    #[must_use]
+    pub fn selector(self) -> Selector {
+        Selector::Field(self.path())
+    }
+
+    /// Whether it needs a yes of its own, and never stands in a wish.
+    #[must_use]
+    pub const fn is_delicate(self) -> bool {
+        matches!(self, Self::IncomeMonthly)
+    }
+}
+
+/// Whether any of these selectors is of the kind `answer`. All of them are then lent `once`.
+pub fn names_an_answer<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
+    selectors.into_iter().any(|selector| selector.kind().is_computed())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_answer_is_named_by_its_path_and_only_income_is_delicate() {
+        for answer in ComputedAnswer::ALL {
+            assert_eq!(ComputedAnswer::named_by(&answer.selector()), Ok(Some(answer)));
+            assert_eq!(answer.selector().is_delicate(), answer == ComputedAnswer::IncomeMonthly);
+        }
+        let named = |text: &str| ComputedAnswer::named_by(&text.parse().unwrap()).map_err(|refusal| refusal.id());
+        assert_eq!(named("contact/me/birthday"), Ok(None));
+        assert_eq!(named("answer/*/band"), Err("answers-by-name"));
+        assert_eq!(named("answer/age/over-41"), Err("answers-unknown"));
+    }
+}
