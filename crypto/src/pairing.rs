@@ -24,5 +24,7 @@ pub use handshake::{
     Inviter, InviterAwaitsFifth, InviterAwaitsThird, Paired, PairingRefused, RelationshipKeys, Scanner,
     ScannerAwaitsFourth, ScannerAwaitsSecond, first_message_is_genuine,
 };
-pub use invitation::{AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, Transport};
+pub use invitation::{
+    AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, MarketBox, Transport, Ways,
+};
 pub use words::{Emoji, Sas};

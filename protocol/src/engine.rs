@@ -13,6 +13,7 @@
 //! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
 
 mod blame;
+mod boxes;
 mod census;
 mod command;
 mod first_word;
@@ -46,6 +47,7 @@ use std::{
 };
 
 use allod_crypto::Vault;
+use boxes::Review;
 use census::Census;
 use first_word::FirstWord;
 use former_homes::Probes;
@@ -81,7 +83,7 @@ use crate::{
     },
     step::{
         command::{NodeKind, PeerState},
-        effect::{Channel, Effect, Message},
+        effect::{Channel, Effect, Message, Serves},
         event::Event,
         job::{Job, ResealStage},
         store::{Batch, StoreFault, View},
@@ -147,6 +149,9 @@ struct Live {
     protected: BTreeSet<Link>,
     /// The links that we opened, and the peers that we greeted over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
+    /// The links that came through a box of ours, and whom each serves.
+    boxed: BTreeMap<Link, Serves>,
+    review: Option<Review>,
     /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
     next_outbound_id: u64,
@@ -216,6 +221,8 @@ impl Engine {
             links: BTreeSet::new(),
             protected: BTreeSet::new(),
             dialled: BTreeMap::new(),
+            boxed: BTreeMap::new(),
+            review: Some(Review::FIRST),
             declines: BTreeMap::new(),
             next_outbound_id: 1,
             is_network_up: false,
@@ -386,6 +393,7 @@ impl Live {
                 }
             }
         }
+        self.review_boxes(tx)?;
         Ok(self.pairings.take_up(tx)?)
     }
 
@@ -426,7 +434,10 @@ impl Live {
                 self.pairings.called(link, origin);
                 self.link_up(tx, link, None)
             }
-            Event::CalledAtBox { link, .. } => self.link_up(tx, link, None),
+            Event::CalledAtBox { link, serves } => {
+                self.boxed.insert(link, serves);
+                self.link_up(tx, link, None)
+            }
             Event::Stored { .. } | Event::Collected { .. } => Ok(()),
             Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
@@ -481,17 +492,14 @@ impl Live {
             if is_over && tx.has(&Key::waiting(id))? {
                 tx.delete(&Key::waiting(id));
             }
-            let Some(relationship) = Relationship::find(tx, id)?.filter(|peer| !is_over && peer.can_be_dialled())
-            else {
+            let mut relationship = Relationship::find(tx, id)?;
+            relationship.iter_mut().try_for_each(|peer| boxes::tend(tx, peer))?;
+            let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled()) else {
                 self.dialler.forget(id);
                 self.release_reads_of(tx, id)?;
                 continue;
             };
-            let (turn, met_stranger) = (self.dialler.turn_of(id), self.dialler.met_stranger(id));
-            let addresses = relationship.whereabouts.to_dial(&relationship.their_profile.addresses, turn, met_stranger);
-            let outbound_id = self.outbound_id();
-            self.dialler.dialling(outbound_id, id);
-            tx.effect(Effect::Dial { outbound_id, addresses });
+            self.dial_peer(tx, &relationship);
         }
         Ok(())
     }
@@ -507,6 +515,9 @@ impl Live {
 
     fn dial_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
         if let Some(id) = self.dialler.dialled(outbound_id) {
+            if self.is_through_market(id) {
+                return Ok(());
+            }
             self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
             self.unreached(tx, id)?;
             self.release_reads_of(tx, id)?;
@@ -549,12 +560,14 @@ impl Live {
         }
         self.tell_those_who_wait(tx)?;
         self.follow_ended(tx)?;
+        self.close_invitation_boxes(tx)?;
         for id in tx.take_touched() {
             if let Some(session) = self.sessions.of(id) {
                 self.sessions.want(session);
                 continue;
             }
-            let Some(relationship) = Relationship::find(tx, id)? else { continue };
+            let Some(mut relationship) = Relationship::find(tx, id)? else { continue };
+            boxes::tend(tx, &mut relationship)?;
             if relationship.can_be_dialled() {
                 self.dialler.hurry(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;

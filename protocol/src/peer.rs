@@ -3,6 +3,7 @@
 pub mod about;
 pub mod arrival;
 pub(crate) mod backlog;
+pub mod boxes;
 pub mod capabilities;
 pub mod case;
 pub mod chosen;

@@ -4,7 +4,8 @@
 //! text    = "ALLOD:" ‖ Base32(raw), upper case, no padding
 //! raw     = version:u8 ‖ secret:32 ‖ bundle hash:32 ‖ expires:u64 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
 //! way     = address                        in version 1
-//!         | kind:u8 ‖ length:u16 ‖ body    in version 2; kind 1 is an address, and unknown ways are skipped
+//!         | kind:u8 ‖ length:u16 ‖ body    in version 2; kind 1 is an address, 2 a box, and others are skipped
+//! box     = name:16 ‖ the market's URL in ASCII
 //! address = host ‖ transport:u8 (1 TCP, 2 QUIC) ‖ port:u16
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
@@ -36,8 +37,8 @@ pub use counter::CounterCode;
 const PREFIX: &str = "ALLOD:";
 /// The newest version.
 const VERSION: u8 = 2;
-/// The kind of way that is an address. Kind 2 is reserved for a market's box.
 const WAY_ADDRESS: u8 = 1;
+const WAY_BOX: u8 = 2;
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
 /// The end of a secret that says that its inviter finds invitations by name.
@@ -71,6 +72,23 @@ pub enum AddressError {
     NoPort,
     #[error("a host name has letters, digits, hyphens and dots, and at most 253 of them")]
     HostName,
+    #[error("a market's address has 1 to 255 printable ASCII characters")]
+    Market,
+}
+
+/// All the ways to reach a node that a text names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ways {
+    pub addresses: Vec<DialAddress>,
+    pub boxes: Vec<MarketBox>,
+}
+
+/// A box at a market, at which a node can be called.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MarketBox {
+    /// The market's URL. Whoever contacts it checks that it is one.
+    pub market: String,
+    pub name: [u8; 16],
 }
 
 /// Where a node can be dialled.
@@ -101,7 +119,7 @@ pub struct Invitation {
     raw: Zeroizing<Vec<u8>>,
     secret: SecretKey,
     bundle_hash: [u8; 32],
-    addresses: Vec<DialAddress>,
+    ways: Ways,
     expires_unix_s: u64,
 }
 
@@ -109,7 +127,7 @@ impl Invitation {
     /// Creates an invitation with a fresh secret.
     ///
     /// It uses version 1 where possible, since older programs refuse version 2. They can't dial host names, so an
-    /// invitation with only names uses version 2, which makes them tell their user why it fails.
+    /// invitation with only names uses version 2, which makes them tell their user why it fails. A box needs version 2.
     ///
     /// # Errors
     /// [`AddressError`] if an address is invalid, or there are too many.
@@ -119,7 +137,7 @@ impl Invitation {
         expires_unix_s: u64,
         rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
-        Invitation::with_secret(SecretKey::random(rng), bundle_hash, addresses, expires_unix_s)
+        Invitation::with_secret(SecretKey::random(rng), bundle_hash, addresses.into(), expires_unix_s)
     }
 
     /// Like [`Invitation::new`], but it tells its scanner to send its [`Invitation::name`] with the first message.
@@ -127,7 +145,7 @@ impl Invitation {
     /// The mark is a checksum in the last four bytes of the secret, so older programs read it as any other invitation.
     pub fn named(
         bundle_hash: [u8; 32],
-        addresses: Vec<DialAddress>,
+        ways: impl Into<Ways>,
         expires_unix_s: u64,
         rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
@@ -135,21 +153,23 @@ impl Invitation {
         rng.fill_bytes(secret.as_mut_slice());
         let mark = mark(&secret);
         secret[32 - MARK_BYTES..].copy_from_slice(&mark);
-        Invitation::with_secret(SecretKey::from_bytes(*secret), bundle_hash, addresses, expires_unix_s)
+        Invitation::with_secret(SecretKey::from_bytes(*secret), bundle_hash, ways.into(), expires_unix_s)
     }
 
     fn with_secret(
         secret: SecretKey,
         bundle_hash: [u8; 32],
-        addresses: Vec<DialAddress>,
+        ways: Ways,
         expires_unix_s: u64,
     ) -> Result<Invitation, AddressError> {
+        let addresses = &ways.addresses;
         let is_name = |address: &DialAddress| matches!(address.host, Host::Dns(_));
         let has_only_names = !addresses.is_empty() && addresses.iter().all(is_name);
-        let version = if addresses.len() > INVITATION_V1_ADDRESSES_MAX || has_only_names { VERSION } else { 1 };
-        let ways = ways(&addresses, version)?;
-        let size_bytes = 1 + 32 + 32 + 8 + 1 + ways.len() + CHECKSUM_BYTES;
-        if addresses.len() > INVITATION_WAYS_MAX || size_bytes > RAW_MAX_BYTES {
+        let fits_first = addresses.len() <= INVITATION_V1_ADDRESSES_MAX && !has_only_names && ways.boxes.is_empty();
+        let version = if fits_first { 1 } else { VERSION };
+        let encoded = ways.encode(version)?;
+        let size_bytes = 1 + 32 + 32 + 8 + encoded.len() + CHECKSUM_BYTES;
+        if size_bytes > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
         // The buffer never grows, since reallocating would leave the secret behind.
@@ -158,11 +178,10 @@ impl Invitation {
         raw.extend_from_slice(secret.expose());
         raw.extend_from_slice(&bundle_hash);
         raw.extend_from_slice(&expires_unix_s.to_le_bytes());
-        raw.push(u8::try_from(addresses.len()).expect("there are sixteen at most"));
-        raw.extend_from_slice(&ways);
+        raw.extend_from_slice(&encoded);
         let checksum = checksum(&raw);
         raw.extend_from_slice(&checksum);
-        Ok(Invitation { raw, secret, bundle_hash, addresses, expires_unix_s })
+        Ok(Invitation { raw, secret, bundle_hash, ways, expires_unix_s })
     }
 
     /// Parses a text that contains only an invitation. The caller checks whether it has expired.
@@ -189,8 +208,8 @@ impl Invitation {
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
-        let addresses = reader.ways_to_end(raw, version, count_max)?;
-        Ok(Invitation { raw: Zeroizing::new(raw.to_vec()), secret, bundle_hash, addresses, expires_unix_s })
+        let ways = reader.ways_to_end(raw, version, count_max)?;
+        Ok(Invitation { raw: Zeroizing::new(raw.to_vec()), secret, bundle_hash, ways, expires_unix_s })
     }
 
     /// The raw bytes, to be sealed while the invitation is open.
@@ -225,7 +244,11 @@ impl Invitation {
     }
 
     pub fn addresses(&self) -> &[DialAddress] {
-        &self.addresses
+        &self.ways.addresses
+    }
+
+    pub fn boxes(&self) -> &[MarketBox] {
+        &self.ways.boxes
     }
 
     /// When it expires, in seconds since the Unix epoch.
@@ -288,20 +311,46 @@ fn is_host_name(name: &str) -> bool {
     name.len() <= HOST_NAME_MAX_BYTES && name.split('.').all(is_label)
 }
 
-/// Checks and encodes addresses as the ways of a version.
-fn ways(addresses: &[DialAddress], version: u8) -> Result<Vec<u8>, AddressError> {
-    let mut ways = Vec::new();
-    for address in addresses {
-        address.check()?;
-        let mut body = Vec::new();
-        address.push(&mut body);
-        if version > 1 {
-            ways.push(WAY_ADDRESS);
-            ways.extend(u16::try_from(body.len()).expect("a checked address has 258 bytes at most").to_le_bytes());
-        }
-        ways.extend(body);
+impl From<Vec<DialAddress>> for Ways {
+    fn from(addresses: Vec<DialAddress>) -> Ways {
+        Ways { addresses, boxes: Vec::new() }
     }
-    Ok(ways)
+}
+
+impl Ways {
+    pub fn is_empty(&self) -> bool {
+        self.addresses.is_empty() && self.boxes.is_empty()
+    }
+
+    fn check(&self) -> Result<(), AddressError> {
+        let is_url = |url: &str| (1..=255).contains(&url.len()) && url.bytes().all(|byte| byte.is_ascii_graphic());
+        self.addresses.iter().try_for_each(DialAddress::check)?;
+        if self.boxes.iter().all(|one| is_url(&one.market)) { Ok(()) } else { Err(AddressError::Market) }
+    }
+
+    /// Checks them, and encodes their count and themselves for a version.
+    fn encode(&self, version: u8) -> Result<Vec<u8>, AddressError> {
+        self.check()?;
+        let count = self.addresses.len() + self.boxes.len();
+        if count > INVITATION_WAYS_MAX {
+            return Err(AddressError::TooMany);
+        }
+        let mut ways = vec![u8::try_from(count).expect("there are sixteen at most")];
+        let addresses = self.addresses.iter().map(|address| {
+            let mut body = Vec::new();
+            address.push(&mut body);
+            (WAY_ADDRESS, body)
+        });
+        let boxes = self.boxes.iter().map(|one| (WAY_BOX, [&one.name[..], one.market.as_bytes()].concat()));
+        for (kind, body) in addresses.chain(boxes) {
+            if version > 1 {
+                ways.push(kind);
+                ways.extend(u16::try_from(body.len()).expect("a checked way has 271 bytes at most").to_le_bytes());
+            }
+            ways.extend(body);
+        }
+        Ok(ways)
+    }
 }
 
 /// Decodes a text that holds only a prefix and Base32, and passes its bytes to `from_bytes`.
@@ -374,42 +423,48 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 
 impl Reader<'_, InvitationError> {
     /// Reads the count, the ways and the checksum, which are the end of `raw`.
-    fn ways_to_end(mut self, raw: &[u8], version: u8, count_max: usize) -> Result<Vec<DialAddress>, InvitationError> {
+    fn ways_to_end(mut self, raw: &[u8], version: u8, count_max: usize) -> Result<Ways, InvitationError> {
         let count = usize::from(self.u8()?);
         if count > count_max {
             return Err(InvitationError::Damaged);
         }
-        let mut addresses = Vec::new();
+        let mut ways = Ways::default();
         for _ in 0..count {
             match version {
-                1 => addresses.push(self.address()?.ok_or(InvitationError::Damaged)?),
-                _ => addresses.extend(self.way()?),
+                1 => ways.addresses.push(self.address()?.ok_or(InvitationError::Damaged)?),
+                _ => self.way(&mut ways)?,
             }
         }
         self.array::<CHECKSUM_BYTES>()?;
         if !self.rest.is_empty() || !has_checksum(raw) {
             return Err(InvitationError::Damaged);
         }
-        if addresses.iter().any(|address| address.check().is_err()) {
+        if ways.check().is_err() {
             return Err(InvitationError::Damaged);
         }
-        if count > 0 && addresses.is_empty() {
+        if count > 0 && ways.is_empty() {
             return Err(InvitationError::Newer { version });
         }
-        Ok(addresses)
+        Ok(ways)
     }
 
-    /// Reads a way of version 2. `None` if it is not a known kind of address.
-    fn way(&mut self) -> Result<Option<DialAddress>, InvitationError> {
+    /// Reads a way of version 2, and adds it unless it is of an unknown kind.
+    fn way(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));
         let body = self.rest.split_off(..length).ok_or(InvitationError::CutShort)?;
-        if kind != WAY_ADDRESS {
-            return Ok(None);
-        }
         let mut body = Reader { rest: body, error: InvitationError::Damaged };
-        let Some(address) = body.address()? else { return Ok(None) };
-        body.end().map(|()| Some(address))
+        if kind == WAY_BOX {
+            let name = body.array()?;
+            let market = String::from_utf8(body.rest.to_vec()).map_err(|_| InvitationError::Damaged)?;
+            ways.boxes.push(MarketBox { market, name });
+        } else if kind == WAY_ADDRESS
+            && let Some(address) = body.address()?
+        {
+            body.end()?;
+            ways.addresses.push(address);
+        }
+        Ok(())
     }
 
     /// Reads an address. `None` if its kind of host or its transport is unknown.

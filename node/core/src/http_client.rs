@@ -3,8 +3,9 @@
 //! It uses the system's root certificates and resolver. It sends no cookies and nothing about the person, and it never
 //! follows a redirect to another host.
 
-use std::{io::Read, net::IpAddr, sync::Arc, time::Duration};
+use std::{io::Read, sync::Arc, time::Duration};
 
+pub use allod_protocol::model::address::is_public;
 use ureq::{
     Agent,
     config::{Config, ConfigBuilder},
@@ -127,27 +128,6 @@ impl Resolver for Reach {
             return Err(ureq::Error::BadUri("the address is not public".to_owned()));
         }
         Ok(addresses)
-    }
-}
-
-/// Whether an address is outside this machine and all private networks.
-#[must_use]
-pub fn is_public(address: IpAddr) -> bool {
-    match address.to_canonical() {
-        IpAddr::V4(four) => {
-            let is_special = matches!(
-                four.octets(),
-                [0 | 127 | 224..=255, ..] | [100, 64..=127, ..] | [192, 0, 0, _] | [198, 18 | 19, ..]
-            );
-            !(is_special || four.is_private() || four.is_link_local())
-        }
-        IpAddr::V6(six) => match six.octets() {
-            // NAT64 and 6to4 carry an IPv4 address.
-            [0, 0x64, 0xff, 0x9b, 0, 0, .., a, b, c, d] | [0x20, 0x02, a, b, c, d, ..] => {
-                is_public([a, b, c, d].into())
-            }
-            [first, ..] => first & 0xe0 == 0x20,
-        },
     }
 }
 

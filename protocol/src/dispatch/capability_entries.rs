@@ -25,13 +25,15 @@ use crate::{
     },
 };
 
-/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, and the terms that we
-/// accept.
+/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, the terms that we
+/// accept, and our boxes.
 pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), StepError> {
     let (told, first) = (Body::spoken(), first.into());
     let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
     let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };
-    log::append_with(tx, peer, first, &Extras::of(Some(&told)).with_some(proof).with_some(accepted), None)?;
+    let boxes = peer.box_list().filter(|_| first.kind == Paired::KIND);
+    let extras = Extras::of(Some(&told)).with_some(proof).with_some(accepted).with_some(boxes);
+    log::append_with(tx, peer, first, &extras, None)?;
     Vocabulary { told, ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
     Ok(())
 }

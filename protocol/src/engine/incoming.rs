@@ -26,7 +26,7 @@ impl Live {
         exchange: Exchange,
         bytes: &[u8],
     ) -> Result<(), StepError> {
-        let Ok(request) = PairRequest::decode(bytes) else {
+        let Some(request) = PairRequest::decode(bytes).ok().filter(|request| self.may_pair(tx, link, request)) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());
         };
@@ -53,6 +53,9 @@ impl Live {
         }
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
             let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
+            if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed) && self.pair_through_boxes(tx, id)? {
+                return Ok(());
+            }
             let profile = self.first_profile(tx);
             let work = self.pairings.answered(tx, id, answer, &profile)?;
             self.pairing_work(tx, id, work);
@@ -78,6 +81,7 @@ impl Live {
                         self.said(tx, session, said, Asking::Us)?;
                         height.map_or(Ok(()), |height| self.note_older_copy(tx, session, height))?;
                         self.note_rival(tx, session, counter)?;
+                        self.sessions.prefer_direct(session);
                         self.part(tx, session)?;
                         self.see_off(session);
                     }
@@ -94,7 +98,9 @@ impl Live {
             return Ok(());
         }
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
-            self.pairings.unanswered(tx, id);
+            if !self.pair_through_boxes(tx, id)? {
+                self.pairings.unanswered(tx, id);
+            }
         } else if let Some(hello) = self.sessions.take_hello(outbound_id) {
             self.not_welcome(tx, hello.relationship, hello.link)?;
         } else if let Some((session, _)) = self.sessions.take_request(outbound_id) {
@@ -117,14 +123,16 @@ impl Live {
         match request {
             SessionRequest::Hello { route, generation, session, noise } => {
                 let session = SessionRef { id: session, link };
-                let answer = match Relationship::routed(tx, route)?.filter(|peer| self.may_greet(link, peer.id)) {
-                    Some(peer) => match restore::keys_to_answer(tx, &peer, generation)?
-                        .and_then(|set| self.sessions.answer_hello(tx, &peer, session, &set, &noise))
-                    {
-                        None => self.answer_former_home(tx, &peer, session, (route, generation), &noise)?,
-                        answer => answer,
-                    },
-                    None => None,
+                let answer = match Relationship::routed(tx, route)? {
+                    Some(peer) if self.may_greet(tx, link, peer.id)? => {
+                        match restore::keys_to_answer(tx, &peer, generation)?
+                            .and_then(|set| self.sessions.answer_hello(tx, &peer, session, &set, &noise))
+                        {
+                            None => self.answer_former_home(tx, &peer, session, (route, generation), &noise)?,
+                            answer => answer,
+                        }
+                    }
+                    _ => None,
                 };
                 match answer {
                     Some(bytes) => tx.effect(Effect::Answer { exchange, message: Message::Bytes(bytes) }),

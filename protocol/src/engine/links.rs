@@ -5,10 +5,11 @@
 
 use std::time::Duration;
 
-use super::Live;
+use super::{Live, boxes};
 use crate::{
     dispatch::cases,
     model::{
+        address::any_is_open_to_all,
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
     },
@@ -60,7 +61,7 @@ impl Live {
     pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> Result<(), StoreFault> {
         // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses
         // those.
-        let refused = self.dialler.refusals(relationship.id) % 2 == 1;
+        let refused = self.dialler.failed_hellos(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
         self.greet(tx, relationship, &keys, link);
         Ok(())
@@ -84,17 +85,20 @@ impl Live {
 
     /// Whether we answer a hello of this relationship over this link. A company that we dialled could otherwise relay
     /// another company's hello, and learn from the answer that we are that company's customer too. A company answers
-    /// any hello, since its identity is public.
-    pub(super) fn may_greet(&self, link: Link, id: RelationshipId) -> bool {
-        self.settings.kind == NodeKind::Vendor
-            || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
-            || self.pairings.began_over(link, id)
+    /// any hello that comes directly, since its identity is public.
+    pub(super) fn may_greet(&self, tx: &Tx<'_>, link: Link, id: RelationshipId) -> Result<bool, StoreFault> {
+        Ok(self.box_admits(tx, link, id)?.unwrap_or_else(|| {
+            self.settings.kind == NodeKind::Vendor && !link.is_through_market()
+                || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
+                || self.pairings.began_over(link, id)
+        }))
     }
 
     pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
         self.links.remove(&link);
         self.protected.remove(&link);
         self.dialled.remove(&link);
+        self.boxed.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
             self.dialler.lost(id, tx.now.running, &mut *tx.rng);
@@ -105,12 +109,23 @@ impl Live {
 
     /// Handles a hello that was refused or not answered.
     pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), StepError> {
-        self.dialler.refused(id, tx.now, &mut *tx.rng);
+        if self.is_through_market(id) {
+            // The session goes on, perhaps over this very link.
+            self.let_go(tx, link, None);
+            return Ok(());
+        }
+        if link.is_through_market() {
+            self.dialler.unanswered(id, tx.now, &mut *tx.rng);
+        } else {
+            self.dialler.refused(id, tx.now, &mut *tx.rng);
+        }
         self.unreached(tx, id)?;
         self.let_go(tx, link, Some(id));
         if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
             && self.dialler.refusals(id) >= DISOWNED_CALLS
             && let Some(relationship) = Relationship::find(tx, id)?
+            // At a private address, whoever refuses us may be a stranger, while the peer waits behind a silent market.
+            && (relationship.boxes.theirs.is_empty() || any_is_open_to_all(&relationship.their_profile.addresses))
             && (relationship.is_unheard(tx.wall()) || relationship.may_stand_alone(tx)?)
         {
             // The peer's user never confirmed the pairing or cancelled it, and its node forgot us.
@@ -169,7 +184,8 @@ impl Live {
     fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         self.waits.gone(tx, id);
         self.dialler.lost(id, tx.now.running, &mut *tx.rng);
-        if let Some(relationship) = Relationship::find(tx, id)? {
+        if let Some(mut relationship) = Relationship::find(tx, id)? {
+            boxes::tend(tx, &mut relationship)?;
             let own = log::own(tx, &relationship)?;
             let lacks_entries = own.acknowledged + 1 < own.next;
             self.dialler.follow_dismissal(id, !lacks_entries);

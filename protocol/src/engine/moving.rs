@@ -6,19 +6,19 @@
 
 use std::time::Duration;
 
-use super::Live;
+use super::{Live, boxes};
 use crate::{
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
+        market::MarketUrl,
         refusal::Refusal,
     },
     operations::{restore, view},
     peer::{domain, log, pairing::invitation::read_invitation, relationship::Relationship},
     step::{
         command::{self, Command, PeerState, Ticket},
-        effect::Effect,
         tx::{StepError, Tx},
     },
     wire::session::SessionAnswer,
@@ -32,6 +32,7 @@ pub(super) struct Search {
     ticket: Ticket,
     peer: RelationshipId,
     addresses: Vec<String>,
+    markets: Vec<MarketUrl>,
     /// The link of our hello and when it was sent. `None` during the dial.
     greeted: Option<(Link, Duration)>,
     /// Whether the hello uses the restore keys, because the current ones were refused.
@@ -39,7 +40,7 @@ pub(super) struct Search {
 }
 
 impl Live {
-    /// Dials an invitation's addresses for a known peer. The invitation's secret is not used, so it may have expired.
+    /// Dials an invitation's ways for a known peer. The invitation's secret is not used, so it may have expired.
     pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> Result<(), StepError> {
         let relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
@@ -48,15 +49,16 @@ impl Live {
         if !super::wants_contact(tx, &relationship)? {
             return Err(Refusal::PeerClosed { peer: relationship.petname }.into());
         }
-        let mut addresses = read_invitation(text)?.addresses();
+        let scanned = read_invitation(text)?;
+        let (mut addresses, markets) = (scanned.addresses(), scanned.markets());
         addresses.truncate(ADDRESSES_MAX);
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());
         }
         let outbound_id = self.outbound_id();
-        tx.effect(Effect::Dial { outbound_id, addresses: addresses.clone() });
-        self.searches
-            .insert(outbound_id, Search { ticket, peer: relationship.id, addresses, greeted: None, is_second: false });
+        boxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
+        let search = Search { ticket, peer: relationship.id, addresses, markets, greeted: None, is_second: false };
+        self.searches.insert(outbound_id, search);
         Ok(())
     }
 
@@ -93,7 +95,9 @@ impl Live {
             self.proved(tx, session)?;
             let mut relationship = Relationship::load(tx, search.peer)?;
             relationship.whereabouts.invited.clone_from(&search.addresses);
+            relationship.boxes.allow(&search.markets);
             relationship.save(tx);
+            self.tell_profile(tx, Relationship::load(tx, search.peer)?)?;
             // The reply waits for the entries that the peer missed, so that it can say whether they arrived.
             let own = log::own(tx, &relationship)?;
             let telling = (own.acknowledged + 1 < own.next).then(|| self.telling(&relationship, own.next - 1));
@@ -106,7 +110,7 @@ impl Live {
             // A company that moved may have been restored from a backup.
             return self.search_greets(tx, Search { is_second: true, ..search }, link);
         }
-        self.give_up(tx, &search, is_refused)
+        self.give_up(tx, &search, is_refused && !link.is_through_market())
     }
 
     pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {

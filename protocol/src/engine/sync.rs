@@ -112,6 +112,7 @@ impl Live {
             tx.delete(&Key::waiting(id));
         }
         self.plan_renewal(tx, &relationship)?;
+        self.try_direct(tx, &relationship);
         self.sessions.want(session);
         Ok(())
     }
@@ -159,18 +160,24 @@ impl Live {
             // The old addresses may work again once the network is back.
             profile.addresses.clone_from(&told.addresses);
         }
-        let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
-            || domain::is_untold(tx, relationship.id)?
-            || sets::is_untold(tx, relationship.id)?;
         // Our addresses are not reliable before the network is up, or while they are changing.
         let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
-        if stale && may && settled {
-            let extras =
-                Extras::of(domain::tell(tx, &relationship)?.as_ref()).with_some(sets::tell(tx, relationship.id)?);
+        if !may || !settled {
+            return Ok(());
+        }
+        self.provide_boxes(tx, &mut relationship, &profile)?;
+        let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
+            || relationship.boxes.is_untold
+            || domain::is_untold(tx, relationship.id)?
+            || sets::is_untold(tx, relationship.id)?;
+        if stale {
+            let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
+                .with_some(sets::tell(tx, relationship.id)?)
+                .with_some(relationship.box_list());
             log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
-            relationship.told_profile = Some(profile);
+            (relationship.told_profile, relationship.boxes.is_untold) = (Some(profile), false);
             relationship.save(tx);
         }
         Ok(())
@@ -440,6 +447,7 @@ impl Live {
                 },
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
+                Note::MarketsChanged => self.markets_changed(tx)?,
                 Note::Ended(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
                 Note::Served { peer, body, value } => {
                     self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
@@ -471,6 +479,7 @@ impl Live {
         self.heard.push(Heard::Paired(relationship.id));
         self.hints.learn(&relationship, tx);
         self.keep_in_touch(tx, &relationship);
+        self.try_direct(tx, &relationship);
         watch_event::of_peer(tx, &relationship, "paired");
         crate::sharing::ask::welcome(tx, &relationship)
     }

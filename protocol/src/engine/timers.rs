@@ -49,6 +49,7 @@ const TIMERS: &[(Runs, Left, Work)] = &[
         |live, now| at_once(live.looked_through.is_some()).or(running(live.settles_at, now)),
         Live::announce,
     ),
+    (Runs::WhenDue, |live, _| at_once(live.review.is_some()), Live::review_boxes),
     (Runs::EveryTick, |live, now| running(live.dialler.next_at(), now), Live::dial),
 ];
 
@@ -115,7 +116,8 @@ impl Live {
         Ok(())
     }
 
-    /// For each connected peer, changes keys if that is due and sends the reports of use that were held back.
+    /// For each connected peer, changes keys if that is due, sends the reports of use that were held back, and tries
+    /// again to leave a market.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
         for id in self.sessions.relationships() {
@@ -126,6 +128,7 @@ impl Live {
                 }
                 rekey::start_if_due(tx, &mut relationship)?;
                 rekey::reply_if_due(tx, &mut relationship)?;
+                self.try_direct(tx, &relationship);
             }
         }
         Ok(())

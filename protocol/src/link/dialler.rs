@@ -45,7 +45,9 @@ struct Wanted {
     failures: u32,
     /// Consecutive hellos that it refused.
     refusals: u32,
-    /// When it refused the first of them.
+    /// Hellos through a market that failed since the last sync. The market may have failed them.
+    unanswered: u32,
+    /// When it refused the first hello.
     refused_since: Option<Duration>,
     problem: Option<(&'static str, Timestamp)>,
     /// When the first sync of this connection succeeded.
@@ -221,6 +223,12 @@ impl Dialler {
         self.dials.values().any(|dialled| *dialled == peer)
     }
 
+    /// Whether a dial to this peer may start now.
+    #[must_use]
+    pub(crate) fn has_room_for(&self, peer: RelationshipId) -> bool {
+        self.dials.len() < DIALS_MAX && !self.is_dialling(peer)
+    }
+
     /// Ends a dial, and returns its peer.
     pub fn dialled(&mut self, outbound_id: OutboundId) -> Option<RelationshipId> {
         self.dials.remove(&outbound_id)
@@ -247,6 +255,20 @@ impl Dialler {
             contact.refusals = contact.refusals.saturating_add(1);
             contact.refused_since.get_or_insert(now.running);
         }
+    }
+
+    /// Records that a hello through a market failed, which is no refusal.
+    pub(crate) fn unanswered(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
+        self.failed(peer, "peer-unreachable", now, rng);
+        if let Some(contact) = self.wanted.get_mut(&peer) {
+            contact.unanswered = contact.unanswered.saturating_add(1);
+        }
+    }
+
+    /// How many hellos in a row have failed, by any way.
+    #[must_use]
+    pub(crate) fn failed_hellos(&self, peer: RelationshipId) -> u32 {
+        self.wanted.get(&peer).map_or(0, |contact| contact.refusals.wrapping_add(contact.unanswered))
     }
 
     /// How many hellos in a row the peer has refused.
@@ -281,7 +303,7 @@ impl Dialler {
             contact.reached.get_or_insert(running);
             contact.failures = contact.brief;
             contact.calls = 0;
-            contact.refusals = 0;
+            (contact.refusals, contact.unanswered) = (0, 0);
             contact.refused_since = None;
             contact.problem = None;
             contact.next = None;

@@ -164,6 +164,22 @@ impl Sessions {
         self.established(peer).next().is_some()
     }
 
+    /// Whether a peer is connected without a market.
+    pub(crate) fn has_direct(&mut self, peer: RelationshipId) -> bool {
+        self.established(peer).any(|(id, _)| !id.link.is_through_market())
+    }
+
+    /// Called after an answer, when both sides have proved a session. If it is direct and the peer's newest, drops
+    /// those through a market.
+    pub(crate) fn prefer_direct(&mut self, id: SessionRef) {
+        let Some(session) = self.live.get(&id).filter(|session| !session.resuming) else { return };
+        let peer = session.relationship;
+        if !id.link.is_through_market() && self.of(peer) == Some(id) {
+            let is_detour = |other: &Session| other.link.is_through_market() && other.proved && !other.resuming;
+            self.remove_all(|_, other| other.relationship == peer && is_detour(other));
+        }
+    }
+
     /// Checks that a connected peer is alive. If its node is gone, the request fails and the session ends.
     pub(crate) fn challenge(&mut self, peer: RelationshipId) {
         let newest = self.of(peer);

@@ -1,5 +1,7 @@
 //! Conversion between the addresses in an invitation and the multiaddrs that the network dials.
 
+use std::net::IpAddr;
+
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 
 use crate::model::limits::DOMAIN_MAX_BYTES;
@@ -34,6 +36,51 @@ pub fn multiaddr(address: &DialAddress) -> String {
     match address.transport {
         Transport::Tcp => format!("{host}/tcp/{}", address.port),
         Transport::Quic => format!("{host}/udp/{}/quic-v1", address.port),
+    }
+}
+
+/// Whether an address is outside this machine and all private networks.
+#[must_use]
+pub fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(four) => {
+            let is_special = matches!(
+                four.octets(),
+                [0 | 127 | 224..=255, ..] | [100, 64..=127, ..] | [192, 0, 0, _] | [198, 18 | 19, ..]
+            );
+            !(is_special || four.is_private() || four.is_link_local())
+        }
+        IpAddr::V6(six) => match six.octets() {
+            // NAT64 and 6to4 carry an IPv4 address.
+            [0, 0x64, 0xff, 0x9b, 0, 0, .., a, b, c, d] | [0x20, 0x02, a, b, c, d, ..] => {
+                is_public([a, b, c, d].into())
+            }
+            [first, ..] => first & 0xe0 == 0x20,
+        },
+    }
+}
+
+/// Whether one of these multiaddrs is outside all private networks, so that dialling it from afar is worth a try.
+#[must_use]
+pub fn any_is_public(multiaddrs: &[String]) -> bool {
+    multiaddrs.iter().filter_map(|text| dial_address(text)).any(|address| is_public_host(&address.host))
+}
+
+/// Whether everybody can dial one of these multiaddrs, so that no box is needed. A public IPv6 address is not enough:
+/// most homes have one behind a router that lets nothing in, and many callers have no IPv6.
+#[must_use]
+pub fn any_is_open_to_all(multiaddrs: &[String]) -> bool {
+    let mut hosts = multiaddrs.iter().filter_map(|text| dial_address(text)).map(|address| address.host);
+    hosts.any(|host| is_public_host(&host) && !matches!(host, Host::Ip6(_)))
+}
+
+fn is_public_host(host: &Host) -> bool {
+    match host {
+        Host::Ip4(ip) => is_public((*ip).into()),
+        Host::Ip6(ip) => is_public((*ip).into()),
+        Host::Dns(name) => {
+            name.rsplit_once('.').is_some_and(|(_, last)| !matches!(last, "local" | "localhost" | "lan" | "internal"))
+        }
     }
 }
 

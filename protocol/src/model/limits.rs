@@ -172,8 +172,10 @@ pub(crate) const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
 /// limitation period.
 pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);
 
-/// The most markets that a node uses, and the most boxes that a wish, an offer or a peer names.
+/// The most markets that a node uses, and the most boxes that a wish, an offer or an invitation names.
 pub const MARKETS_MAX: usize = 3;
+/// The most boxes of one side of a relationship: at its own markets, and at those that the invitation named.
+pub const PEER_BOXES_MAX: usize = 2 * MARKETS_MAX;
 /// A market's address. Three of them must fit into a wish.
 pub const MARKET_URL_MAX_BYTES: usize = 100;
 /// Any message at a market. The largest is a frame that holds a whole message of a session.

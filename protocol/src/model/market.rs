@@ -190,14 +190,14 @@ impl fmt::Display for MarketUrl {
 }
 
 /// A market, and how it may be contacted.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct MarketAccess {
     pub url: MarketUrl,
     pub named_by: NamedBy,
 }
 
 /// Who chose a market.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum NamedBy {
     /// Our own person added it, perhaps with the URL of a proxy.
     Us { proxy: Option<String> },

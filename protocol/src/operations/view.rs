@@ -35,7 +35,7 @@ use crate::{
     step::{
         command::{
             AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing,
-            LogQuery, Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Whose,
+            LogQuery, Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Via, Whose,
         },
         store::StoreFault,
         table::{Key, Table},
@@ -113,6 +113,9 @@ pub fn peer(
         domain: crate::peer::domain::standing(tx, relationship)?,
         since: relationship.since,
         online: sessions.is_live(relationship.id),
+        via: sessions.of(relationship.id).map(|id| if id.link.is_through_market() { Via::Market } else { Via::Direct }),
+        markets: relationship.boxes.shared().map(|(market, _)| market.url).collect(),
+        other_markets: relationship.boxes.unshared(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their.last_seen,
         lease_until,

@@ -82,6 +82,7 @@ impl Task for Markets {
             }
         }
         tx.put(&Key::meta("markets"), &Row(markets.clone()));
+        tx.note(Note::MarketsChanged);
         tx.note(Note::ProfileChanged);
         Ok(markets)
     }

@@ -17,6 +17,7 @@
 mod allowance;
 pub mod code;
 mod counter;
+pub(crate) mod entrances;
 pub mod invitation;
 mod inviter;
 mod roster;
@@ -33,6 +34,7 @@ use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, SecretKey, open, sea
 
 use self::{
     counter::Counter,
+    entrances::Entrances,
     invitation::{InvitationRow, InvitationState},
     roster::Roster,
     shelf::Shelf,
@@ -76,6 +78,7 @@ pub struct Pairings {
     pairings: Roster,
     shelf: Shelf,
     counter: Counter,
+    entrances: Entrances,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     firsts: Pace,
     more: Pace,
@@ -115,6 +118,7 @@ impl Pairings {
     /// Takes up the invitations of an earlier run.
     pub(crate) fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         self.shelf = Shelf::load(tx)?;
+        self.entrances = Entrances::take_up(tx)?;
         self.tick(tx)
     }
 
@@ -138,6 +142,7 @@ impl Pairings {
             (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
         };
         (pairing.account, pairing.customer) = (row.account.clone(), row.customer.clone());
+        pairing.markets = row.markets();
         (pairing.relationship, pairing.peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
         Ok(self.pairings.insert(id, pairing))
     }
@@ -214,6 +219,7 @@ impl Pairings {
         };
         let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
         chosen.save(tx, relationship.id)?;
+        relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
         relationship.describe(their_profile, &extras);
         crate::peer::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);
@@ -390,6 +396,16 @@ impl Pairings {
         std::mem::take(&mut self.compared)
     }
 
+    /// Closes the boxes of invitations whose pairing is over, unless a session still runs through them.
+    pub(crate) fn close_boxes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        has_session: impl Fn(InvitationId) -> bool,
+    ) -> Result<(), StoreFault> {
+        let has_begun = |pairing: &Pairing| pairing.is_under_way() && pairing.attempt.is_some();
+        self.entrances.close_spent(tx, |id| self.pairings.get(id).is_some_and(has_begun) || has_session(id))
+    }
+
     /// Whether a pairing continues over this link.
     #[must_use]
     pub(crate) fn uses_link(&self, link: Link) -> bool {
@@ -420,7 +436,8 @@ impl Pairings {
     /// How long it is until [`Self::tick`] has something to do.
     pub(crate) fn next_in(&self, now: Now) -> Option<Duration> {
         let late = self.pairings.next().map(|(deadline, _)| deadline.saturating_sub(now.running));
-        late.into_iter().chain(self.shelf.forgets_at().map(|at| at.since(now.wall))).min()
+        let ends = self.shelf.forgets_at().into_iter().chain(self.entrances.next_expiry());
+        late.into_iter().chain(ends.map(|at| at.since(now.wall))).min()
     }
 
     /// Times out some pairings, and forgets some old pairings and invitations.

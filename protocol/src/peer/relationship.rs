@@ -17,7 +17,13 @@ use crate::{
         suggest,
         time::Timestamp,
     },
-    peer::{chosen::Chosen, doubts::Doubts, petname::is_petname, whereabouts::Whereabouts},
+    peer::{
+        boxes::{self, Boxes},
+        chosen::Chosen,
+        doubts::Doubts,
+        petname::is_petname,
+        whereabouts::Whereabouts,
+    },
     step::{
         command::PeerState,
         secret::StoredKey,
@@ -28,7 +34,7 @@ use crate::{
     wire::{
         body::Profile,
         doubt::Doubt,
-        extras::{AcceptedTerms, DomainProof, Extras},
+        extras::{AcceptedTerms, BoxList, DomainProof, Extras},
         header::Hash,
     },
 };
@@ -135,6 +141,7 @@ pub struct Relationship {
     /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that has those entries
     /// connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
+    pub boxes: Boxes,
 }
 
 impl Coded for Relationship {}
@@ -237,6 +244,7 @@ impl Relationship {
             doubts: Doubts::default(),
             whereabouts: Whereabouts::default(),
             met_older_copy: false,
+            boxes: Boxes::default(),
         }
     }
 
@@ -245,6 +253,7 @@ impl Relationship {
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
         self.confirmed_here = true;
         self.told_profile = Some(profile);
+        self.boxes.is_untold = false;
         self.pending_until = tx.wall().after(UNHEARD_LIFETIME);
         self.save(tx);
     }
@@ -263,6 +272,7 @@ impl Relationship {
         self.their_domain =
             extras.get::<DomainProof>().filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
+        self.boxes.theirs = extras.get::<BoxList>().unwrap_or_default().0;
     }
 
     /// Every address at which the peer may be.
@@ -271,10 +281,10 @@ impl Relationship {
         self.whereabouts.all(&self.their_profile.addresses)
     }
 
-    /// Whether any address of the peer is known.
+    /// Whether any address of the peer is known, or a box that we can use.
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
-        !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default()
+        !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default() || self.boxes.is_shared()
     }
 
     /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
@@ -506,6 +516,15 @@ impl Relationship {
     /// Signs as our side of it.
     pub(crate) fn sign(&self, tx: &Tx<'_>, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         tx.sign(self.signing_seed.bytes(), domain, bytes)
+    }
+
+    pub(crate) fn box_seed(&self) -> allod_crypto::SecretKey {
+        boxes::seed(self.signing_seed.bytes())
+    }
+
+    /// Our boxes, for a profile.
+    pub(crate) fn box_list(&self) -> Option<BoxList> {
+        self.boxes.list(&self.box_seed())
     }
 
     /// Our static key.

@@ -5,12 +5,14 @@ use crate::{
     peer::{
         about,
         arrival::Arrival,
+        boxes::{self, Boxes},
         chosen::Chosen,
         relationship::{NewRelationship, PeerRef, Relationship},
     },
     step::{
         command::PeerState,
         deadline::{Deadline, PAIRING},
+        effect::Serves,
         secret::StoredKey,
         store::StoreFault,
         table::Key,
@@ -31,6 +33,19 @@ impl Relationship {
         let theirs = new.keys.chain_of(new.side.role().other()).to_bytes();
         crate::peer::log::create(tx, &relationship, StoredKey::from_bytes(&mine), StoredKey::from_bytes(&theirs));
         Ok(relationship)
+    }
+
+    /// Replaces what it has of boxes, and opens or closes ours accordingly.
+    pub(crate) fn set_boxes(&mut self, tx: &mut Tx<'_>, boxes: Boxes) {
+        if boxes == self.boxes {
+            return;
+        }
+        boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &self.boxes.own, &boxes.own);
+        if boxes.is_needed && !self.boxes.is_needed {
+            tx.put(&Key::boxed(self.id), &PeerRef(self.id));
+        }
+        self.boxes = boxes;
+        self.save(tx);
     }
 
     /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The
@@ -57,6 +72,10 @@ impl Relationship {
         crate::peer::domain::erase(tx, self.id);
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
+        if self.boxes.is_needed {
+            boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &self.boxes.own, &[]);
+            tx.delete(&Key::boxed(self.id));
+        }
         Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::incarnation(self.id));

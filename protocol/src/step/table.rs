@@ -209,6 +209,10 @@ tables! {
     Downloaded = b'!', Tight;
     /// The proposals of terms that are neither accepted nor declined.
     AwaitedTerms = b']', Tight;
+    /// The relationships that use boxes, so that a start reads no others.
+    Boxed = b':', Tight;
+    /// The boxes of a person's invitations, and of a company's counter.
+    PairingBoxes = b';', Tight;
 }
 
 impl Table {
@@ -428,6 +432,8 @@ keys! {
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
+    boxed(id: RelationshipId) = Boxed[id.as_bytes()];
+    pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
     code(id: CodeId) = Codes[id.as_bytes()];
     scanned(tag: [u8; 16]) = Scanned[&tag];

@@ -94,6 +94,8 @@ pub enum Note {
     Rekeyed(RelationshipId),
     /// What we tell peers about ourselves has changed.
     ProfileChanged,
+    /// A market of ours was added, changed or removed.
+    MarketsChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
     Ended(RelationshipId),
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.

@@ -14,9 +14,10 @@ use crate::{
         codec::{self, DecodeError},
         limits::{
             CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
-            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX,
-            SYSTEMS_MAX, TEXT_MAX_BYTES,
+            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
+            SPOKEN_KINDS_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
+        market::BoxAddress,
         path::{FieldName, Kind},
         time::Timestamp,
     },
@@ -77,6 +78,7 @@ extras! {
     17 => Outcome, on [16];
     19 => Covered, on [16];
     21 => DownloadedLines, on [14];
+    23 => BoxList, on [1, 2];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -225,6 +227,16 @@ pub struct AcceptedTerms(pub Vec<String>);
 impl WithinLimits for AcceptedTerms {
     fn is_within_limits(&self) -> bool {
         self.0.len() <= CLAUSES_MAX && self.0.iter().all(|code| code.len() <= NAME_MAX_BYTES)
+    }
+}
+
+/// The boxes at which the writer of a profile can be called by this peer, in strictly ascending order of market.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BoxList(pub Vec<BoxAddress>);
+
+impl WithinLimits for BoxList {
+    fn is_within_limits(&self) -> bool {
+        (1..=PEER_BOXES_MAX).contains(&self.0.len()) && self.0.is_sorted_by(|one, next| one.market < next.market)
     }
 }
 

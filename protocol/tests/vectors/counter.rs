@@ -16,7 +16,8 @@ use crate::{TestRng, bytes32, check, hex};
 fn a_counter_code_keeps_to_its_vector() {
     let [key, other_key] = ["code key", "other key"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
     let addresses = ["/dns/shop.example/udp/4001/quic-v1", "/ip4/192.0.2.7/tcp/4001"];
-    let code = CounterCode::new(key.public(), addresses.into_iter().filter_map(dial_address).collect()).unwrap();
+    let code =
+        CounterCode::new(key.public(), addresses.into_iter().filter_map(dial_address).collect::<Vec<_>>()).unwrap();
     let secret = |name| XWingSecret::from_bytes(&bytes32(name));
     let (receiver, other_receiver) = (secret("receiver").public(), secret("other receiver").public());
     let invitation =

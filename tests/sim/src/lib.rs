@@ -3,7 +3,7 @@
 //! Each node is the daemon's real engine. Its clocks, random source, disk and network are simulated and fixed by one
 //! seed, so every failure replays exactly. `docs/SIMULATOR.md` is the guide.
 //!
-//! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`] and the time.
+//! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`], the [`market`]s and the time.
 //! - [`story`] adds the methods that scenarios are written in, and [`inspect`] reads a node's home.
 //! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`mischief`] by an [`evil`] peer.
 //! - [`invariant`], [`listing`] and [`marks`] check the nodes, with [`model`] as the reference.
@@ -37,6 +37,7 @@ pub mod inspect;
 pub mod invariant;
 pub mod life;
 pub mod listing;
+pub mod market;
 pub mod marks;
 pub mod mischief;
 pub mod model;

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_protocol::model::id::{Exchange, Link, OutboundId};
+use allod_protocol::model::id::{Exchange, Link, OutboundId, THROUGH_MARKET};
 
 use crate::rng::TestRng;
 
@@ -122,6 +122,13 @@ impl Network {
     /// Links two processes.
     pub fn link(&mut self, one: Process, other: Process) -> Link {
         let number = Link(self.number());
+        self.links.insert(number, Connection { ends: [one, other] });
+        number
+    }
+
+    /// Links two processes through a market.
+    pub fn link_through_market(&mut self, one: Process, other: Process) -> Link {
+        let number = Link(self.number() | THROUGH_MARKET);
         self.links.insert(number, Connection { ends: [one, other] });
         number
     }

@@ -25,6 +25,10 @@ pub enum Reach {
     Anyone,
     /// It cannot be dialled, and only dials others.
     Nobody,
+    /// The same, but it announces the private address that all such nodes have.
+    Private,
+    /// At an address of its own that is public, so that it needs no boxes.
+    Public,
 }
 
 /// One node.
@@ -141,6 +145,8 @@ impl SimNode {
     pub fn addresses(&self) -> Vec<String> {
         match self.reach {
             Reach::Nobody => Vec::new(),
+            Reach::Private => vec!["/ip4/192.168.1.2/tcp/4433".to_owned()],
+            Reach::Public => vec![format!("/ip4/203.0.{}.{}/tcp/4433", self.id.0, self.moved % 250 + 1)],
             Reach::Anyone => {
                 let host = format!("/ip4/10.0.{}.{}", self.id.0, self.moved % 250 + 1);
                 vec![format!("{host}/udp/4433/quic-v1"), format!("{host}/tcp/4433")]

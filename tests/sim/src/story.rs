@@ -14,6 +14,7 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Value},
     },
+    peer::markets::{Market, Markets},
     sharing::grant::hex,
     step::command::{
         self, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode, NodeKind, Outcome,
@@ -23,6 +24,7 @@ use allod_protocol::{
 
 use crate::{
     disk::SimDisk,
+    market::url,
     network::NodeId,
     node::Reach,
     world::{Came, World},
@@ -51,6 +53,18 @@ impl World {
     /// A person whose node can't be dialled.
     pub fn person_behind_nat(&mut self, name: &str) -> NodeId {
         self.node(name, NodeKind::Person, Reach::Nobody)
+    }
+
+    /// A person behind a router, who uses the markets of these names.
+    pub fn person_at_home(&mut self, name: &str, markets: &[&str]) -> NodeId {
+        let node = self.node(name, NodeKind::Person, Reach::Private);
+        markets.iter().for_each(|market| self.add_market(node, market));
+        node
+    }
+
+    /// A node's person adds the market of this name.
+    pub fn add_market(&mut self, node: NodeId, name: &str) {
+        self.done(node, Markets::Add(Market { url: url(name), proxy: None, sells: Vec::new(), areas: Vec::new() }));
     }
 
     /// A vendor.
@@ -99,7 +113,7 @@ impl World {
     /// Pairs two nodes; both people find the words the same.
     pub fn pair(&mut self, inviter: NodeId, scanner: NodeId) {
         let (inviter, scanner) = match self.nodes[inviter.0].reach {
-            Reach::Anyone => (inviter, scanner),
+            Reach::Anyone | Reach::Private | Reach::Public => (inviter, scanner),
             Reach::Nobody => (scanner, inviter),
         };
         let (invited, text) = self.invitation(inviter);

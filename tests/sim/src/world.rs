@@ -4,6 +4,7 @@
 //! Like the daemon's driver, it handles them as one batch, commits once, and only then performs the effects. It can
 //! crash between any two of these ([`World::crash_after`]), which loses uncommitted writes and remaining effects.
 
+mod errands;
 mod lines;
 mod turn;
 
@@ -29,6 +30,7 @@ use crate::{
     disk::{Mood, SimDisk},
     evil::Strays,
     invariant::Seen,
+    market::{Place, SimMarkets},
     network::{Connection, Network, NodeId, OpenRequest, Process},
     node::{Reach, SimNode},
     rng::TestRng,
@@ -46,6 +48,17 @@ enum Coming {
         from: Process,
         to: Option<NodeId>,
         outbound_id: OutboundId,
+    },
+    DialledBoxes {
+        from: Process,
+        places: Vec<Place>,
+        outbound_id: OutboundId,
+    },
+    /// A market hands out a post, by its index, perhaps with one bit flipped.
+    Collect {
+        place: Place,
+        index: usize,
+        flipped: Option<u64>,
     },
     Request {
         link: Link,
@@ -131,6 +144,7 @@ pub struct World {
     pub now_us: u64,
     pub nodes: Vec<SimNode>,
     pub network: Network,
+    pub markets: SimMarkets,
     pub trace: Trace,
     /// What watchers were told.
     pub happened: Vec<(NodeId, WatchEvent)>,
@@ -168,6 +182,7 @@ impl World {
             now_us: 0,
             nodes: Vec::new(),
             network: Network::new(),
+            markets: SimMarkets::default(),
             trace: Trace::default(),
             happened: Vec::new(),
             stops: Vec::new(),
@@ -196,6 +211,7 @@ impl World {
         copy.sequence = self.sequence;
         copy.nodes = self.nodes.iter().map(SimNode::stopped_copy).collect();
         copy.chance = self.chance.clone();
+        copy.markets = self.markets.clone();
         copy.known = self.known.clone();
         copy
     }
@@ -440,6 +456,8 @@ impl World {
                 self.run(id);
             }
             Coming::Dialled { from, to, outbound_id } => self.dialled(from, to, outbound_id),
+            Coming::DialledBoxes { from, places, outbound_id } => self.dialled_boxes(from, &places, outbound_id),
+            Coming::Collect { place, index, flipped } => self.hand_out(&place, index, flipped),
             Coming::Request { link, to, asker, outbound_id, channel, bytes } => {
                 let up = self.network.links.contains_key(&link);
                 if up && self.is_there(to) && !self.network.is_cut(to.node, asker.node) {

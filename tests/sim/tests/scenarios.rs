@@ -35,6 +35,7 @@ mod scenarios {
     mod promises;
     mod purposes;
     mod put_back;
+    mod reaching;
     mod reading;
     mod removing;
     mod restoring;

@@ -10,20 +10,20 @@
 use data_encoding::BASE32_NOPAD;
 
 use super::{
-    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, PREFIX, RAW_MAX_BYTES, beginning, checksum, find,
-    parse, ways,
+    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, MarketBox, PREFIX, RAW_MAX_BYTES, Ways, beginning,
+    checksum, find, parse,
 };
 use crate::{identity::VerifyKey, key::sha256, limits::INVITATION_WAYS_MAX, reader::Reader};
 
 const VERSION: u8 = 3;
 
-/// A company's addresses, and the key that signs the invitations that are fetched from there.
+/// The ways to a company, and the key that signs the invitations that are fetched from there.
 #[derive(Clone, PartialEq, Eq)]
 pub struct CounterCode {
     /// The original bytes, including unknown ways, because its name binds all of them.
     raw: Vec<u8>,
     key: VerifyKey,
-    addresses: Vec<DialAddress>,
+    ways: Ways,
 }
 
 impl CounterCode {
@@ -31,14 +31,14 @@ impl CounterCode {
     ///
     /// # Errors
     /// [`AddressError`] if an address is invalid, or there are too many.
-    pub fn new(key: VerifyKey, addresses: Vec<DialAddress>) -> Result<CounterCode, AddressError> {
-        let count = u8::try_from(addresses.len()).map_err(|_| AddressError::TooMany)?;
-        let mut raw = [&[VERSION][..], key.as_bytes(), &[count], &ways(&addresses, VERSION)?].concat();
-        if addresses.len() > INVITATION_WAYS_MAX || raw.len() + CHECKSUM_BYTES > RAW_MAX_BYTES {
+    pub fn new(key: VerifyKey, ways: impl Into<Ways>) -> Result<CounterCode, AddressError> {
+        let ways = ways.into();
+        let mut raw = [&[VERSION][..], key.as_bytes(), &ways.encode(VERSION)?].concat();
+        if raw.len() + CHECKSUM_BYTES > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
         raw.extend(checksum(&raw));
-        Ok(CounterCode { raw, key, addresses })
+        Ok(CounterCode { raw, key, ways })
     }
 
     /// Returns the first complete code in a text, by the rules of [`super::Invitation::find`].
@@ -56,11 +56,11 @@ impl CounterCode {
             return Err(InvitationError::Damaged);
         }
         let key = VerifyKey::from_bytes(reader.array()?);
-        let addresses = reader.ways_to_end(raw, VERSION, INVITATION_WAYS_MAX)?;
+        let ways = reader.ways_to_end(raw, VERSION, INVITATION_WAYS_MAX)?;
         if !key.is_usable() {
             return Err(InvitationError::Damaged);
         }
-        Ok(CounterCode { raw: raw.to_vec(), key, addresses })
+        Ok(CounterCode { raw: raw.to_vec(), key, ways })
     }
 
     /// The raw bytes.
@@ -83,7 +83,11 @@ impl CounterCode {
     }
 
     pub fn addresses(&self) -> &[DialAddress] {
-        &self.addresses
+        &self.ways.addresses
+    }
+
+    pub fn boxes(&self) -> &[MarketBox] {
+        &self.ways.boxes
     }
 }
 

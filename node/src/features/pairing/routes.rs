@@ -407,6 +407,7 @@ mod tests {
             person: None,
             customer: None,
             by_code: false,
+            markets: Vec::new(),
         };
         assert_eq!(PairingJson::from(view).others_tried, 2);
     }

@@ -1,7 +1,7 @@
 //! The commands that invite, make counter codes, accept an invitation, and confirm a pairing.
 
 use crate::{
-    engine::Live,
+    engine::{Live, boxes},
     model::{
         address::{dial_address, multiaddr},
         id::InvitationId,
@@ -9,7 +9,11 @@ use crate::{
         refusal::Refusal,
     },
     peer::{
-        pairing::{code::CodeRow, invitation::Invitee},
+        markets,
+        pairing::{
+            code::CodeRow,
+            invitation::{Invitee, Scanned},
+        },
         relationship::Relationship,
     },
     sharing::ask,
@@ -17,7 +21,6 @@ use crate::{
         command::{
             self, AnyOutput, Asking, CodeView, Command, InviteCustomer, PairingStage, PeerState, Ticket, WordsAre,
         },
-        effect::Effect,
         tx::{StepError, Tx},
     },
 };
@@ -35,17 +38,21 @@ impl Live {
 
     pub(super) fn add_code(&self, tx: &mut Tx<'_>, ask: Option<Box<Asking>>) -> Result<CodeView, StepError> {
         let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall())).transpose()?.map(Box::new);
-        self.code_view(CodeRow::add(tx, &self.reachable(), ask)?)
+        let row = CodeRow::add(tx, &self.reachable(), ask)?;
+        self.code_view(tx, row)
     }
 
     pub(super) fn codes(&self, tx: &Tx<'_>) -> Result<Vec<CodeView>, StepError> {
-        CodeRow::in_use(tx)?.into_iter().map(|row| self.code_view(row)).collect()
+        CodeRow::in_use(tx)?.into_iter().map(|row| self.code_view(tx, row)).collect()
     }
 
-    fn code_view(&self, row: CodeRow) -> Result<CodeView, StepError> {
+    fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> Result<CodeView, StepError> {
         let code = row.code()?;
         let ours: Vec<_> = self.listening.iter().filter_map(|address| dial_address(address)).collect();
+        let (mut markets, still) = (Scanned::Code(code.clone()).markets(), markets::ours(tx)?);
+        markets.retain(|url| still.iter().any(|market| market.url == *url));
         Ok(CodeView {
+            markets,
             id: row.id,
             text: code.to_text(),
             made: row.made,
@@ -67,11 +74,14 @@ impl Live {
         }
         let sessions = &self.sessions;
         let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
-            for id in sessions.relationships() {
+            // Nodes in different homes share private addresses, so only a direct connection tells who is at one.
+            let is_direct = |id: &_| sessions.of(*id).is_some_and(|session| !session.link.is_through_market());
+            for id in sessions.relationships().into_iter().filter(is_direct) {
                 let known = Relationship::load(tx, id)?;
                 // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom
                 // we know.
                 if known.state == PeerState::Paired
+                    && !addresses.is_empty()
                     && addresses.iter().all(|address| known.their_profile.addresses.contains(address))
                 {
                     return Ok(Some(known.petname));
@@ -79,10 +89,10 @@ impl Live {
             }
             Ok(None)
         };
-        let (id, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
+        let (id, scanned) = self.pairings.accept(tx, text, petname, connected_at)?;
         let outbound_id = self.outbound_id();
         self.pairings.on_outbound(outbound_id, id);
-        tx.effect(Effect::Dial { outbound_id, addresses });
+        boxes::dial_inviter(tx, outbound_id, scanned.addresses(), &scanned)?;
         self.pairings.watch(tx, id, PairingStage::Open, ticket)
     }
 

@@ -5,7 +5,7 @@
 use allod_crypto::{SigningIdentity, pairing::CounterCode};
 use serde::{Deserialize, Serialize};
 
-use super::invitation::to_name;
+use super::entrances::Entrance;
 use crate::{
     model::{
         codec::Coded,
@@ -48,8 +48,8 @@ impl CodeRow {
             return Err(Refusal::TooManyCodes { most: CODES_MAX as u64 }.into());
         }
         let key = SigningIdentity::random(&mut *tx.rng);
-        let code = CounterCode::new(key.public(), to_name(addresses)).ok().filter(|code| !code.addresses().is_empty());
-        let code = code.ok_or(Refusal::NoAddress {})?;
+        let ways = Some(Entrance::ways(tx, addresses)?.0).filter(|ways| !ways.is_empty());
+        let code = ways.and_then(|ways| CounterCode::new(key.public(), ways).ok()).ok_or(Refusal::NoAddress {})?;
         let row = Self {
             id: tx.invitation_tag(&code.name()).into(),
             raw: code.as_bytes().to_vec(),

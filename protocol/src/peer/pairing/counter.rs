@@ -24,12 +24,17 @@ const EACH: Rate = Rate { burst: 30, every: Duration::from_secs(900) };
 /// What all may fetch together. One address can use up only a small part of it.
 const ALL: Rate = Rate { burst: 200, every: Duration::from_secs(10) };
 
+/// What all who call through a market may fetch together, since their addresses are not known. Each may cost a new
+/// box, and this stays below the 500 a day that a market allows.
+const THROUGH_MARKETS: Rate = Rate { burst: 60, every: Duration::from_secs(240) };
+
 /// Who has fetched how much.
 #[derive(Default)]
 pub(super) struct Counter {
     pub(super) origins: BTreeMap<Link, Origin>,
     /// Callers whose place is unknown share one allowance. Only a fetch that all may afford adds an entry.
     each: BTreeMap<Option<Origin>, Allowance>,
+    through_markets: Allowance,
     all: Allowance,
     /// The disk is nearly full, so no stranger is taken.
     pub(super) is_closed: bool,
@@ -37,6 +42,11 @@ pub(super) struct Counter {
 
 impl Counter {
     fn admits(&mut self, link: Link, running: Duration) -> bool {
+        if link.is_through_market() {
+            return !self.is_closed
+                && self.through_markets.take(THROUGH_MARKETS, running)
+                && self.all.take(ALL, running);
+        }
         let origin = self.origins.get(&link).copied();
         let mut own = self.each.get(&origin).copied().unwrap_or_default();
         if self.is_closed || !own.take(EACH, running) || !self.all.take(ALL, running) {

@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use allod_crypto::{
     limits::INVITATION_V1_ADDRESSES_MAX,
-    pairing::{CounterCode, DialAddress, Invitation, InvitationError, Transport},
+    pairing::{CounterCode, DialAddress, Invitation, InvitationError, MarketBox, Transport},
 };
 use serde::{Deserialize, Serialize};
 
@@ -13,6 +13,8 @@ use crate::{
         address::{dial_address, multiaddr},
         codec::Coded,
         id::RelationshipId,
+        limits::MARKETS_MAX,
+        market::{BoxAddress, BoxName, MarketUrl},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -46,6 +48,13 @@ pub(super) struct InvitationRow {
 
 impl Coded for InvitationRow {}
 
+impl InvitationRow {
+    /// The markets at which it names a box.
+    pub(super) fn markets(&self) -> Vec<MarketUrl> {
+        Invitation::from_bytes(&self.raw).map(|ours| Scanned::Invitation(ours).markets()).unwrap_or_default()
+    }
+}
+
 /// What an invitation says about whoever uses it.
 #[derive(Debug, Default)]
 pub struct Invitee {
@@ -78,6 +87,34 @@ impl Scanned {
             Self::Code(code) => code.addresses(),
         };
         addresses.iter().map(multiaddr).collect()
+    }
+
+    /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
+    #[must_use]
+    pub fn boxes(&self) -> Vec<BoxAddress> {
+        let mut usable: Vec<BoxAddress> = Vec::new();
+        for MarketBox { market, name } in self.named_boxes() {
+            if let Ok(market) = MarketUrl::try_from(market.clone())
+                && usable.len() < MARKETS_MAX
+                && usable.iter().all(|known| known.market != market)
+            {
+                usable.push(BoxAddress { market, name: BoxName(*name) });
+            }
+        }
+        usable
+    }
+
+    fn named_boxes(&self) -> &[MarketBox] {
+        match self {
+            Self::Invitation(invitation) => invitation.boxes(),
+            Self::Code(code) => code.boxes(),
+        }
+    }
+
+    /// All the markets that accepting it may contact, then and later.
+    #[must_use]
+    pub fn markets(&self) -> Vec<MarketUrl> {
+        self.boxes().into_iter().map(|one| one.market).collect()
     }
 
     /// Its text, without whatever stood around it.

@@ -9,12 +9,14 @@ use allod_crypto::{
 
 use super::{
     Pairings, STEP_DEADLINE,
-    invitation::{InvitationRow, InvitationState, Invitee, to_name},
+    entrances::Entrance,
+    invitation::{InvitationRow, InvitationState, Invitee},
     open_profile, seal_profile, shelf,
     state::{Handshake, Load, take_keys},
 };
 use crate::{
     model::{
+        address::any_is_open_to_all,
         codec::Coded,
         id::{InvitationId, Link},
         limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
@@ -37,7 +39,8 @@ use crate::{
 };
 
 impl Pairings {
-    /// Opens an invitation, and returns its id, text and expiry.
+    /// Opens an invitation, and returns its id, text and expiry. It also names a box at each of our markets, unless
+    /// everybody can dial one of `addresses`.
     pub fn invite(
         &mut self,
         tx: &mut Tx<'_>,
@@ -59,7 +62,7 @@ impl Pairings {
         if self.shelf.count_open(tx.wall()) >= most || self.pairings.count(Load::Inviting) >= most_begun {
             return Err(Refusal::TooManyOpen { most: most as u64 }.into());
         }
-        let chosen = to_name(addresses);
+        let (chosen, entrance) = Entrance::ways(tx, addresses)?;
         if chosen.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
@@ -81,6 +84,9 @@ impl Pairings {
         };
         tx.put(&Key::invitation(id), &row);
         self.shelf.add(id, expires);
+        if let Some(entrance) = entrance {
+            self.entrances.open(tx, id, &entrance, expires);
+        }
         Ok((id, invitation.to_text().to_string(), expires))
     }
 
@@ -125,6 +131,8 @@ impl Pairings {
                 let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
                     return self.broken(tx, id);
                 };
+                let is_public = any_is_open_to_all(&profile.addresses) || any_is_open_to_all(&theirs.0.addresses);
+                let extras = extras.with_some(pairing.plan_boxes(tx, &rest, is_public)?);
                 let ours =
                     extras.with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?).behind(profile.encode());
                 let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
@@ -203,6 +211,7 @@ impl Pairings {
         row.secrets.clear();
         tx.put(&Key::invitation(id), &row);
         self.shelf.spend(id, row.expires);
+        self.entrances.spend(id);
         let Ok(secrets) = secrets else { return self.broken(tx, id) };
         self.second(tx, (id, link), &invitation, secrets, noise)
     }
@@ -242,6 +251,7 @@ impl Pairings {
         row.ask = None;
         tx.put(&key, &row);
         self.shelf.spend(id, row.expires);
+        self.entrances.spend(id);
         Ok(true)
     }
 
@@ -251,6 +261,7 @@ impl Pairings {
         let view = |(key, row): (Key, InvitationRow)| InvitationView {
             id: InvitationId::from_bytes(key.sixteen(0)),
             expires: row.expires,
+            markets: row.markets(),
             state: match row.state {
                 InvitationState::Used => "used",
                 InvitationState::Cancelled => "cancelled",

@@ -1,7 +1,7 @@
 //! The scanner's side of a pairing: it dials the inviter and sends messages 1, 3 and 5.
 
 use allod_crypto::{
-    Role, XWingSecret,
+    Role, XWingSecret, Zeroizing,
     pairing::{BundleSecrets, CounterCode, Invitation, Scanner},
 };
 
@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     model::{
+        address::any_is_open_to_all,
         codec::Coded,
         id::{InvitationId, Link},
         limits::PENDING_MAX,
@@ -42,6 +43,13 @@ fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
         secrets: Box::new(BundleSecrets::generate(&mut *tx.rng)),
         invitation: Box::new(invitation),
     }
+}
+
+fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
+    Ok(match read_invitation(text)? {
+        Scanned::Invitation(invitation) => about_to_begin(tx, invitation),
+        Scanned::Code(code) => Handshake::ScannerDialsCounter(Box::new(code)),
+    })
 }
 
 /// Refuses an invitation that is our own or has expired.
@@ -77,8 +85,8 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Res
 }
 
 impl Pairings {
-    /// Accepts an invitation or a counter code, and returns the addresses to dial. `connected_at` names a connected
-    /// peer that has these addresses.
+    /// Accepts an invitation or a counter code, and returns it for dialling. `connected_at` names a connected peer that
+    /// has these addresses.
     ///
     /// # Errors
     /// [`StepError::Refused`] if the invitation is invalid, expired or our own, or if too many pairings are open.
@@ -88,7 +96,7 @@ impl Pairings {
         text: &str,
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
-    ) -> Result<(InvitationId, Vec<String>), StepError> {
+    ) -> Result<(InvitationId, Scanned), StepError> {
         let scanned = read_invitation(text)?;
         match &scanned {
             Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
@@ -104,24 +112,43 @@ impl Pairings {
         pairing.connected_as =
             connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
         pairing.wished_petname = petname;
-        pairing.handshake = match scanned {
-            Scanned::Invitation(invitation) => about_to_begin(tx, invitation),
-            Scanned::Code(code) => {
-                // A code is not used up, so its company need not hear of this.
-                if let Some(peer) = pairing.connected_as {
-                    return Err(Refusal::ConnectedAlready { peer }.into());
-                }
-                pairing.code = Some(code.name());
-                Handshake::ScannerDialsCounter(Box::new(code))
+        (pairing.markets, pairing.is_inviter_public) = (scanned.markets(), any_is_open_to_all(&addresses));
+        if let Scanned::Code(code) = &scanned {
+            // A code is not used up, so its company need not hear of this. One with a box has private addresses, which
+            // many nodes share.
+            if let Some(peer) = pairing.connected_as.take().filter(|_| pairing.markets.is_empty()) {
+                return Err(Refusal::ConnectedAlready { peer }.into());
             }
-        };
+            pairing.code = Some(code.name());
+        }
+        let text = Zeroizing::new(scanned.to_text());
+        pairing.handshake = about_to_dial(tx, &text)?;
+        pairing.fallback = (!pairing.markets.is_empty()).then_some(text);
         self.pairings.insert(id, pairing);
-        Ok((id, addresses))
+        Ok((id, scanned))
+    }
+
+    /// Starts over if a stranger answered at one of the addresses, as happens with private ones. Returns the stranger's
+    /// link, and what was scanned, whose boxes are to be dialled.
+    pub(crate) fn fall_back(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> Result<Option<(Link, Scanned)>, StepError> {
+        let Some(pairing) = self.pairings.get_mut(id).filter(|pairing| pairing.is_under_way()) else { return Ok(None) };
+        let Some((link, text)) = pairing.link.zip(pairing.fallback.take()) else { return Ok(None) };
+        pairing.handshake = about_to_dial(tx, &text)?;
+        (pairing.link, pairing.deadline) = (None, tx.now.running + STEP_DEADLINE);
+        Ok(Some((link, read_invitation(&text)?)))
     }
 
     /// Returns the first message, once the inviter's node is connected.
     pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, StepError> {
         let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
+        if link.is_through_market() {
+            // The addresses did not lead to it, so they say nothing about who it is.
+            (pairing.fallback, pairing.connected_as) = (None, None);
+        }
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials { secrets, invitation } => {
                 pairing.link = Some(link);
@@ -163,7 +190,7 @@ impl Pairings {
     ) -> Result<Next, StepError> {
         let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
         let Some(link) = pairing.link else { return Ok(None) };
-        pairing.deadline = tx.now.running + STEP_DEADLINE;
+        (pairing.deadline, pairing.fallback) = (tx.now.running + STEP_DEADLINE, None);
         match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
             (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => match fetched(&code, *secret, &answer) {
                 Ok(invitation) => {
@@ -195,7 +222,9 @@ impl Pairings {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
                         let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
-                        let ours = Extras::of(proof.as_ref()).behind(profile.encode());
+                        let is_public = pairing.is_inviter_public || any_is_open_to_all(&profile.addresses);
+                        let boxes = pairing.plan_boxes(tx, &rest, is_public)?;
+                        let ours = Extras::of(proof.as_ref()).with_some(boxes).behind(profile.encode());
                         let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &ours, tx);
                         pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
                         Ok(Some((link, PairRequest::Fifth { attempt, noise, profile: sealed })))

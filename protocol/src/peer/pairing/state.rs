@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_crypto::{
-    KeySchedule, Role, XWingSecret,
+    KeySchedule, Role, XWingSecret, Zeroizing,
     pairing::{
         Bundle, BundleSecrets, CounterCode, Emoji, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
         ScannerAwaitsFourth, ScannerAwaitsSecond,
@@ -13,11 +13,23 @@ use allod_crypto::{
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
+        market::MarketUrl,
         refusal::Refusal,
     },
-    peer::arrival::PlannedAsk,
-    step::command::{EmojiView, PairingStage, PairingView, Ticket},
-    wire::{extras::Account, pair::Attempt},
+    peer::{
+        arrival::PlannedAsk,
+        boxes::{self, Boxes},
+        markets,
+    },
+    step::{
+        command::{EmojiView, PairingStage, PairingView, Ticket},
+        store::StoreFault,
+        tx::Tx,
+    },
+    wire::{
+        extras::{Account, BoxList},
+        pair::Attempt,
+    },
 };
 
 /// The state of a handshake.
@@ -65,6 +77,14 @@ pub(super) struct Pairing {
     pub(super) ask: Option<Box<PlannedAsk>>,
     /// The name of the counter code with which it began.
     pub(super) code: Option<[u8; 16]>,
+    /// The markets that its invitation or code names.
+    pub(super) markets: Vec<MarketUrl>,
+    /// What we scanned names an address that everybody can dial.
+    pub(super) is_inviter_public: bool,
+    /// The text that we scanned, until its boxes have had their turn or its maker has answered.
+    pub(super) fallback: Option<Zeroizing<String>>,
+    /// The boxes that our profile listed, until the relationship's row holds them.
+    pub(super) boxes: Boxes,
     pub(super) sas: Option<Sas>,
     pub(super) ended: Option<Refusal>,
     pub(super) others_tried: u64,
@@ -100,12 +120,35 @@ impl Pairing {
             customer: None,
             ask: None,
             code: None,
+            markets: Vec::new(),
+            is_inviter_public: false,
+            fallback: None,
+            boxes: Boxes::default(),
             sas: None,
             ended: None,
             others_tried: 0,
             deadline,
             watchers: Vec::new(),
         }
+    }
+
+    /// Decides on the boxes of the coming relationship, and lists them for our profile. `is_public` says whether
+    /// everybody can dial one of the two sides.
+    pub(super) fn plan_boxes(
+        &mut self,
+        tx: &Tx<'_>,
+        paired: &PairedRest,
+        is_public: bool,
+    ) -> Result<Option<BoxList>, StoreFault> {
+        let ours = markets::ours(tx)?;
+        if self.role == Role::Scanner {
+            self.boxes.allow(&self.markets);
+        }
+        if !is_public || self.link.is_some_and(Link::is_through_market) {
+            self.boxes.need(&ours);
+        }
+        self.boxes.place(&ours, true);
+        Ok(self.boxes.list(&boxes::seed(&paired.signing.to_bytes())))
     }
 
     pub(super) fn is_under_way(&self) -> bool {
@@ -145,6 +188,7 @@ impl Pairing {
             customer: self.customer.clone().or_else(|| account.clone().filter(|_| self.role == Role::Inviter)),
             account,
             by_code: self.code.is_some(),
+            markets: self.markets.clone(),
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::{
     model::{
         id::{CodeId, InvitationId, RelationshipId},
         limits::CLOCK_AHEAD_MAX,
+        market::MarketUrl,
         path::Selector,
         purpose::Purpose,
         refusal::Refusal,
@@ -23,6 +24,8 @@ words! {
     pub enum Delivery {
         Delivered = "delivered",
         Queued = "queued",
+        /// The peer is away, and a market says that it keeps the entry for it.
+        Kept = "kept",
     }
 }
 
@@ -89,6 +92,8 @@ pub struct PairingView {
     pub customer: Option<String>,
     /// It began with a counter code, so nobody on the other side compares the words now.
     pub by_code: bool,
+    /// The markets that its invitation or code names.
+    pub markets: Vec<MarketUrl>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,6 +109,8 @@ pub struct InvitationView {
     pub expires: Timestamp,
     /// `open`, `used`, `expired`.
     pub state: &'static str,
+    /// The markets at which it names a box.
+    pub markets: Vec<MarketUrl>,
 }
 
 /// A counter code that is not withdrawn.
@@ -116,6 +123,8 @@ pub struct CodeView {
     pub addresses: Vec<String>,
     /// Those of its addresses that are still ours.
     pub still_ours: Vec<String>,
+    /// The markets at which it names a box, as far as they are still ours.
+    pub markets: Vec<MarketUrl>,
     pub ask: Option<Asking>,
 }
 
@@ -148,6 +157,15 @@ words! {
     }
 }
 
+words! {
+    /// The way that a connection takes.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+    pub enum Via {
+        Direct = "direct",
+        Market = "market",
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerView {
     /// Its permanent id.
@@ -168,6 +186,12 @@ pub struct PeerView {
     pub domain: Option<DomainView>,
     pub since: Timestamp,
     pub online: bool,
+    /// How it is connected now; none if it is not.
+    pub via: Option<Via>,
+    /// The markets at which both sides have a box.
+    pub markets: Vec<MarketUrl>,
+    /// Its other markets. They are not contacted, since our person never agreed to them.
+    pub other_markets: Vec<MarketUrl>,
     /// It was full and asked us to come back by then. It is not connected, but news goes to it at once.
     pub next_visit: Option<Timestamp>,
     pub last_seen: Option<Timestamp>,

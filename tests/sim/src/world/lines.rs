@@ -8,7 +8,10 @@ use allod_protocol::{
 };
 
 use super::{Coming, Frame, World};
-use crate::network::{NodeId, OpenRequest, Process, Waiting};
+use crate::{
+    network::{NodeId, OpenRequest, Process, Waiting},
+    node::{Reach, SimNode},
+};
 
 /// As in the network driver: a request without an answer fails after this.
 const REQUEST_TIMEOUT_US: u64 = 30_000_000;
@@ -24,7 +27,8 @@ impl World {
     ) {
         let given_up = self.plan(REQUEST_TIMEOUT_US, Coming::GivenUp { to: from, outbound_id });
         self.network.waiting.insert((from, outbound_id), Waiting { link, given_up });
-        let Some(known) = self.network.links.get(&link).copied() else {
+        let is_stonewalled = link.is_through_market() && self.markets.temper.stonewalls;
+        let Some(known) = self.network.links.get(&link).copied().filter(|_| !is_stonewalled) else {
             let wait = self.chance.below(1_000);
             self.plan(wait, Coming::GivenUp { to: from, outbound_id });
             return;
@@ -102,6 +106,15 @@ impl World {
     }
 
     // Links.
+
+    /// The node that answers at one of these addresses.
+    pub(super) fn found_at(&self, addresses: &[String]) -> Option<NodeId> {
+        let answers = |node: &&SimNode| {
+            let own = if node.reach == Reach::Private { Vec::new() } else { node.addresses() };
+            own.iter().chain(&node.took_over).any(|has| addresses.contains(has))
+        };
+        self.nodes.iter().find(answers).map(|node| node.id)
+    }
 
     pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, outbound_id: OutboundId) {
         if !self.is_there(from) {

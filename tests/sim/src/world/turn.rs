@@ -8,7 +8,7 @@ use allod_protocol::{
     engine::Step,
     step::{
         command::WatchEvent,
-        effect::{Effect, Message},
+        effect::{Effect, Errand, Message},
         event::Event,
         store::{Batch, Overlay},
     },
@@ -36,6 +36,9 @@ pub(super) struct Together {
     overflow: Option<Batch>,
     effects: Vec<Effect>,
     replaces_vault: bool,
+    /// When the kept message that it takes left its writer. Such a message has a commit of its own, so that the checks
+    /// know what came by it.
+    posted_us: Option<u64>,
 }
 
 impl Together {
@@ -50,7 +53,10 @@ impl Together {
     }
 
     pub(super) fn is_full(&self) -> bool {
-        self.replaces_vault || self.overflow.is_some() || self.writes.size_bytes() >= BATCH_MAX_BYTES
+        self.replaces_vault
+            || self.posted_us.is_some()
+            || self.overflow.is_some()
+            || self.writes.size_bytes() >= BATCH_MAX_BYTES
     }
 }
 
@@ -82,6 +88,11 @@ impl World {
         let mut count = 0;
         while count < BATCH_EVENTS_MAX && !batch.is_full() {
             let Some(event) = self.nodes[id.0].inbox.pop_front() else { break };
+            if count > 0 && matches!(event, Event::Collected { .. }) {
+                self.nodes[id.0].inbox.push_front(event);
+                break;
+            }
+            batch.posted_us = self.posted_at(&event);
             if self.handle(id, event, &mut batch).is_err() {
                 return;
             }
@@ -168,7 +179,7 @@ impl World {
                 self.faulted(id, fault);
                 return Err(Gone);
             }
-            self.watch(id, &writes);
+            self.watch(id, &writes, batch.posted_us.unwrap_or(self.now_us));
         }
         for effect in batch.effects {
             self.boundary(id)?;
@@ -178,7 +189,7 @@ impl World {
     }
 
     /// Notes what a commit says about heads and cells, if anybody watches.
-    pub(super) fn watch(&mut self, id: NodeId, writes: &Batch) {
+    pub(super) fn watch(&mut self, id: NodeId, writes: &Batch, sent_us: u64) {
         if self.seen.is_none() {
             return;
         }
@@ -189,7 +200,7 @@ impl World {
             if let Seen::Cell { grant, place, record, text, .. } = &mut what {
                 *text = self.held_text(id, *grant, *place, *record);
             }
-            self.seen.get_or_insert_default().push((self.now_us, id, what));
+            self.seen.get_or_insert_default().push((sent_us, id, what));
         }
     }
 
@@ -239,11 +250,7 @@ impl World {
             }
             Effect::Refuse { exchange } => self.answer(process, exchange, None),
             Effect::Dial { outbound_id, addresses } => {
-                let to = self
-                    .nodes
-                    .iter()
-                    .find(|node| node.addresses().iter().chain(&node.took_over).any(|has| addresses.contains(has)));
-                let to = to.map(|node| node.id);
+                let to = self.found_at(&addresses);
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
                 self.plan(wait, Coming::Dialled { from: process, to, outbound_id });
             }
@@ -251,7 +258,7 @@ impl World {
             Effect::Protect { .. } => {}
             Effect::Publish { topic, bytes } => self.publish(id, topic, &bytes),
             Effect::Subscribe { topics } => self.nodes[id.0].topics = topics,
-            Effect::Market(_) => {}
+            Effect::Market(errand) => self.run_errand(process, errand),
             Effect::ReplaceVault => {
                 let node = &mut self.nodes[id.0];
                 let Some(engine) = &node.engine else { return Err(Gone) };
@@ -355,7 +362,14 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),
         Effect::Publish { topic, .. } => format!("hints on topic {topic}"),
         Effect::Subscribe { topics } => format!("listens to {} topics", topics.len()),
-        Effect::Market(_) => "goes to a market".to_owned(),
+        Effect::Market(Errand::Dial { outbound_id, addresses, boxes }) => {
+            format!("dials {addresses:?} and {} boxes as outbound {outbound_id}", boxes.len())
+        }
+        Effect::Market(Errand::Open(own)) => format!("opens a box for {:?} at {}", own.serves, own.market.url),
+        Effect::Market(Errand::Close(own)) => format!("closes a box for {:?} at {}", own.serves, own.market.url),
+        Effect::Market(Errand::Keep { outbound_id, post, .. }) => {
+            format!("posts {} bytes as outbound {outbound_id}", post.len())
+        }
         Effect::ReplaceVault => "replaces its vault".to_owned(),
     }
 }

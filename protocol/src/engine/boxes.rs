@@ -1,0 +1,199 @@
+//! Reaches peers through markets, and keeps our boxes there open (`docs/PROTOCOL.md` §27).
+//!
+//! A link through a box is an ordinary link, with two differences. It serves only whom its box is for, or two peers
+//! could find out that they know the same node. And a failure on it may be the market's, so it is never the peer's no.
+
+use super::{Live, links::wants_contact};
+use crate::{
+    model::{
+        address::{any_is_open_to_all, any_is_public},
+        id::{InvitationId, Link, OutboundId, RelationshipId},
+    },
+    peer::{
+        boxes, markets,
+        pairing::{entrances, invitation::Scanned},
+        relationship::{PeerRef, Relationship},
+    },
+    step::{
+        command::PeerState,
+        effect::{Effect, Errand, Route, Serves},
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{StepError, Tx},
+    },
+    wire::{body::Profile, pair::PairRequest},
+};
+
+/// How many relationships one step of a review looks at.
+const REVIEWED_AT_ONCE: usize = 100;
+
+/// A pass over all relationships with boxes, after a start or a change of our markets.
+#[derive(Clone, Copy)]
+pub(super) struct Review {
+    after: Option<RelationshipId>,
+    /// The driver knows none of their boxes yet.
+    is_first: bool,
+}
+
+impl Review {
+    pub(super) const FIRST: Self = Self { after: None, is_first: true };
+}
+
+/// A dial, which is an ordinary one unless it has boxes.
+pub(super) fn dial(outbound_id: OutboundId, addresses: Vec<String>, boxes: Vec<Route>) -> Effect {
+    if boxes.is_empty() {
+        Effect::Dial { outbound_id, addresses }
+    } else {
+        Effect::Market(Errand::Dial { outbound_id, addresses, boxes })
+    }
+}
+
+/// Dials these addresses, and the boxes that an invitation or a code names.
+pub(super) fn dial_inviter(
+    tx: &mut Tx<'_>,
+    outbound_id: OutboundId,
+    addresses: Vec<String>,
+    scanned: &Scanned,
+) -> Result<(), StoreFault> {
+    let ours = markets::ours(tx)?;
+    let routes = boxes::routes_to(tx, &ours, &scanned.boxes());
+    tx.effect(dial(outbound_id, addresses, routes));
+    Ok(())
+}
+
+/// Opens and closes a relationship's boxes, so that they fit our markets and its state.
+pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StoreFault> {
+    if relationship.boxes.is_needed {
+        let mut boxes = relationship.boxes.clone();
+        boxes.place(&markets::ours(tx)?, wants_contact(tx, relationship)?);
+        relationship.set_boxes(tx, boxes);
+    }
+    Ok(())
+}
+
+impl Live {
+    /// Gives a relationship boxes if it needs them, before we tell the peer this profile.
+    pub(super) fn provide_boxes(
+        &self,
+        tx: &mut Tx<'_>,
+        relationship: &mut Relationship,
+        ours: &Profile,
+    ) -> Result<(), StoreFault> {
+        let is_public =
+            any_is_open_to_all(&ours.addresses) || any_is_open_to_all(&relationship.their_profile.addresses);
+        if !relationship.boxes.is_needed && (!is_public || self.is_through_market(relationship.id)) {
+            let mut boxes = relationship.boxes.clone();
+            boxes.need(&markets::ours(tx)?);
+            relationship.set_boxes(tx, boxes);
+        }
+        tend(tx, relationship)
+    }
+
+    pub(super) fn markets_changed(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        entrances::follow_markets(tx)?;
+        self.review = Some(Review { after: None, is_first: self.review.is_some_and(|review| review.is_first) });
+        self.review_boxes(tx)
+    }
+
+    /// Takes the next step of the review.
+    pub(super) fn review_boxes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let Some(Review { after, is_first }) = self.review.take() else { return Ok(()) };
+        let page = tx.scan::<PeerRef>(&Key::table(Table::Boxed), after.map(Key::boxed).as_ref(), REVIEWED_AT_ONCE)?;
+        if page.len() == REVIEWED_AT_ONCE {
+            self.review = Some(Review { after: page.last().map(|(_, PeerRef(id))| *id), is_first });
+        }
+        for (_, PeerRef(id)) in page {
+            let mut relationship = Relationship::load(tx, id)?;
+            let before = relationship.boxes.own.clone();
+            tend(tx, &mut relationship)?;
+            if is_first {
+                let kept: Vec<_> = before.into_iter().filter(|at| relationship.boxes.own.contains(at)).collect();
+                boxes::shift(tx, &relationship.box_seed(), Serves::Peer(id), &[], &kept);
+            } else if before != relationship.boxes.own {
+                // It may be within reach now, and has to learn where we are.
+                tx.touch(id);
+            }
+        }
+        Ok(())
+    }
+
+    /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes get every second
+    /// turn for themselves.
+    pub(super) fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) {
+        let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
+        let routes = relationship.boxes.routes(&relationship.box_seed());
+        let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
+        let told = &relationship.their_profile.addresses;
+        let addresses = if turn % turns == 0 {
+            relationship.whereabouts.to_dial(told, turn / turns, met_stranger)
+        } else {
+            Vec::new()
+        };
+        let outbound_id = self.outbound_id();
+        self.dialler.dialling(outbound_id, relationship.id);
+        tx.effect(dial(outbound_id, addresses, routes));
+    }
+
+    /// Dials the public address of a peer that is connected only through a market.
+    pub(super) fn try_direct(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) {
+        let id = relationship.id;
+        if self.is_through_market(id)
+            && relationship.state != PeerState::Pending
+            && any_is_public(&relationship.addresses())
+            && !self.sessions.has_direct(id)
+            && self.dialler.has_room_for(id)
+        {
+            let outbound_id = self.outbound_id();
+            self.dialler.dialling(outbound_id, id);
+            tx.effect(Effect::Dial { outbound_id, addresses: relationship.addresses() });
+        }
+    }
+
+    /// Whether the session that we use with a peer goes through a market.
+    pub(super) fn is_through_market(&self, peer: RelationshipId) -> bool {
+        self.sessions.of(peer).is_some_and(|session| session.link.is_through_market())
+    }
+
+    /// Whether we answer this peer's hello over a link that came through one of our boxes. `None` for other links.
+    pub(super) fn box_admits(&self, tx: &Tx<'_>, link: Link, peer: RelationshipId) -> Result<Option<bool>, StoreFault> {
+        Ok(match self.boxed.get(&link) {
+            None => None,
+            Some(Serves::Peer(own)) => Some(*own == peer),
+            Some(Serves::Counter) => Some(true),
+            Some(Serves::Invitation(id)) => {
+                Some(self.pairings.began_over(link, peer) || entrances::takes_hellos(tx, *id)?)
+            }
+        })
+    }
+
+    /// Whether a link may carry this request. An invitation's box knows no other invitation.
+    pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
+        match (self.boxed.get(&link), request) {
+            (Some(Serves::Peer(_)), _) => false,
+            (Some(Serves::Counter), _) | (_, PairRequest::Declined { .. }) => true,
+            (Some(Serves::Invitation(id)), PairRequest::Named { name, .. }) => {
+                tx.invitation_tag(name) == *id.as_bytes()
+            }
+            (Some(Serves::Invitation(_)), _) => {
+                matches!(request, PairRequest::Third { .. } | PairRequest::Fifth { .. })
+            }
+            (None, _) => !link.is_through_market(),
+        }
+    }
+
+    /// Tries the boxes of a pairing at whose address a stranger answered. Returns whether there are any to try.
+    pub(super) fn pair_through_boxes(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StepError> {
+        let Some((link, scanned)) = self.pairings.fall_back(tx, id)? else { return Ok(false) };
+        self.let_go(tx, link, None);
+        let outbound_id = self.outbound_id();
+        self.pairings.on_outbound(outbound_id, id);
+        dial_inviter(tx, outbound_id, Vec::new(), &scanned)?;
+        Ok(true)
+    }
+
+    pub(super) fn close_invitation_boxes(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        let (boxed, protected) = (&self.boxed, &self.protected);
+        let has_session = |id| protected.iter().any(|link| boxed.get(link) == Some(&Serves::Invitation(id)));
+        self.pairings.close_boxes(tx, has_session)
+    }
+}

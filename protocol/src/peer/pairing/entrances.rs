@@ -1,0 +1,161 @@
+//! The boxes that invitations and counter codes name (`docs/PROTOCOL.md` §27.1).
+//!
+//! A person has new ones for each invitation, so that two invitations share nothing. A company has one lasting set for
+//! all its invitations and codes, since a market allows few new boxes a day.
+
+use std::collections::BTreeMap;
+
+use allod_crypto::{
+    SecretKey,
+    pairing::{MarketBox, Ways},
+};
+use serde::{Deserialize, Serialize};
+
+use super::invitation::{InvitationRow, InvitationState, to_name};
+use crate::{
+    model::{address::any_is_open_to_all, codec::Coded, id::InvitationId, market::MarketAccess, time::Timestamp},
+    peer::{
+        about, boxes,
+        markets::{self, Market},
+    },
+    step::{
+        effect::Serves,
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// The id under which a company's boxes are stored.
+const COUNTER: InvitationId = InvitationId::from_bytes([0; 16]);
+
+/// The boxes of one invitation, or of the counter.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Entrance {
+    seed: StoredKey,
+    open: Vec<MarketAccess>,
+    /// Whether known peers may call here too, as at the addresses beside it (§7.4).
+    takes_hellos: bool,
+}
+
+impl Coded for Entrance {}
+
+impl Entrance {
+    /// The ways that a new invitation or code names. A person's boxes come with them, and are not open yet.
+    pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> Result<(Ways, Option<Self>), StoreFault> {
+        let (mut ways, ours) = (Ways::from(to_name(addresses)), markets::ours(tx)?);
+        if ours.is_empty() || any_is_open_to_all(addresses) {
+            return Ok((ways, None));
+        }
+        let is_company = about::is_companys(tx)?;
+        let known: Option<Self> = if is_company { tx.get(&Key::pairing_boxes(COUNTER))? } else { None };
+        let is_new = known.is_none();
+        let entrance = known.unwrap_or_else(|| Self {
+            seed: StoredKey::keep(&SecretKey::random(&mut *tx.rng)),
+            open: ours.iter().map(Market::access).collect(),
+            takes_hellos: !addresses.is_empty(),
+        });
+        let named = boxes::addresses(&entrance.seed.key(), &entrance.open).into_iter();
+        ways.boxes = named.map(|one| MarketBox { market: one.market.to_string(), name: one.name.0 }).collect();
+        if is_company && is_new {
+            entrance.save(tx, COUNTER, &[]);
+        }
+        Ok((ways, (!is_company).then_some(entrance)))
+    }
+
+    /// Stores it, and opens and closes what differs from `before`.
+    fn save(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess]) {
+        self.shift(tx, id, before, &self.open);
+        tx.put(&Key::pairing_boxes(id), self);
+    }
+
+    fn shift(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess], now: &[MarketAccess]) {
+        let serves = if id == COUNTER { Serves::Counter } else { Serves::Invitation(id) };
+        boxes::shift(tx, &self.seed.key(), serves, before, now);
+    }
+
+    fn close(&self, tx: &mut Tx<'_>, id: InvitationId) {
+        self.shift(tx, id, &self.open, &[]);
+        tx.delete(&Key::pairing_boxes(id));
+    }
+
+    fn all(tx: &Tx<'_>) -> Result<Vec<(InvitationId, Self)>, StoreFault> {
+        let rows = tx.scan(&Key::table(Table::PairingBoxes), None, usize::MAX)?;
+        Ok(rows.into_iter().map(|(key, row)| (InvitationId::from_bytes(key.sixteen(0)), row)).collect())
+    }
+}
+
+/// A person's invitations whose boxes are open, each with its expiry for as long as it can be used.
+#[derive(Default)]
+pub(super) struct Entrances(BTreeMap<InvitationId, Option<Timestamp>>);
+
+impl Entrances {
+    /// Opens the boxes of an earlier run again, and closes those whose invitation is spent.
+    pub(super) fn take_up(tx: &mut Tx<'_>) -> Result<Self, StoreFault> {
+        let mut entrances = Self::default();
+        for (id, entrance) in Entrance::all(tx)? {
+            let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
+            match row.filter(|row| row.state == InvitationState::Open && row.expires > tx.wall()) {
+                Some(row) => drop(entrances.0.insert(id, Some(row.expires))),
+                None if id == COUNTER => {}
+                None => {
+                    entrance.close(tx, id);
+                    continue;
+                }
+            }
+            entrance.shift(tx, id, &[], &entrance.open);
+        }
+        Ok(entrances)
+    }
+
+    pub(super) fn open(&mut self, tx: &mut Tx<'_>, id: InvitationId, entrance: &Entrance, expires: Timestamp) {
+        entrance.save(tx, id, &[]);
+        self.0.insert(id, Some(expires));
+    }
+
+    /// Notes that an invitation was used or cancelled.
+    pub(super) fn spend(&mut self, id: InvitationId) {
+        self.0.entry(id).and_modify(|expires| *expires = None);
+    }
+
+    /// Closes the boxes of invitations that are spent or expired, unless they are still in use.
+    pub(super) fn close_spent(
+        &mut self,
+        tx: &mut Tx<'_>,
+        is_in_use: impl Fn(InvitationId) -> bool,
+    ) -> Result<(), StoreFault> {
+        let now = tx.wall();
+        let spent = self.0.extract_if(.., |id, expires| {
+            expires.take_if(|at| *at <= now);
+            expires.is_none() && !is_in_use(*id)
+        });
+        for (id, _) in spent {
+            if let Some(entrance) = tx.get::<Entrance>(&Key::pairing_boxes(id))? {
+                entrance.close(tx, id);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn next_expiry(&self) -> Option<Timestamp> {
+        self.0.values().flatten().copied().min()
+    }
+}
+
+/// Closes the boxes at markets that are no longer ours. The counter also gets one at each new market.
+pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    let ours = markets::ours(tx)?;
+    for (id, mut entrance) in Entrance::all(tx)? {
+        let before = std::mem::take(&mut entrance.open);
+        let is_named = |at: &MarketAccess| id == COUNTER || before.iter().any(|was| was.url == at.url);
+        entrance.open = ours.iter().map(Market::access).filter(is_named).collect();
+        entrance.save(tx, id, &before);
+    }
+    Ok(())
+}
+
+/// Whether a known peer may call at the boxes of this invitation.
+pub(crate) fn takes_hellos(tx: &Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
+    Ok(tx.get::<Entrance>(&Key::pairing_boxes(id))?.is_some_and(|entrance| entrance.takes_hellos))
+}

@@ -1,0 +1,97 @@
+//! The simulated markets: their boxes, the posts in them, and how badly they behave.
+//!
+//! They stand for the real market together with the daemon's part that calls it. Links through boxes are ordinary links
+//! of the [`crate::network`], so a cut line keeps two nodes from meeting while their posts still pass.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use allod_protocol::{
+    model::{
+        id::Link,
+        market::{BoxName, MarketUrl},
+    },
+    step::effect::Serves,
+};
+
+use crate::network::{NodeId, Process};
+
+/// One box at one market.
+pub type Place = (MarketUrl, BoxName);
+
+/// What the markets do wrong. Chances are out of a million, for each post.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Temper {
+    /// They refuse it.
+    pub refuses: u32,
+    /// They say that they stored it, and did not.
+    pub drops: u32,
+    /// They store it, and say that they did not.
+    pub denies: u32,
+    /// They hand it out up to an hour late, perhaps after its successor.
+    pub delays: u32,
+    /// They also hand out some post that they have ever seen: to its reader, its writer or anybody, perhaps with a
+    /// flipped bit.
+    pub lies: u32,
+    /// They lose their disks.
+    pub forgets: u32,
+    /// They connect a caller, and fail all its requests.
+    pub stonewalls: bool,
+}
+
+impl Temper {
+    pub const FLAKY: Self = Self {
+        refuses: 100_000,
+        drops: 0,
+        denies: 50_000,
+        delays: 100_000,
+        lies: 0,
+        forgets: 10_000,
+        stonewalls: false,
+    };
+    pub const LYING: Self = Self { drops: 100_000, lies: 500_000, ..Self::FLAKY };
+}
+
+/// A kept message that a node gave to a market.
+#[derive(Clone, Debug)]
+pub struct Posted {
+    pub from: NodeId,
+    pub to: Place,
+    pub at_us: u64,
+    pub bytes: Vec<u8>,
+}
+
+/// All markets of a world.
+#[derive(Clone, Debug, Default)]
+pub struct SimMarkets {
+    pub temper: Temper,
+    /// The markets that do not answer.
+    pub down: BTreeSet<MarketUrl>,
+    /// The open boxes. Each holds the newest post of each slot, as an index into `posted`.
+    pub boxes: BTreeMap<Place, BTreeMap<[u8; 16], usize>>,
+    /// Who reads each box, or did so last.
+    pub readers: BTreeMap<Place, (Process, Serves)>,
+    /// The box that each link came through.
+    pub links: BTreeMap<Link, Place>,
+    /// Every post ever, stored or not.
+    pub posted: Vec<Posted>,
+    /// Which node has called which market.
+    pub contacted: BTreeSet<(NodeId, MarketUrl)>,
+}
+
+impl SimMarkets {
+    /// The open boxes of a node, and whom each serves.
+    #[must_use]
+    pub fn boxes_of(&self, node: NodeId) -> Vec<(Place, Serves)> {
+        let own = self.readers.iter().filter(|(_, (reader, _))| reader.node == node);
+        own.map(|(place, (_, serves))| (place.clone(), *serves)).collect()
+    }
+}
+
+/// The address of the market with this name.
+///
+/// # Panics
+/// If the name is no host name.
+#[must_use]
+pub fn url(name: &str) -> MarketUrl {
+    MarketUrl::parse(&format!("{name}.example")).expect("a host name")
+}

@@ -1,0 +1,281 @@
+//! Nodes that can't dial each other meet through the boxes of a market.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    model::refusal::{Code, Refusal},
+    peer::{
+        markets::Markets,
+        pairing::invitation::{Scanned, read_invitation},
+    },
+    step::{
+        command::{self, NodeKind, PairingStage, PeerState, Via, WordsAre},
+        effect::{Channel, Serves},
+    },
+};
+use allod_sim::{
+    World,
+    market::{Place, url},
+    network::NodeId,
+    node::Reach,
+};
+
+const CITY: &str = "contact/me/city";
+const MINUTE: Duration = Duration::from_secs(60);
+
+/// Two people at home, of whom only the inviter has a market.
+fn friends(world: &mut World) -> (NodeId, NodeId) {
+    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    world.pair(ana, bo);
+    world.settle();
+    (ana, bo)
+}
+
+fn restart(world: &mut World, nodes: &[NodeId]) {
+    nodes.iter().for_each(|node| world.stop(*node));
+    nodes.iter().for_each(|node| world.start(*node));
+    world.run_for(MINUTE);
+}
+
+fn served(world: &World, node: NodeId) -> Vec<Serves> {
+    world.markets.boxes_of(node).into_iter().map(|(_, serves)| serves).collect()
+}
+
+fn box_for(world: &World, node: NodeId, serves: Serves) -> Place {
+    world.markets.boxes_of(node).into_iter().find(|(_, whom)| *whom == serves).expect("it has such a box").0
+}
+
+fn shop_at_home(world: &mut World) -> NodeId {
+    let shop = world.node("shop", NodeKind::Vendor, Reach::Private);
+    world.add_market(shop, "one");
+    shop
+}
+
+/// Whether a node answers a request that comes through one of its boxes.
+fn answers(world: &mut World, node: NodeId, place: &Place, channel: Channel, bytes: &[u8]) -> bool {
+    let link = world.call_at(place);
+    world.wiretap = Some(Vec::new());
+    world.inject_over(node, link, channel, bytes.to_vec());
+    world.run_for(Duration::from_millis(10));
+    world.wiretap.take().unwrap().iter().any(|frame| frame.is_answer && frame.to == node && frame.from == node)
+}
+
+/// The first request on a channel that one node sent to another.
+fn first_request(world: &World, from: NodeId, channel: Channel) -> Vec<u8> {
+    let mut frames = world.wiretap.iter().flatten();
+    frames.find(|frame| frame.from == from && frame.channel == channel && !frame.is_answer).unwrap().bytes.clone()
+}
+
+#[test]
+fn two_homes_pair_lend_and_take_back_through_the_inviters_market() {
+    let mut world = World::seeded(1);
+    let (ana, bo) = friends(&mut world);
+    for _ in 0..2 {
+        for (one, other) in [(ana, bo), (bo, ana)] {
+            let view = world.peer(one, other);
+            assert_eq!((view.via, view.markets), (Some(Via::Market), vec![url("one")]));
+        }
+        restart(&mut world, &[ana, bo]);
+    }
+    world.set(ana, CITY, "Lyon");
+    let grant = world.grant(ana, bo, [CITY]);
+    world.settle();
+    assert_eq!(world.text(bo, ana, CITY), "Lyon");
+    world.revoke(ana, &grant);
+    assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
+    assert!(world.done(bo, Markets::List).is_empty(), "the market serves this relationship alone");
+    assert!(matches!(served(&world, ana)[..], [Serves::Peer(_)]), "the invitation's box is closed");
+
+    world.forget(bo, ana);
+    world.run_for(MINUTE);
+    assert!(world.markets.boxes.is_empty(), "a settled relationship has no boxes");
+}
+
+#[test]
+fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
+    let mut world = World::seeded(2);
+    let (ana, bo) = (world.person_at_home("ana", &["one", "two"]), world.person_at_home("bo", &[]));
+    let [(_, used), (_, unused)] = [(); 2].map(|()| world.invitation(ana));
+    let [used_boxes, unused_boxes] = [&used, &unused].map(|text| read_invitation(text).unwrap().boxes());
+    assert!(used_boxes.len() == 2 && used_boxes.iter().all(|one| !unused_boxes.contains(one)));
+    restart(&mut world, &[ana]);
+    let view = world.accepted(bo, &used);
+    assert_eq!((view.stage, view.markets), (PairingStage::Comparing, vec![url("one"), url("two")]));
+    world.done(bo, command::Confirm { id: view.id, words: WordsAre::Different });
+    world.run_for(2 * MINUTE);
+    assert!(world.markets.boxes.is_empty(), "{:?}", world.markets.readers);
+}
+
+#[test]
+fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
+    let mut world = World::seeded(3);
+    let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
+    let code = world.done(shop, command::AddCode { ask: None });
+    let (_, text) = world.invitation(shop);
+    assert_eq!(read_invitation(&text).unwrap().boxes(), read_invitation(&code.text).unwrap().boxes());
+    restart(&mut world, &[shop]);
+    assert_eq!(served(&world, shop), [Serves::Counter]);
+    let view = world.accepted(ana, &code.text);
+    world.done(ana, command::Confirm { id: view.id, words: WordsAre::TheSame });
+    restart_later(&mut world, ana);
+    assert_eq!(world.peer(shop, ana).via, Some(Via::Market));
+    world.done(shop, Markets::Remove(url("one")));
+    assert!(served(&world, shop).is_empty() && world.done(shop, command::Codes {})[0].markets.is_empty());
+}
+
+fn restart_later(world: &mut World, node: NodeId) {
+    world.run_for(MINUTE);
+    restart(world, &[node]);
+}
+
+#[test]
+fn a_flood_through_the_market_leaves_the_counter_open_for_those_who_dial() {
+    let mut world = World::seeded(4);
+    let (shop, ana) = (world.vendor("shop"), world.person_at_home("ana", &[]));
+    world.add_market(shop, "one");
+    let text = world.done(shop, command::AddCode { ask: None }).text;
+    world.wiretap = Some(Vec::new());
+    let view = world.accepted(ana, &text);
+    world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
+    let (fetch, counter) = (first_request(&world, ana, Channel::Pair), box_for(&world, shop, Serves::Counter));
+    world.wiretap = Some(Vec::new());
+    for _ in 0..70 {
+        let link = world.call_at(&counter);
+        world.inject_over(shop, link, Channel::Pair, fetch.clone());
+    }
+    world.run_for(Duration::from_secs(2));
+    let issued = world.wiretap.iter().flatten().filter(|frame| frame.from == shop && frame.bytes.len() > 1_000);
+    assert_eq!(issued.count(), 60);
+    assert_eq!(world.accepted(ana, &text).stage, PairingStage::Comparing);
+}
+
+#[test]
+fn a_public_company_names_no_box_and_neither_side_opens_one() {
+    let mut world = World::seeded(5);
+    let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &["one"]));
+    world.add_market(shop, "one");
+    world.pair(shop, ana);
+    restart_later(&mut world, ana);
+    assert_eq!(world.peer(ana, shop).via, Some(Via::Direct));
+    assert!(world.markets.contacted.is_empty());
+}
+
+#[test]
+fn a_relationship_that_began_through_a_market_moves_to_a_public_address() {
+    let mut world = World::seeded(6);
+    let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &["one"]));
+    world.pair(ana, shop);
+    world.settle();
+    assert_eq!([world.peer(ana, shop).via, world.peer(shop, ana).via], [Some(Via::Direct); 2]);
+    assert!(world.network.links.keys().all(|link| !link.is_through_market()));
+    assert!(world.happened.iter().all(|(_, what)| what.event != "peer_offline"));
+}
+
+#[test]
+fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
+    let mut world = World::seeded(7);
+    let (neighbour, shop) = (world.vendor("neighbour"), shop_at_home(&mut world));
+    world.nodes[neighbour.0].took_over = world.nodes[shop.0].addresses();
+    let (ana, bo) = friends(&mut world);
+    restart(&mut world, &[ana, bo]);
+    assert_eq!(world.peer(ana, bo).via, Some(Via::Market));
+    // The shop has the private address of a connected peer too.
+    let text = world.done(shop, command::AddCode { ask: None }).text;
+    assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
+}
+
+#[test]
+fn an_invitation_without_addresses_is_not_taken_for_a_connected_peers() {
+    let mut world = World::seeded(8);
+    let (bo, _) = world.paired("bo", "shop");
+    let ana = world.person_behind_nat("ana");
+    world.add_market(ana, "one");
+    let (_, text) = world.invitation(ana);
+    let scanned = read_invitation(&text).unwrap();
+    assert!(matches!(scanned, Scanned::Invitation(_)) && scanned.addresses().is_empty());
+    assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
+}
+
+#[test]
+fn boxes_follow_our_markets_and_no_profile_makes_us_contact_another() {
+    let mut world = World::seeded(9);
+    let (ana, bo) = friends(&mut world);
+    world.add_market(ana, "two");
+    restart_later(&mut world, bo);
+    assert_eq!(world.peer(bo, ana).other_markets, [url("two")]);
+    assert!(!world.markets.contacted.contains(&(bo, url("two"))));
+
+    world.add_market(bo, "two");
+    world.settle();
+    world.done(ana, Markets::Remove(url("one")));
+    world.run_for(MINUTE);
+    assert!(world.markets.boxes_of(ana).iter().all(|((market, _), _)| *market == url("two")));
+    let view = world.peer(bo, ana);
+    assert_eq!((view.via, view.markets), (Some(Via::Market), vec![url("two")]));
+}
+
+#[test]
+fn a_box_serves_only_whom_it_is_for() {
+    let mut world = World::seeded(10);
+    let (ana, bo) = friends(&mut world);
+    let cy = world.person_at_home("cy", &[]);
+    world.wiretap = Some(Vec::new());
+    let (used, text) = world.invitation(ana);
+    let view = world.accepted(cy, &text);
+    world.done(cy, command::Confirm { id: view.id, words: WordsAre::TheSame });
+    world.settle();
+    let [first, hello] = [Channel::Pair, Channel::Session].map(|channel| first_request(&world, cy, channel));
+    let (other, _) = world.invitation(ana);
+    let [of_bo, of_cy] = [bo, cy].map(|peer| Serves::Peer(world.relationship_with(ana, peer).unwrap()));
+    for (serves, channel, request, is_answered) in [
+        (of_cy, Channel::Session, &hello, true),
+        (of_bo, Channel::Session, &hello, false),
+        (Serves::Invitation(used), Channel::Pair, &first, true),
+        (Serves::Invitation(other), Channel::Pair, &first, false),
+        (of_bo, Channel::Pair, &first, false),
+    ] {
+        let place = box_for(&world, ana, serves);
+        assert_eq!(answers(&mut world, ana, &place, channel, request), is_answered, "{channel:?} at {serves:?}");
+    }
+}
+
+#[test]
+fn a_market_that_fails_every_request_is_never_the_peers_no() {
+    let mut world = World::seeded(11);
+    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    let (_, text) = world.invitation(ana);
+    let view = world.accepted(bo, &text);
+    world.markets.temper.stonewalls = true;
+    world.done(bo, command::Confirm { id: view.id, words: WordsAre::TheSame });
+    world.run_for(5 * MINUTE);
+    let view = world.peer(bo, ana);
+    assert_eq!((view.state, view.last_problem.unwrap().0), (PeerState::Pending, "peer-unreachable"));
+}
+
+#[test]
+fn a_peer_that_moved_to_another_market_is_found_by_its_invitation() {
+    let mut world = World::seeded(12);
+    let (ana, bo) = friends(&mut world);
+    world.set_market_down("one", true);
+    world.add_market(ana, "two");
+    let cy = world.person_at_home("cy", &["three"]);
+    let (_, text) = world.invitation(cy);
+    let wrong = world.outcome(bo, command::Moved { text, peer: "ana".to_owned() });
+    assert!(matches!(wrong, Err(Refusal::MovedSilent { .. })), "{wrong:?}");
+    let (_, text) = world.invitation(ana);
+    world.done(bo, command::Moved { text, peer: "ana".to_owned() });
+    restart_later(&mut world, bo);
+    let view = world.peer(bo, ana);
+    assert_eq!((view.via, view.markets), (Some(Via::Market), vec![url("one"), url("two")]));
+}
+
+#[test]
+fn a_restored_home_has_its_boxes_again() {
+    let mut world = World::seeded(13);
+    let (ana, bo) = friends(&mut world);
+    let backup = world.nodes[ana.0].disk.clone();
+    world.put_back(ana, backup);
+    world.run_for(MINUTE);
+    assert!(!world.known(ana, bo).unwrap().waits);
+    assert_eq!(world.peer(bo, ana).markets, [url("one")]);
+}
