@@ -1,7 +1,9 @@
-//! Exchanges besides lending: data subject rights, standing rules, breach notices and key changes.
+//! Exchanges besides lending: data subject rights, standing rules, breach notices, wishes and offers, key changes.
 
 pub mod breach;
+pub mod offers;
 pub(crate) mod peer_entries;
 pub(crate) mod rekey;
 pub mod rights;
 pub mod rules;
+pub mod wishes;

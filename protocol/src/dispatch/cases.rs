@@ -8,10 +8,10 @@ use crate::{
     peer::{capabilities::unless_too_old, case::Case, pairing::erase_unconfirmed, relationship::Relationship},
     step::{
         command::PeerState,
-        deadline::Deadline,
+        deadline::{Deadline, OFFER, WISH},
         store::StoreFault,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::{
         body::Resumed,
@@ -39,6 +39,8 @@ cases! {
     crate::exchanges::rights::Request,
     crate::exchanges::rights::Parcel,
     crate::sharing::terms::Proposal,
+    crate::exchanges::offers::PeerWish,
+    crate::exchanges::offers::Following,
 }
 
 /// Deadlines that one step looks at.
@@ -62,6 +64,8 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, StepE
                     of.wake(tx, &peer, key.sixteen(9))?;
                 }
             }
+            None if row.case == WISH => tx.note(Note::Wish(key.sixteen(9).into())),
+            None if row.case == OFFER => crate::exchanges::offers::wake(tx, key.sixteen(9).into())?,
             None => {}
         }
         tx.delete(&key);
@@ -89,6 +93,7 @@ pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> Result<Resumed, St
 /// Reconciles each case with the peer's statement.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError> {
     CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))?;
+    crate::exchanges::wishes::repeat_choices(tx, peer)?;
     crate::exchanges::rights::repeat_undone(tx, peer)
 }
 

@@ -109,6 +109,12 @@ kinds! {
     25 => RightFetch(crate::exchanges::rights::Fetch),
     26 => RightPart(crate::exchanges::rights::Part),
     27 => Expired(body::Expired),
+    28 => Wished(crate::exchanges::offers::Wished),
+    29 => WishEnded(crate::exchanges::offers::WishEnded),
+    30 => Followed(crate::exchanges::offers::Followed),
+    31 => Offered(crate::exchanges::offers::Offered),
+    32 => Withdrawn(crate::exchanges::offers::Withdrawn),
+    33 => Chosen(crate::exchanges::offers::Chosen),
     #[cfg(test)]
     9_000 => Greeted(crate::dispatch::test_versions::Greeted),
 }

@@ -1,5 +1,6 @@
 //! Runs each command as one step, and replies after the commit.
 
+mod choosing;
 mod giving;
 mod pairing;
 mod people;
@@ -63,6 +64,8 @@ fn needs_room(command: &AnyCommand) -> bool {
             | AnyCommand::AnswerAsk { .. }
             | AnyCommand::Grant { .. }
             | AnyCommand::Give { .. }
+            | AnyCommand::ChooseOffer { .. }
+            | AnyCommand::TakeChoice { .. }
             | AnyCommand::Resume { .. }
             | AnyCommand::Rename { .. }
     )
@@ -250,6 +253,10 @@ impl Live {
                 self.waits.tell(tx, ticket, command::ReportUse::output(()), vec![telling]);
                 return Ok(());
             }
+            AnyCommand::ChooseOffer { wish, offer, only, terms } => {
+                return self.choose(tx, ticket, command::ChooseOffer { wish, offer, only, terms });
+            }
+            AnyCommand::TakeChoice { post } => command::TakeChoice::output(self.take_choice(tx, &post)?),
             AnyCommand::AccessField { path } => command::AccessField::output(view::access(tx, &path)?),
             AnyCommand::AccessPeer { peer } => {
                 let relationship = Relationship::named(tx, &peer)?;

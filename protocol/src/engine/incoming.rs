@@ -59,7 +59,7 @@ impl Live {
             let profile = self.first_profile(tx);
             let work = self.pairings.answered(tx, id, answer, &profile)?;
             self.pairing_work(tx, id, work);
-            return Ok(());
+            return self.greet_chooser(tx, id);
         }
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let (id, link) = (hello.relationship, hello.link);

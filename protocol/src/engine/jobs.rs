@@ -65,6 +65,10 @@ impl Job {
                     tx.delete(key);
                 }
             }
+            Self::TellFollowers { after } => match crate::exchanges::offers::tell_followers(tx, after)? {
+                None => tx.delete(key),
+                after => tx.put(key, &Self::TellFollowers { after }),
+            },
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);
@@ -153,6 +157,8 @@ impl Live {
                 ask_everybody::stop(tx)?;
                 tx.delete(&key);
             }
+            // Each follower catches up when she next connects.
+            Some((key, Job::TellFollowers { .. })) if self.is_disk_full => tx.delete(&key),
             Some((key, job)) => {
                 job.step(tx, &key)?;
                 self.last_job = Some(key);

@@ -3,7 +3,7 @@
 use super::{Live, links::is_over};
 use crate::{
     dispatch::{admission, capability_entries},
-    exchanges::rekey,
+    exchanges::{offers, rekey, wishes},
     model::{
         id::{AskId, Link, RelationshipId},
         limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
@@ -11,6 +11,7 @@ use crate::{
     },
     operations::restore::{self, claim},
     peer::{
+        arrival::Arrival,
         case::Case,
         concern::{Noted, Quota},
         domain,
@@ -88,6 +89,9 @@ impl Live {
         was_live: bool,
     ) -> Result<(), StepError> {
         let id = relationship.id;
+        if Arrival::is_chosen_seller(tx, &relationship)? {
+            self.confirm_here(tx, Relationship::load(tx, id)?)?;
+        }
         tx.effect(Effect::Protect { link });
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
@@ -100,6 +104,7 @@ impl Live {
             self.tell_profile(tx, Relationship::load(tx, id)?)?;
             usage::report(tx, &relationship)?;
             expiry::tell_early_ends(tx, &relationship)?;
+            offers::catch_up(tx, &relationship)?;
             delivery::leaves(tx, &relationship)?;
             self.cut_all(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
@@ -440,15 +445,18 @@ impl Live {
                 Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
                 Note::Asked(peer, ask) => self.heard.push(Heard::Asked(peer, ask)),
                 Note::Confirmed(id) => match Relationship::load(tx, id)? {
-                    peer if crate::peer::arrival::Arrival::confirms_itself(tx, &peer)? => {
-                        self.confirm_here(tx, peer)?
-                    }
+                    peer if Arrival::confirms_itself(tx, &peer)? => self.confirm_here(tx, peer)?,
                     peer => self.pair_if_both(tx, peer)?,
                 },
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
                 Note::MarketsChanged => self.markets_changed(tx)?,
                 Note::Ended(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
+                Note::Wish(id) => {
+                    wishes::tend(tx, self, id)?;
+                    self.read_notes(tx)?;
+                }
+                Note::Uninvited(id) => self.uninvite(tx, id)?,
                 Note::Served { peer, body, value } => {
                     self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
                 }
@@ -525,7 +533,11 @@ impl Live {
     pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for heard in std::mem::take(&mut self.heard) {
             match heard {
-                Heard::Word(id) => self.release_reads_of(tx, id)?,
+                Heard::Word(id) => {
+                    self.release_reads_of(tx, id)?;
+                    wishes::heard_from(tx, id)?;
+                    self.read_notes(tx)?;
+                }
                 Heard::Arrived { relationship, through } => self.waits.arrived(tx, relationship, through),
                 Heard::Served { nonce, answer } => match *answer {
                     Ok(view) => {

@@ -28,7 +28,8 @@ use crate::{
 
 impl EntryHandler for Paired {
     type Row = ();
-    const LINES: Lines = &[("log-paired", &["name"]), ("log-paired-by-code", &["name"])];
+    const LINES: Lines =
+        &[("log-paired", &["name"]), ("log-paired-by-code", &["name"]), ("log-paired-by-offer", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
@@ -46,8 +47,12 @@ impl EntryHandler for Paired {
     }
 
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        let by_code = Arrival::of(names.tx, names.peer.id)?.by_code.is_some();
-        Ok(LogLine::new(if by_code { "log-paired-by-code" } else { "log-paired" }).fact("name", &self.profile.name))
+        let id = match Arrival::of(names.tx, names.peer.id)? {
+            Arrival { by_code: Some(_), .. } => "log-paired-by-code",
+            Arrival { by_offer: Some(_), .. } => "log-paired-by-offer",
+            _ => "log-paired",
+        };
+        Ok(LogLine::new(id).fact("name", &self.profile.name))
     }
 }
 
@@ -117,6 +122,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     relationship.state = PeerState::Closed;
     relationship.save(tx);
     crate::exchanges::rights::parcel::release(tx, relationship)?;
+    crate::exchanges::wishes::closed(tx, relationship)?;
     tx.note(Note::Ended(relationship.id));
     if !was_closed {
         watch_event::of_peer(tx, relationship, "closed");

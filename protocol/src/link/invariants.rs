@@ -11,6 +11,7 @@
 //! cost of opening one or two. A violation panics, so the process ends before anything is written, sent or answered.
 
 use crate::{
+    exchanges::{offers::PeerWish, rights::parcel},
     model::id::{GrantId, LogId, RelationshipId},
     peer::{
         case::Case,
@@ -139,7 +140,8 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
 pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> Result<bool, StoreFault> {
     let own = tx.get::<OwnLog>(&Key::own_log(relationship.id))?.expect("I3: something would leave in no log");
     let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
-    if flight.is_none() && crate::exchanges::rights::parcel::is_part(tx, relationship.id, (own.log, sequence))? {
+    let (peer, entry) = (relationship.id, (own.log, sequence));
+    if flight.is_none() && (parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)?) {
         return Ok(relationship.frozen.is_none());
     }
     let flight = flight.expect("I1: something would leave under no grant");

@@ -227,6 +227,42 @@ refusals! {
     PartKeepsBadly { kind: Text } = "rights-part-keeps-badly", Usage;
     /// The values of a rectification are not here.
     CorrectionsMissing { peer: Text, id: Text } = "rights-corrections-missing", Conflict;
+    /// A company has no wishes, and follows no offers.
+    OnlyPeopleWish { } = "trade-only-people", Usage;
+    /// Wishes go to companies.
+    NotASeller { peer: Text } = "trade-not-a-seller", Usage;
+    WishWithoutText { } = "trade-no-text", Usage;
+    /// A wish cannot leave without an area.
+    WishWithoutArea { } = "trade-no-area", Usage;
+    /// The wish would end in the past, or more than thirty days ahead.
+    BadWishEnd { } = "trade-bad-end", Usage;
+    TooManyWishes { most: Number } = "trade-too-many-wishes", Conflict;
+    /// A wish is to tell too many computed answers, or the income.
+    BadTells { most: Number } = "trade-bad-tells", Usage;
+    /// The wish has left already, with other answers or another sentence.
+    WishIsOut { id: Text } = "trade-wish-is-out", Conflict;
+    /// None of our markets can serve for this.
+    NoMarketToUse { } = "trade-no-market", Declined;
+    /// An offer was chosen for the wish, and that choice has not ended.
+    ChoiceWaits { id: Text } = "trade-choice-waits", Conflict;
+    NoSuchOffer { id: Text } = "trade-no-offer", NotFound;
+    /// The offer breaks a limit.
+    BadOffer { } = "trade-bad-offer", Invalid;
+    /// A standing offer names no area.
+    OfferWithoutArea { } = "trade-offer-no-area", Invalid;
+    TooManyOffers { most: Number } = "trade-too-many-offers", Conflict;
+    TooManyTyped { most: Number } = "trade-too-many-typed", Conflict;
+    TooManyBlocked { most: Number } = "trade-too-many-blocked", Conflict;
+    TooManyQuotes { most: Number } = "trade-too-many-quotes", Declined;
+    /// An offer that was typed in has no seller that Allod can reach.
+    OfferIsTyped { from: Text } = "trade-offer-typed", Declined;
+    OfferEnded { id: Text } = "trade-offer-ended", Expired;
+    OfferPurposeUnknown { id: Text } = "trade-offer-purpose", Declined;
+    /// The seller does not say that it signs the terms with this name.
+    OfferAgainstTerms { id: Text, name: Text } = "trade-offer-against-terms", Declined;
+    /// The offer asks for a delicate field, and the person has not named what she lends.
+    OfferAsksDelicate { id: Text, path: Text } = "trade-offer-delicate", Usage;
+    OfferDoesNotAsk { path: Text } = "trade-offer-does-not-ask", Usage;
     /// No ask has that id.
     NoSuchAsk { id: Text } = "no-such-ask", NotFound;
     /// A person's node has no domain, since its key would be the same for all companies.

@@ -39,6 +39,8 @@ pub(crate) struct Arrival {
     /// The ask that is sent once the peer has acknowledged that we are paired.
     pub(crate) ask: Option<PlannedAsk>,
     pub(crate) by_code: Option<ByCode>,
+    /// The six words of a pairing that a choice of an offer began. Nobody compared them.
+    pub(crate) by_offer: Option<Vec<String>>,
 }
 
 /// What both sides keep of a pairing by a counter code.
@@ -87,9 +89,15 @@ impl Arrival {
         Ok(true)
     }
 
-    /// Whether this peer scanned a code of ours, so that our side confirms as soon as its person has.
+    /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as soon as it has.
     pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
-        Ok(peer.side == Side::Inviter && !peer.confirmed_here && Self::of(tx, peer.id)?.by_code.is_some())
+        let Self { by_code, by_offer, .. } = Self::of(tx, peer.id)?;
+        Ok(!peer.confirmed_here && (by_offer.is_some() || peer.side == Side::Inviter && by_code.is_some()))
+    }
+
+    /// Whether this is the seller that our person chose, so that our side confirms as soon as a session is open.
+    pub(crate) fn is_chosen_seller(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+        Ok(peer.side == Side::Inviter && !peer.confirmed_here && Self::of(tx, peer.id)?.by_offer.is_some())
     }
 
     /// Writes the row, or deletes it if it says nothing.

@@ -15,6 +15,7 @@
 //! after the scanner's person has, so one that is left unfinished is erased like any other.
 
 mod allowance;
+pub(crate) mod by_offer;
 pub mod code;
 mod counter;
 pub(crate) mod entrances;
@@ -78,6 +79,7 @@ pub struct Pairings {
     pairings: Roster,
     shelf: Shelf,
     counter: Counter,
+    choices: by_offer::Choices,
     entrances: Entrances,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     firsts: Pace,
@@ -141,6 +143,7 @@ impl Pairings {
             (_, Some(peer)) if peer.confirmed_here => (PairingStage::Waiting, None),
             (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
         };
+        pairing.by_offer = row.awaited.is_some();
         (pairing.account, pairing.customer) = (row.account.clone(), row.customer.clone());
         pairing.markets = row.markets();
         (pairing.relationship, pairing.peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
@@ -220,12 +223,14 @@ impl Pairings {
         let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
         chosen.save(tx, relationship.id)?;
         relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
+        relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
         relationship.describe(their_profile, &extras);
         crate::peer::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);
         let words = || paired.sas.words().map(str::to_owned).to_vec();
         let by_code = pairing.code.map(|name| ByCode { name, words: words(), request: None });
-        Arrival { ask: pairing.ask.take().map(|ask| *ask), by_code }.save(tx, relationship.id);
+        let by_offer = pairing.by_offer.then(words);
+        Arrival { ask: pairing.ask.take().map(|ask| *ask), by_code, by_offer }.save(tx, relationship.id);
         if let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? {
             row.relationship = Some(relationship.id);
             tx.put(&Key::invitation(id), &row);

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
+        address::any_is_public,
         codec::Coded,
         id::{self, LogId, Pseudonym, RelationshipId, RouteId},
         limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
@@ -142,6 +143,8 @@ pub struct Relationship {
     /// connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
     pub boxes: Boxes,
+    /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever her profile names.
+    pub(crate) is_public_only: bool,
 }
 
 impl Coded for Relationship {}
@@ -245,6 +248,7 @@ impl Relationship {
             whereabouts: Whereabouts::default(),
             met_older_copy: false,
             boxes: Boxes::default(),
+            is_public_only: false,
         }
     }
 
@@ -264,7 +268,10 @@ impl Relationship {
     }
 
     /// Replaces the peer's profile and its extras.
-    pub(crate) fn describe(&mut self, profile: Profile, extras: &Extras) {
+    pub(crate) fn describe(&mut self, mut profile: Profile, extras: &Extras) {
+        // A name could lead anywhere.
+        let is_public = |address: &String| address.starts_with("/ip") && any_is_public(std::slice::from_ref(address));
+        profile.addresses.retain(|address| !self.is_public_only || is_public(address));
         if profile.addresses != self.their_profile.addresses {
             self.whereabouts = Whereabouts::default();
         }

@@ -5,7 +5,7 @@ use allod_crypto::SecretKey;
 use crate::{
     model::{
         answer::names_an_answer,
-        id::GrantId,
+        id::{GrantId, RelationshipId},
         limits::{LEASE_DEFAULT, READS_PER_HOUR},
         path::Selector,
         refusal::Refusal,
@@ -43,7 +43,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     if names_an_answer(&terms.selectors) && terms.mode != Mode::Once && !Agent::is(tx, relationship)? {
         return Err(Refusal::AnswersOnce {}.into());
     }
-    terms.selectors.iter().try_for_each(|selector| check_lendable(tx, relationship, selector))?;
+    terms.selectors.iter().try_for_each(|selector| check_lendable(tx, Some(relationship.id), selector))?;
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(LEASE_DEFAULT)),
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
@@ -88,12 +88,12 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
 }
 
 /// Refuses a named field that has no value, or that is about another peer.
-fn check_lendable(tx: &Tx<'_>, relationship: &Relationship, selector: &Selector) -> Result<(), StepError> {
+pub(crate) fn check_lendable(tx: &Tx<'_>, peer: Option<RelationshipId>, selector: &Selector) -> Result<(), StepError> {
     let Selector::Field(path) = selector else { return Ok(()) };
     if !path.record.kind.is_computed() {
         record::field(tx, path)?;
     } else if record::present(tx, path)?.is_none() {
         return Err(Refusal::AnswerNotComputed { path: path.text() }.into());
     }
-    about::refuse_another(tx, Some(relationship.id), path)
+    about::refuse_another(tx, peer, path)
 }

@@ -7,6 +7,7 @@
 mod awaited;
 pub mod choice;
 mod negotiation;
+pub(crate) mod promised;
 pub mod receipt;
 mod tasks;
 
@@ -121,13 +122,23 @@ impl Proposal {
         awaited::note(tx, self)
     }
 
-    /// Whether the company has accepted the text in advance, either as one of its accepted sets or as the terms of its
-    /// own open ask.
+    /// Signs it if it waits for our company, which has accepted its text in advance.
+    fn sign_if_accepted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+        if !self.is_ours && self.is_our_turn() && peer.gets_values() && self.is_accepted_in_advance(tx)? {
+            unless_too_old(self.take(tx, peer, Verb::Accept))?;
+        }
+        Ok(())
+    }
+
+    /// Whether the company has accepted the text in advance: as one of its accepted sets, as the terms of its own open
+    /// ask, or in an offer that she chose.
     fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
         let ask = self.body.ask.map(|ask| Ask::find(tx, self.relationship, ask)).transpose()?.flatten();
         let asked = ask.filter(|ask| ask.is_ours() && !ask.is_over()).and_then(|ask| ask.terms);
-        let mut texts = sets::accepted(tx)?.into_iter().map(|set| set.clauses).chain(asked.map(|text| text.clauses));
-        Ok(texts.any(|text| clauses::are_same(&text, &self.body.first.clauses)))
+        let texts = sets::accepted(tx)?.into_iter().map(|set| set.clauses).chain(asked.map(|text| text.clauses));
+        Ok(texts
+            .chain(promised::to(tx, self.relationship)?)
+            .any(|text| clauses::are_same(&text, &self.body.first.clauses)))
     }
 }
 
@@ -291,10 +302,7 @@ impl EntryHandler for Negotiation {
             None => Proposal::start(tx, peer, body)?,
         };
         proposal.save_step(tx, peer)?;
-        let may_sign = !proposal.is_ours && proposal.is_our_turn() && peer.gets_values();
-        if may_sign && proposal.is_accepted_in_advance(tx)? {
-            unless_too_old(proposal.take(tx, peer, Verb::Accept))?;
-        }
+        proposal.sign_if_accepted(tx, peer)?;
         let event = match proposal.body.state() {
             State::Proposed => "terms_proposed",
             State::Countered => "terms_countered",

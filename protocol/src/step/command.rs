@@ -14,12 +14,14 @@ use crate::{
     model::{
         answer::MonthlyAnswers,
         id::{AgentId, InvitationId, RelationshipId},
+        market::{IntentId, OfferId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
         value::{Type, Value},
     },
     step::task::{AnyTask, Task},
+    wire::post::SignedOffer,
 };
 
 /// A page of a listing: at most `limit` items, after the one whose cursor is `after`.
@@ -341,6 +343,19 @@ commands! {
     ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
     /// Counts one use of each field, durably, without reading it. It is refused unless all are lent for this purpose.
     ReportUse { peer: String, paths: Vec<FieldPath>, purpose: Purpose, reason: String } -> ();
+    /// Chooses an offer for a wish, and returns whether all is lent already. If not, the choice waits for the seller or
+    /// for its signature. The caller has tested the offer's criteria, and checked a stranger's domain. Computed
+    /// answers among what is lent come by [`WithAnswers`].
+    ChooseOffer {
+        wish: IntentId,
+        offer: Picked,
+        /// The part of the offer's `asks` to lend. Without it all are lent, unless one is delicate.
+        only: Option<Vec<FieldPath>>,
+        /// Defaults to the wish's terms.
+        terms: Option<String>,
+    } -> bool;
+    /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
+    TakeChoice { post: Vec<u8> } -> ChoiceIs;
     AccessField { path: FieldPath } -> Vec<GrantView>;
     AccessPeer { peer: String } -> Vec<GrantView>;
     Log { query: LogQuery } -> Listing<EntryView>;
@@ -348,6 +363,25 @@ commands! {
     Latest { peer: Option<String>, skip: usize, limit: usize } -> Listing<EntryView>;
     /// Checks the chains and signatures of all logs, or of one peer's, and the store's counts.
     Verify { peer: Option<String> } -> VerifiedView;
+}
+
+/// The offer that a person chooses.
+#[derive(Clone, Debug)]
+pub enum Picked {
+    /// One that the engine lists for the wish.
+    Held(OfferId),
+    /// A standing offer from a board.
+    Board(Box<SignedOffer>),
+}
+
+/// What has become of a stranger's choice at its seller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChoiceIs {
+    /// The pairing is under way or has to wait. Pass the post again after a while, since she may not answer at once.
+    Waiting,
+    Connected,
+    /// It does not open, its offer cannot be chosen, or its invitation is used, expired or names an address.
+    Refused,
 }
 
 /// A person's verdict after comparing the pairing words.

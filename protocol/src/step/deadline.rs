@@ -13,6 +13,9 @@ use crate::{
 
 /// The type of the deadline by which a pairing has to be confirmed.
 pub(crate) const PAIRING: u16 = 0;
+/// The types of the deadlines of a person's wish and of a company's offer, which belong to no relationship.
+pub(crate) const WISH: u16 = u16::MAX;
+pub(crate) const OFFER: u16 = u16::MAX - 1;
 
 /// One deadline's row. Its time and the id of its case are in its key.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -29,6 +32,11 @@ impl Coded for Deadline {}
 impl Deadline {
     pub(crate) fn new(relationship: RelationshipId, case: u16) -> Self {
         Self { relationship, tries: 0, case }
+    }
+
+    /// A deadline that belongs to no relationship.
+    pub(crate) fn at_home(case: u16) -> Self {
+        Self::new(RelationshipId::from_bytes([0; 16]), case)
     }
 
     pub(crate) fn set(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {

@@ -44,6 +44,8 @@ pub enum Job {
     Release { after: Option<Vec<u8>>, again: bool },
     /// Ask all customers. The question and the cursor have a row of their own, which outlasts the job.
     AskEverybody,
+    /// Send the changes of our standing offers to those who follow them.
+    TellFollowers { after: Option<RelationshipId> },
 }
 
 /// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile makes it run `again`.

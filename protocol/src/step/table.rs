@@ -213,6 +213,16 @@ tables! {
     Boxed = b':', Tight;
     /// The boxes of a person's invitations, and of a company's counter.
     PairingBoxes = b';', Tight;
+    /// A person's wishes.
+    Wishes = b'(', Padded;
+    /// The offers that she typed in for each, and its quotes from markets.
+    WishOffers = b'*', Padded;
+    /// The standing offers of the companies that she follows.
+    FollowedOffers = b'.', Padded;
+    /// A company's own offers and quotes.
+    Offers = b',', Tight;
+    /// What finds these, and who chose them.
+    OfferIndex = b'/', Tight;
 }
 
 impl Table {

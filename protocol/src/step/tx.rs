@@ -15,7 +15,8 @@ use rand_core::CryptoRng;
 use crate::{
     model::{
         codec::Coded,
-        id::{AskId, GrantId, RelationshipId},
+        id::{AskId, GrantId, InvitationId, RelationshipId},
+        market::IntentId,
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
         time::{Now, Timestamp},
@@ -98,6 +99,10 @@ pub enum Note {
     MarketsChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
     Ended(RelationshipId),
+    /// Something may be due for this wish.
+    Wish(IntentId),
+    /// A choice no longer wants this invitation.
+    Uninvited(InvitationId),
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
     Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, StepError>>> },
 }

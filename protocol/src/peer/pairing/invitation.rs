@@ -14,11 +14,11 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::MARKETS_MAX,
-        market::{BoxAddress, BoxName, MarketUrl},
+        market::{BoxAddress, BoxName, IntentId, MarketUrl},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::arrival::PlannedAsk,
+    peer::{arrival::PlannedAsk, domain::Claim},
     wire::extras::Account,
 };
 
@@ -44,6 +44,8 @@ pub(super) struct InvitationRow {
     pub(super) ask: Option<Box<PlannedAsk>>,
     /// The relationship that it led to.
     pub(super) relationship: Option<RelationshipId>,
+    /// Set if a choice of an offer made it.
+    pub(super) awaited: Option<Awaited>,
 }
 
 impl Coded for InvitationRow {}
@@ -53,6 +55,13 @@ impl InvitationRow {
     pub(super) fn markets(&self) -> Vec<MarketUrl> {
         Invitation::from_bytes(&self.raw).map(|ours| Scanned::Invitation(ours).markets()).unwrap_or_default()
     }
+}
+
+/// The only scanner that an invitation admits, and the wish that waits for it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Awaited {
+    pub(crate) seller: Claim,
+    pub(crate) wish: IntentId,
 }
 
 /// What an invitation says about whoever uses it.

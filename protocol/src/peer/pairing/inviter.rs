@@ -8,7 +8,7 @@ use allod_crypto::{
 };
 
 use super::{
-    Pairings, STEP_DEADLINE,
+    Pairings, STEP_DEADLINE, by_offer,
     entrances::Entrance,
     invitation::{InvitationRow, InvitationState, Invitee},
     open_profile, seal_profile, shelf,
@@ -81,6 +81,7 @@ impl Pairings {
             customer,
             ask,
             relationship: None,
+            awaited: None,
         };
         tx.put(&Key::invitation(id), &row);
         self.shelf.add(id, expires);
@@ -131,6 +132,9 @@ impl Pairings {
                 let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
                     return self.broken(tx, id);
                 };
+                if !by_offer::admits(tx, id, &rest.transcript, &theirs)? {
+                    return self.broken(tx, id);
+                }
                 let is_public = any_is_open_to_all(&profile.addresses) || any_is_open_to_all(&theirs.0.addresses);
                 let extras = extras.with_some(pairing.plan_boxes(tx, &rest, is_public)?);
                 let ours =
@@ -207,6 +211,7 @@ impl Pairings {
         }
         self.recall(tx, id)?.ask = row.ask.take();
         let secrets = BundleSecrets::from_bytes(&row.secrets);
+        by_offer::note_used(tx, &row);
         row.state = InvitationState::Used;
         row.secrets.clear();
         tx.put(&Key::invitation(id), &row);

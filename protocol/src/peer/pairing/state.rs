@@ -85,6 +85,8 @@ pub(super) struct Pairing {
     pub(super) fallback: Option<Zeroizing<String>>,
     /// The boxes that our profile listed, until the relationship's row holds them.
     pub(super) boxes: Boxes,
+    /// Whether a choice of an offer began it.
+    pub(super) by_offer: bool,
     pub(super) sas: Option<Sas>,
     pub(super) ended: Option<Refusal>,
     pub(super) others_tried: u64,
@@ -124,6 +126,7 @@ impl Pairing {
             is_inviter_public: false,
             fallback: None,
             boxes: Boxes::default(),
+            by_offer: false,
             sas: None,
             ended: None,
             others_tried: 0,

@@ -78,7 +78,7 @@ fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> Result<(),
     record::write(tx, &path, value, SOURCE_TYPED).map(drop)
 }
 
-fn ready(name: &str) -> Option<Set> {
+pub(crate) fn ready(name: &str) -> Option<Set> {
     let (name, words) = READY.iter().find(|(code, _)| code.eq_ignore_ascii_case(name))?;
     Some(Set { name: (*name).to_owned(), clauses: words.split(' ').filter_map(clauses::parse).collect() })
 }
@@ -151,7 +151,7 @@ pub(crate) fn accepted(tx: &Tx<'_>) -> Result<Vec<Set>, StoreFault> {
 }
 
 /// The ready sets that a company's profile announces.
-fn announced(tx: &Tx<'_>) -> Result<Option<AcceptedTerms>, StoreFault> {
+pub(crate) fn announced(tx: &Tx<'_>) -> Result<Option<AcceptedTerms>, StoreFault> {
     let mut codes: Vec<String> = accepted(tx)?.iter().filter_map(|set| code_of(&set.clauses)).collect();
     codes.sort();
     codes.dedup();

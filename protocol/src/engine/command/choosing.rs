@@ -1,0 +1,69 @@
+//! The commands by which a person chooses an offer, and by which its seller connects with her.
+
+use crate::{
+    engine::{Live, boxes},
+    exchanges::{
+        offers,
+        wishes::{self, Means},
+    },
+    model::id::{GrantId, InvitationId},
+    peer::{log, pairing::invitation::Awaited, relationship::Relationship},
+    sharing::grant::Terms,
+    step::{
+        command::{ChoiceIs, ChooseOffer, Command, Ticket},
+        tx::{StepError, Tx},
+    },
+};
+
+impl Means for Live {
+    fn invite_seller(&mut self, tx: &mut Tx<'_>, awaited: Awaited) -> Result<(InvitationId, Vec<u8>), StepError> {
+        self.pairings.invite_seller(tx, awaited)
+    }
+
+    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError> {
+        Ok(self.lend(tx, peer, terms)?.shown)
+    }
+}
+
+impl Live {
+    pub(super) fn choose(&mut self, tx: &mut Tx<'_>, ticket: Ticket, choice: ChooseOffer) -> Result<(), StepError> {
+        let (seller, is_lent) = wishes::choose(tx, self, choice)?;
+        let mut telling = Vec::new();
+        if let Some(id) = seller {
+            let peer = Relationship::load(tx, id)?;
+            telling.push(self.telling(&peer, log::own(tx, &peer)?.next - 1));
+        }
+        self.waits.tell(tx, ticket, ChooseOffer::output(is_lent), telling);
+        Ok(())
+    }
+
+    pub(super) fn take_choice(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> Result<ChoiceIs, StepError> {
+        let Some(invitation) = offers::open_choice(tx, post)? else { return Ok(ChoiceIs::Refused) };
+        let (id, scanned) = match self.pairings.accept_choice(tx, &invitation)? {
+            Ok(begun) => begun,
+            Err(verdict) => return Ok(verdict),
+        };
+        let outbound_id = self.outbound_id();
+        self.pairings.on_outbound(outbound_id, id);
+        boxes::dial_inviter(tx, outbound_id, Vec::new(), &scanned)?;
+        Ok(ChoiceIs::Waiting)
+    }
+
+    /// Opens a session with a person who chose us, in which she confirms. No person of ours will.
+    pub(in crate::engine) fn greet_chooser(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StepError> {
+        if let Some((peer, link)) = self.pairings.chooser(id) {
+            self.hello(tx, &Relationship::load(tx, peer)?, link)?;
+        }
+        Ok(())
+    }
+
+    /// Cancels the invitation of a choice, and a pairing that it began and that is not finished.
+    pub(in crate::engine) fn uninvite(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StepError> {
+        match self.pairings.differs(tx, id) {
+            Ok(Some((link, request))) if self.links.contains(&link) => self.decline_pairing(tx, link, &request),
+            Ok(_) | Err(StepError::Refused(_)) => {}
+            Err(stop) => return Err(stop),
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,218 @@
+//! A company's offers: standing ones for boards and followers, and quotes for single wishes (`docs/PROTOCOL.md` §24).
+//!
+//! The node does all HTTP. It asks [`Postings`] what to post and answers with [`Posted`], and it reads the boxes of
+//! [`ChoiceBoxes`] and passes what they hold to [`crate::step::command::TakeChoice`]. The wishes of boards stay in its
+//! memory. The cases that both sides keep, a wish at a company and a following, are here too.
+
+mod choosing;
+mod entries;
+mod following;
+mod own;
+mod peer_wish;
+mod posting;
+mod quoting;
+
+pub(crate) use choosing::open_choice;
+pub use entries::{Chosen, Followed, Offered, Told, WishEnded, Wished, Withdrawn};
+pub use following::Following;
+pub(crate) use following::{catch_up, tell_followers};
+use own::{Audience, OwnOffer, Shop};
+pub use own::{Ending, STANDING_MAX, Target};
+pub use peer_wish::PeerWish;
+pub use posting::{ChoiceBoxes, PostAgain, Posted, Posting, Postings};
+pub use quoting::{PeerWishView, PeerWishes, QuoteBoard, QuotePeer, QuotesFor, ShowPeerWish};
+
+use crate::{
+    model::{
+        id::RelationshipId,
+        market::{IntentId, MarketUrl, OfferId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{case::Case, log, relationship::Relationship},
+    sharing::terms,
+    step::{
+        command::{Listing, Page},
+        store::StoreFault,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+    wire::offer::Offer,
+};
+
+/// The most people who are named in one view.
+const CHOSEN_SHOWN_MAX: usize = 1_000;
+
+/// An offer as its seller sees it.
+#[derive(Clone, Debug)]
+pub struct OwnView {
+    pub id: OfferId,
+    pub offer: Offer,
+    /// The wish that it answers, if it is a quote.
+    pub wish: Option<IntentId>,
+    /// The customer whose wish that is.
+    pub peer: Option<String>,
+    /// Why it can no longer be chosen.
+    pub ended: Option<Ending>,
+    /// The markets that it is for, each with whether it has the offer, or else its withdrawal.
+    pub markets: Vec<(MarketUrl, bool)>,
+    /// Up to a thousand of those who chose it, newest first.
+    pub chosen_by: Vec<ChosenBy>,
+}
+
+/// Somebody who chose an offer. She may not have lent anything yet.
+#[derive(Clone, Debug)]
+pub struct ChosenBy {
+    pub peer: String,
+    pub person: RelationshipId,
+    pub at: Timestamp,
+}
+
+fn view(tx: &Tx<'_>, own: OwnOffer) -> Result<OwnView, StoreFault> {
+    let mut chosen_by = Vec::new();
+    for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
+        chosen_by.extend(Relationship::find(tx, person)?.map(|peer| ChosenBy { peer: peer.petname, person, at }));
+    }
+    chosen_by.sort_by_key(|one| std::cmp::Reverse(one.at));
+    let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
+    for place in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
+        match markets.iter_mut().find(|(market, _)| *market == place.market) {
+            Some((_, has)) => *has &= place.is_posted,
+            None => markets.push((place.market.clone(), place.is_posted)),
+        }
+    }
+    let (wish, peer) = match own.audience {
+        Audience::Everybody => (None, None),
+        Audience::Stranger { wish } => (Some(wish), None),
+        Audience::Peer { relationship, shown, .. } => {
+            (Some(shown), Some(Relationship::load(tx, relationship)?.petname))
+        }
+    };
+    Ok(OwnView { id: own.id, ended: own.ending(tx.wall()), offer: own.offer, wish, peer, markets, chosen_by })
+}
+
+/// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one with the same name.
+///
+/// Here and for quotes the engine sets `issued`, and fills empty `terms` with the ready sets that the company accepts.
+#[derive(Debug)]
+pub struct Publish(pub Offer);
+
+impl Task for Publish {
+    type Output = OwnView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+        if self.0.areas.is_empty() {
+            return Err(Refusal::OfferWithoutArea {}.into());
+        }
+        let mut own = OwnOffer::new(tx, self.0, Audience::Everybody, Timestamp::default())?;
+        let standing = OwnOffer::standing(tx)?;
+        let full = standing.len() >= STANDING_MAX;
+        let former = standing.into_iter().find(|one| one.offer.name == own.offer.name);
+        if former.is_none() && full {
+            return Err(Refusal::TooManyOffers { most: STANDING_MAX as u64 }.into());
+        }
+        posting::sign_standing(tx, &mut own)?;
+        if let Some(former) = former {
+            end(tx, former, Ending::Replaced, Some(&own))?;
+        }
+        Shop::change(tx, |shop| shop.standing.push(own.id))?;
+        own.save(tx);
+        following::plan(tx);
+        Ok(view(tx, own)?)
+    }
+}
+
+/// Ends an offer, and tells those who have it. A stranger's quote stays in her box, and her choice of it is refused.
+fn end(tx: &mut Tx<'_>, mut own: OwnOffer, why: Ending, next: Option<&OwnOffer>) -> Result<OwnOffer, StepError> {
+    own.ended = Some(why);
+    match own.audience {
+        Audience::Everybody => {
+            Shop::change(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
+            posting::withdraw(tx, &mut own, next)?;
+            following::plan(tx);
+        }
+        Audience::Stranger { .. } => own.outgoing = None,
+        Audience::Peer { relationship, wish, .. } => {
+            if let Some(mut wish) = PeerWish::find(tx, relationship, wish)? {
+                wish.quotes.retain(|quote| quote.id != own.id);
+                wish.save(tx);
+                log::append(tx, &Relationship::load(tx, relationship)?, &Withdrawn { offer: own.id }, None)?;
+            }
+        }
+    }
+    own.save(tx);
+    Ok(own)
+}
+
+/// Withdraws the offer or quote whose id begins like this. Withdrawing it again changes nothing.
+#[derive(Debug)]
+pub struct Withdraw(pub String);
+
+impl Task for Withdraw {
+    type Output = OwnView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+        let own = OwnOffer::named(tx, &self.0)?;
+        let own = if own.ending(tx.wall()).is_none() { end(tx, own, Ending::Withdrawn, None)? } else { own };
+        Ok(view(tx, own)?)
+    }
+}
+
+/// Shows the offer or quote whose id begins like this.
+#[derive(Debug)]
+pub struct Show(pub String);
+
+impl Task for Show {
+    type Output = OwnView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+        Ok(view(tx, OwnOffer::named(tx, &self.0)?)?)
+    }
+}
+
+/// Lists offers and quotes, newest first. One that has ended is kept for a week, or for a year if it was chosen.
+#[derive(Debug)]
+pub struct List(pub Page);
+
+impl Task for List {
+    type Output = Listing<OwnView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<OwnView>, StepError> {
+        let after = self.0.after.as_ref().and_then(|cursor| cursor.parse().ok()).map(Timestamp::from_millis);
+        let newest = OwnOffer::issued_before(tx, after, self.0.limit.saturating_add(1))?;
+        let Listing { items, next } = self.0.cut(newest.into_iter(), |own| own.offer.issued.as_millis().to_string());
+        Ok(Listing { items: items.into_iter().map(|own| view(tx, own)).collect::<Result<_, _>>()?, next })
+    }
+}
+
+/// Lists the standing offers that can be chosen, oldest first. There are at most [`STANDING_MAX`].
+#[derive(Debug)]
+pub struct Standing;
+
+impl Task for Standing {
+    type Output = Vec<OwnView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<OwnView>, StepError> {
+        Ok(OwnOffer::standing(tx)?.into_iter().map(|own| view(tx, own)).collect::<Result<_, _>>()?)
+    }
+}
+
+/// Does what is due for an offer: its end, or its removal.
+pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> Result<(), StoreFault> {
+    let Some(mut own) = OwnOffer::find(tx, id)? else { return Ok(()) };
+    if own.outgoing.take_if(|outgoing| outgoing.until <= tx.wall()).is_some() {
+        own.save(tx);
+    }
+    if own.offer.until <= tx.wall() && Shop::of(tx)?.standing.contains(&id) {
+        Shop::change(tx, |shop| shop.standing.retain(|other| *other != id))?;
+        following::plan(tx);
+    }
+    own.remove_in_time(tx)
+}
+
+/// Drops the wishes and the following of a relationship that is closed.
+pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+    terms::promised::forget(tx, peer.id)?;
+    PeerWish::open_with(tx, peer.id)?.into_iter().try_for_each(|wish| wish.remove(tx))?;
+    Following::open_with(tx, peer.id)?.into_iter().try_for_each(|following| following.remove(tx))
+}

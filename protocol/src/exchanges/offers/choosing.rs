@@ -1,0 +1,84 @@
+//! What a seller does when it is chosen: by a stranger's sealed choice, and then by her entry.
+
+use allod_crypto::{XWingSecret, pairing::Invitation};
+
+use super::{
+    entries::Chosen,
+    own::{Audience, OwnOffer, Shop},
+};
+use crate::{
+    model::market::first_half,
+    peer::{
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::{clauses::sets, terms::promised},
+    step::{
+        store::StoreFault,
+        tx::{StepError, Tx},
+    },
+    wire::post::{Choice, Post},
+};
+
+/// The invitation in a post, if that is a choice of an offer of ours that can be chosen.
+///
+/// An invitation with an address is refused, since anybody could make us dial into our own network with it.
+pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> Result<Option<Invitation>, StoreFault> {
+    let (Ok(Post::Choice(envelope)), Some((receiver, _))) = (Post::read(post), Shop::of(tx)?.secrets) else {
+        return Ok(None);
+    };
+    let Some(choice) = Choice::open(&envelope, XWingSecret::from_bytes(receiver.bytes())) else { return Ok(None) };
+    let Some(own) = OwnOffer::posted_as(tx, first_half(choice.offer).into())? else { return Ok(None) };
+    let is_taken = !matches!(own.audience, Audience::Everybody) && !own.chosen_by(tx, 1)?.is_empty();
+    let may = own.ending(tx.wall()).is_none() && !is_taken;
+    Ok(Invitation::from_bytes(&choice.invitation).ok().filter(|invitation| may && invitation.addresses().is_empty()))
+}
+
+fn chosen(tx: &Tx<'_>, body: &Chosen) -> Result<Option<OwnOffer>, StoreFault> {
+    OwnOffer::find(tx, body.offer)?.map_or_else(|| OwnOffer::posted_as(tx, body.offer), |own| Ok(Some(own)))
+}
+
+impl EntryHandler for Chosen {
+    type Row = ();
+    const LINES: Lines = &[("log-chosen", &[]), ("log-choice-ended", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        let is_hers = |own: &OwnOffer| match own.audience {
+            Audience::Peer { relationship, .. } => relationship == peer.id,
+            Audience::Everybody | Audience::Stranger { .. } => true,
+        };
+        Ok(chosen(tx, self)?.filter(is_hers).map(drop))
+    }
+
+    /// A choice that crossed the offer's end is noted too, since her loan may follow it. But no terms are signed for it.
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let Some(own) = chosen(tx, said.body())? else { return Ok(()) };
+        let key = own.choosers_key().and(peer.id.as_bytes());
+        if !said.body().stands {
+            if tx.has(&key)? {
+                tx.delete(&key);
+                watch_event::of_case(tx, peer, "offer_unchosen", own.id);
+            }
+            return Ok(promised::forget(tx, peer.id)?);
+        }
+        if !tx.has(&key)? {
+            tx.put(&key, &tx.wall());
+            watch_event::of_case(tx, peer, "offer_chosen", own.id);
+        }
+        if own.ending(tx.wall()).is_some() {
+            return Ok(());
+        }
+        let mut texts: Vec<_> =
+            own.offer.terms.iter().filter_map(|code| sets::ready(code)).map(|set| set.clauses).collect();
+        if let Audience::Peer { terms, .. } = own.audience {
+            texts.extend(terms);
+        }
+        promised::promise(tx, peer, texts)
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(Self::LINES[usize::from(!self.stands)].0))
+    }
+}

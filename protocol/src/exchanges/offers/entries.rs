@@ -1,0 +1,114 @@
+//! The bodies of the entries about wishes and offers, and the payload of a wish.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        limits::WISH_BYTES,
+        market::{Area, Category, ComputedAnswer, IntentId, OfferId},
+        value::Scalar,
+    },
+    sharing::clauses::{Text, fits},
+    wire::{
+        extras::{Clause, WithinLimits},
+        offer::Offer,
+    },
+};
+
+/// A person asks a company for a quote. Its payload is a [`Told`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wished {
+    /// It is drawn for this company alone.
+    pub wish: IntentId,
+    pub category: Category,
+    pub area: Area,
+    /// In days since 1970.
+    pub last_day: u16,
+    /// The terms under which she would lend. They bind nobody until both have signed them.
+    pub terms: Vec<Clause>,
+}
+
+/// What a wish tells about its owner. It is a payload, so that it is in no log once the wish has ended.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Told {
+    pub tells: Vec<(ComputedAnswer, Scalar)>,
+    pub says: String,
+}
+
+impl Coded for Told {
+    const MAX_BYTES: usize = WISH_BYTES;
+}
+
+/// A wish is over. It gives no reason, so a company that lost does not learn that another won.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WishEnded {
+    pub wish: IntentId,
+}
+
+/// The categories in which a person wants a company's standing offers from now on, in strictly ascending order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Followed {
+    pub categories: Vec<Category>,
+}
+
+/// A quote, or a standing offer for a follower.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Offered {
+    pub id: OfferId,
+    /// The wish that it answers, if it is a quote.
+    pub wish: Option<IntentId>,
+    /// Whether the company signs that wish's terms when the quote is chosen.
+    pub takes_wish_terms: bool,
+    pub offer: Offer,
+}
+
+/// An offer can no longer be chosen.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Withdrawn {
+    pub offer: OfferId,
+}
+
+/// A person chose an offer, or her choice came to nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Chosen {
+    /// Its id in an [`Offered`], or that of its post.
+    pub offer: OfferId,
+    pub stands: bool,
+}
+
+impl WithinLimits for Wished {
+    fn is_within_limits(&self) -> bool {
+        fits(&Text { salt: [0; 16], clauses: self.terms.clone() })
+    }
+}
+
+impl WithinLimits for Followed {
+    fn is_within_limits(&self) -> bool {
+        self.categories.is_sorted_by(|one, next| one < next)
+    }
+}
+
+impl WithinLimits for Offered {
+    fn is_within_limits(&self) -> bool {
+        self.offer.is_within_limits() && (self.wish.is_some() || !self.takes_wish_terms)
+    }
+}
+
+impl WithinLimits for WishEnded {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+impl WithinLimits for Withdrawn {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+impl WithinLimits for Chosen {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,334 @@
+//! A person who follows a company's standing offers, and the entries that bring and withdraw offers.
+//!
+//! The company notes which offers each follower has, and sends the difference. So the job that tells all followers can
+//! begin again at any time, and one who was left out catches up when she next connects.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    entries::{Followed, Offered, Withdrawn},
+    own::{OwnOffer, STANDING_MAX},
+    peer_wish::PeerWish,
+};
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::{QUOTES_PER_SELLER_MAX, STEP_MAX_BYTES},
+        market::{Category, OfferId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        about,
+        capabilities::unless_too_old,
+        case::{Case, Shelf},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        log,
+        relationship::Relationship,
+        watch_event,
+    },
+    step::{
+        command::PeerState,
+        job::Job,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{StepError, Tx},
+    },
+    wire::statement::Open,
+};
+
+/// A relationship has one following at most, and this is its id.
+const ONLY: OfferId = OfferId::from_bytes([0; 16]);
+/// The followers of one step. Each costs a few signatures.
+const AT_ONCE: usize = 50;
+/// How many changes of mind a day are answered at once. Each small entry can cost the company all its offers.
+const CHANGES_MAX: u8 = 8;
+const DAY: Duration = Duration::from_secs(86_400);
+
+/// One side's row.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Following {
+    pub(crate) relationship: RelationshipId,
+    is_ours: bool,
+    /// Empty only at a company, which keeps the row for a day after she stopped.
+    pub(crate) categories: Vec<Category>,
+    /// At the company: the offers that she was sent.
+    has: Vec<(OfferId, Category)>,
+    /// At the company: how often she changed her mind, and when that is forgotten.
+    changes: Option<(u8, Timestamp)>,
+}
+
+impl Coded for Following {}
+
+fn held_key(peer: RelationshipId) -> Key {
+    Key::table(Table::FollowedOffers).and(peer.as_bytes())
+}
+
+impl Following {
+    fn new(relationship: RelationshipId, is_ours: bool) -> Self {
+        Self { relationship, is_ours, categories: Vec::new(), has: Vec::new(), changes: None }
+    }
+
+    /// Tells a company what we follow from now on, and drops its other offers.
+    pub(crate) fn set(tx: &mut Tx<'_>, peer: &Relationship, categories: Vec<Category>) -> Result<(), StepError> {
+        let row = Self::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Self::new(peer.id, true));
+        if !row.is_ours || row.categories == categories {
+            return Ok(());
+        }
+        log::append(tx, peer, &Followed { categories: categories.clone() }, None)?;
+        for (key, held) in tx.scan::<Offered>(&held_key(peer.id), None, usize::MAX)? {
+            if !categories.contains(&held.offer.category) {
+                tx.delete(&key);
+            }
+        }
+        if categories.is_empty() {
+            return Ok(row.remove(tx)?);
+        }
+        Self { categories, ..row }.save(tx);
+        Ok(())
+    }
+
+    /// The standing offers that we hold of one company or of all, without those that have expired.
+    pub(crate) fn offers(
+        tx: &Tx<'_>,
+        of: Option<RelationshipId>,
+    ) -> Result<Vec<(RelationshipId, Offered)>, StoreFault> {
+        let rows = tx.scan::<Offered>(&of.map_or(Key::table(Table::FollowedOffers), held_key), None, usize::MAX)?;
+        let valid = rows.into_iter().filter(|(_, held)| tx.wall() < held.offer.until);
+        Ok(valid.map(|(key, held)| (key.sixteen(0).into(), held)).collect())
+    }
+
+    fn row_key(peer: RelationshipId) -> Key {
+        Self::prefix(Shelf::Open).and(peer.as_bytes()).and(ONLY.as_bytes())
+    }
+
+    pub(super) fn remove(self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        tx.delete(&Self::row_key(self.relationship));
+        tx.delete_all(&held_key(self.relationship))
+    }
+
+    /// Sends a follower what she lacks of these offers, and withdraws the others.
+    fn tell(mut self, tx: &mut Tx<'_>, peer: &Relationship, standing: &[OwnOffer]) -> Result<(), StepError> {
+        let is_restless = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
+        let wanted: Vec<&OwnOffer> =
+            standing.iter().filter(|own| self.categories.contains(&own.offer.category)).collect();
+        let has: Vec<_> = wanted.iter().map(|own| (own.id, own.offer.category)).collect();
+        if self.is_ours
+            || is_restless
+            || has == self.has
+            || !matches!(peer.state, PeerState::Paired | PeerState::Restored)
+        {
+            return Ok(());
+        }
+        for (offer, _) in self.has.iter().filter(|one| !has.contains(one)) {
+            unless_too_old(log::append(tx, peer, &Withdrawn { offer: *offer }, None))?;
+        }
+        for own in wanted.iter().filter(|own| self.has.iter().all(|(id, _)| *id != own.id)) {
+            let body = Offered { id: own.id, wish: None, takes_wish_terms: false, offer: own.offer.clone() };
+            unless_too_old(log::append(tx, peer, &body, None))?;
+        }
+        self.has = has;
+        self.save(tx);
+        Ok(())
+    }
+}
+
+/// Brings one peer up to date, if it follows us.
+pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    let Some(row) = Following::find(tx, peer.id, ONLY)?.filter(|row| !row.is_ours) else { return Ok(()) };
+    let standing = OwnOffer::standing(tx)?;
+    row.tell(tx, peer, &standing)
+}
+
+/// Starts the job that tells all followers, or has it begin again.
+pub(super) fn plan(tx: &mut Tx<'_>) {
+    tx.put(&Key::job([Table::Offers.byte(); 16]), &Job::TellFollowers { after: None });
+    tx.note_job();
+}
+
+/// Brings some followers up to date. Returns the last of them, or `None` if there were no more.
+pub(crate) fn tell_followers(
+    tx: &mut Tx<'_>,
+    after: Option<RelationshipId>,
+) -> Result<Option<RelationshipId>, StepError> {
+    let (standing, after, mut last) = (OwnOffer::standing(tx)?, after.map(Following::row_key), None);
+    for (_, row) in tx.scan::<Following>(&Following::prefix(Shelf::Open), after.as_ref(), AT_ONCE)? {
+        let peer = Relationship::load(tx, row.relationship)?;
+        row.tell(tx, &peer, &standing)?;
+        last = Some(peer.id);
+        if tx.written().1 > STEP_MAX_BYTES / 2 {
+            break;
+        }
+    }
+    Ok(last)
+}
+
+impl Case for Following {
+    type Id = OfferId;
+    const TYPE: u16 = 8;
+    const OUTLIVES: bool = false;
+
+    fn key(&self) -> (RelationshipId, OfferId) {
+        (self.relationship, ONLY)
+    }
+
+    /// People see no id of it.
+    fn show_as(&mut self, _: OfferId) {}
+
+    fn is_ours(&self) -> bool {
+        self.is_ours
+    }
+
+    fn is_over(&self) -> bool {
+        false
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Refusal::NoSuchOffer { id: id.to_owned() }
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        self.changes.map(|(_, until)| until)
+    }
+
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        if self.categories.is_empty() {
+            return Ok(self.remove(tx)?);
+        }
+        Self { changes: None, ..self }.save(tx);
+        catch_up(tx, peer)
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        self.categories.iter().map(|category| (*category as u16, 0)).collect()
+    }
+
+    /// Both sides start again from what she says. If hers is the restored side, she keeps only what the company still
+    /// lists, since she may have stopped following since the backup.
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let is_listed = |category: &Category| theirs.is_some_and(|open| open.state.contains(&(*category as u16, 0)));
+        let mut categories = self.categories.clone();
+        categories.retain(|one| self.is_ours && (peer.state == PeerState::Paired || is_listed(one)));
+        self.remove(tx)?;
+        if peer.state == PeerState::Closed { Ok(()) } else { Self::set(tx, peer, categories) }
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        self.categories == theirs.categories
+    }
+}
+
+impl EntryHandler for Followed {
+    type Row = Following;
+    const LINES: Lines = &[("log-followed", &[]), ("log-unfollowed", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Following>, StoreFault> {
+        let row = Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::new(peer.id, false));
+        Ok(about::is_companys(tx)?.then_some(row))
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        mut row: Following,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
+        row.categories.clone_from(&said.body().categories);
+        // She has dropped the others herself.
+        row.has.retain(|(_, category)| row.categories.contains(category));
+        let (count, until) = row.changes.unwrap_or((0, tx.wall().after(DAY)));
+        row.changes = Some((count.saturating_add(1), until));
+        row.save(tx);
+        catch_up(tx, peer)
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(Self::LINES[usize::from(self.categories.is_empty())].0))
+    }
+}
+
+impl EntryHandler for Offered {
+    /// The wish that it answers.
+    type Row = Option<PeerWish>;
+    const LINES: Lines = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    /// Only what she asked for is kept.
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+        let category = self.offer.category;
+        if let Some(id) = self.wish {
+            let has_room = |wish: &PeerWish| {
+                wish.quotes.len() < QUOTES_PER_SELLER_MAX && wish.quotes.iter().all(|quote| quote.id != self.id)
+            };
+            let wish = PeerWish::find(tx, peer.id, id)?;
+            return Ok(wish
+                .filter(|wish| wish.is_ours() && wish.need.category == category && has_room(wish))
+                .map(Some));
+        }
+        let follows =
+            Following::find(tx, peer.id, ONLY)?.is_some_and(|row| row.is_ours && row.categories.contains(&category));
+        Ok((follows && tx.scan_raw(&held_key(peer.id), None, STANDING_MAX)?.len() < STANDING_MAX).then_some(None))
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        wish: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
+        match wish {
+            Some(mut wish) => {
+                wish.quotes.push(said.body().clone());
+                wish.save(tx);
+            }
+            None => tx.put(&held_key(peer.id).and(said.body().id.as_bytes()), said.body()),
+        }
+        watch_event::of_peer(tx, peer, "offer");
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new(Self::LINES[usize::from(self.wish.is_some())].0).fact("name", &self.offer.name))
+    }
+}
+
+impl EntryHandler for Withdrawn {
+    /// The wish whose quote it is.
+    type Row = Option<PeerWish>;
+    const LINES: Lines = &[("log-offer-withdrawn", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+        if tx.has(&held_key(peer.id).and(self.offer.as_bytes()))? {
+            return Ok(Some(None));
+        }
+        let has_it = |wish: &PeerWish| wish.is_ours() && wish.quotes.iter().any(|quote| quote.id == self.offer);
+        Ok(PeerWish::open_with(tx, peer.id)?.into_iter().find(has_it).map(Some))
+    }
+
+    fn apply(
+        said: &Authorized<Self>,
+        wish: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> Result<(), StepError> {
+        let id = said.body().offer;
+        match wish {
+            Some(mut wish) => {
+                wish.quotes.retain(|quote| quote.id != id);
+                wish.save(tx);
+            }
+            None => tx.delete(&held_key(peer.id).and(id.as_bytes())),
+        }
+        watch_event::of_peer(tx, peer, "offer_withdrawn");
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-offer-withdrawn"))
+    }
+}

@@ -1,0 +1,318 @@
+//! What a company stores of its own offers, and the indexes that find them.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{RelationshipId, some_of},
+        limits::STEP_WRITES_MAX,
+        market::{Area, BoxName, Category, IntentId, MarketUrl, OfferId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{about, domain::Claim},
+    sharing::clauses::sets,
+    step::{
+        deadline::{Deadline, OFFER},
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{StepError, Tx},
+    },
+    wire::{
+        extras::{Clause, WithinLimits},
+        offer::Offer,
+    },
+};
+
+/// The most standing offers of one company. All of them go to a new follower in one step.
+pub const STANDING_MAX: usize = 50;
+/// The most offers and quotes that are kept.
+const KEPT_MAX: u64 = 100_000;
+const KEPT: Duration = Duration::from_secs(7 * 86_400);
+const KEPT_IF_CHOSEN: Duration = Duration::from_secs(366 * 86_400);
+
+/// Why an offer can no longer be chosen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Ending {
+    Expired,
+    Withdrawn,
+    Replaced,
+}
+
+/// Where a post goes at a market.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Target {
+    /// The board of offers of this category and country.
+    Board(Category, Area),
+    /// The box of a wish.
+    Box(BoxName),
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct OwnOffer {
+    pub(super) id: OfferId,
+    /// No two have the same `issued`.
+    pub(super) offer: Offer,
+    pub(super) audience: Audience,
+    pub(super) ended: Option<Ending>,
+    /// When it is removed unless somebody chose it.
+    kept_until: Timestamp,
+    /// The ids of its signed forms, by which strangers choose it.
+    pub(super) post_ids: Vec<OfferId>,
+    /// Its newest signed form.
+    pub(super) signed: Option<Signed>,
+    /// Its post, or its withdrawal.
+    pub(super) outgoing: Option<Outgoing>,
+}
+
+impl Coded for OwnOffer {}
+
+/// Who may choose an offer.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum Audience {
+    Everybody,
+    Stranger {
+        wish: IntentId,
+    },
+    Peer {
+        relationship: RelationshipId,
+        wish: IntentId,
+        shown: IntentId,
+        /// The wish's terms, if the quote takes them.
+        terms: Option<Vec<Clause>>,
+    },
+}
+
+/// When and for what a standing offer was signed.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Signed {
+    pub(super) issued: Timestamp,
+    pub(super) by: Claim,
+    pub(super) markets: Vec<MarketUrl>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Outgoing {
+    #[serde(with = "serde_bytes")]
+    pub(super) post: Vec<u8>,
+    /// After this no market takes it.
+    pub(super) until: Timestamp,
+    pub(super) places: Vec<Place>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Place {
+    pub(super) market: MarketUrl,
+    pub(super) to: Target,
+    pub(super) is_posted: bool,
+}
+
+/// The row of a company that has made an offer.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Shop {
+    pub(super) standing: Vec<OfferId>,
+    /// The X-Wing key that choices are sealed to, and the seed of their boxes.
+    pub(super) secrets: Option<(StoredKey, StoredKey)>,
+    last_issued: Timestamp,
+    kept: u64,
+}
+
+impl Coded for Shop {}
+
+impl Shop {
+    pub(super) fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::meta("shop"))?.unwrap_or_default())
+    }
+
+    pub(super) fn change<T>(tx: &mut Tx<'_>, change: impl FnOnce(&mut Self) -> T) -> Result<T, StoreFault> {
+        let mut shop = Self::of(tx)?;
+        let output = change(&mut shop);
+        tx.put(&Key::meta("shop"), &shop);
+        Ok(output)
+    }
+
+    /// The present time, but later than any that was issued before, since the later of two offers counts.
+    pub(super) fn issue(tx: &mut Tx<'_>) -> Result<Timestamp, StoreFault> {
+        let now = tx.wall();
+        Self::change(tx, |shop| {
+            shop.last_issued = now.max(shop.last_issued.after(Duration::from_millis(1)));
+            shop.last_issued
+        })
+    }
+}
+
+/// The indexes. A row holds the id of an offer, except among the choosers.
+#[derive(Clone, Copy)]
+pub(super) enum Index {
+    /// The id of a signed form, to the offer's own.
+    Posts,
+    /// An offer and a person who chose it, to the time.
+    Choosers,
+    /// A board's wish and a quote for it.
+    Quotes,
+    /// The offers with something to post.
+    Unposted,
+    /// All offers, newest first.
+    Issued,
+}
+
+impl Index {
+    pub(super) fn key(self) -> Key {
+        Key::bucket_prefix(Table::OfferIndex, self as u8)
+    }
+}
+
+impl Coded for OfferId {}
+impl Coded for Timestamp {}
+
+fn issued_key(at: Timestamp) -> Key {
+    Index::Issued.key().and(&(u64::MAX - at.as_millis()).to_be_bytes())
+}
+
+impl OwnOffer {
+    /// Checks an offer and enters it in the indexes. It is kept at least as long as its wish, which it counts for.
+    pub(super) fn new(
+        tx: &mut Tx<'_>,
+        mut offer: Offer,
+        audience: Audience,
+        wish_until: Timestamp,
+    ) -> Result<Self, StepError> {
+        if !about::is_companys(tx)? {
+            return Err(Refusal::OnlyCompanies {}.into());
+        }
+        if offer.terms.is_empty() {
+            offer.terms = sets::announced(tx)?.unwrap_or_default().0;
+        }
+        offer.issued = Shop::issue(tx)?;
+        if offer.until <= offer.issued {
+            return Err(Refusal::BadEnd {}.into());
+        }
+        if !offer.is_within_limits() {
+            return Err(Refusal::BadOffer {}.into());
+        }
+        if let Some(path) = offer.asks.iter().find(|path| path.record.kind.is_reserved()) {
+            return Err(Refusal::ReservedKind { kind: path.record.kind.to_string() }.into());
+        }
+        if Shop::of(tx)?.kept >= KEPT_MAX {
+            return Err(Refusal::TooManyOffers { most: KEPT_MAX }.into());
+        }
+        Shop::change(tx, |shop| shop.kept += 1)?;
+        let (id, kept_until) = (OfferId::random(&mut *tx.rng), offer.until.max(wish_until).after(KEPT));
+        tx.put(&issued_key(offer.issued), &id);
+        let own =
+            Self { id, offer, audience, ended: None, kept_until, post_ids: Vec::new(), signed: None, outgoing: None };
+        own.wake_at(tx, own.offer.until);
+        Ok(own)
+    }
+
+    fn key(id: OfferId) -> Key {
+        Key::table(Table::Offers).and(id.as_bytes())
+    }
+
+    pub(super) fn find(tx: &Tx<'_>, id: OfferId) -> Result<Option<Self>, StoreFault> {
+        tx.get(&Self::key(id))
+    }
+
+    /// Finds an offer by the id of a signed form of it.
+    pub(super) fn posted_as(tx: &Tx<'_>, id: OfferId) -> Result<Option<Self>, StoreFault> {
+        tx.get(&Index::Posts.key().and(id.as_bytes()))?.map_or(Ok(None), |id| Self::find(tx, id))
+    }
+
+    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+        let missing = || Refusal::NoSuchCase { id: beginning.to_owned(), verb: "offers".to_owned() };
+        let prefix = Key::table(Table::Offers).and(&OfferId::beginning(beginning).ok_or_else(missing)?);
+        let ids = tx.scan_raw(&prefix, None, STEP_WRITES_MAX)?.into_iter().map(|(key, _)| OfferId::from(key.last_id()));
+        match &ids.filter(|id| id.long().starts_with(beginning)).collect::<Vec<_>>()[..] {
+            [] => Err(missing().into()),
+            [id] => Ok(Self::find(tx, *id)?.ok_or_else(missing)?),
+            ids => {
+                let fits = some_of(ids.iter().map(OfferId::long));
+                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
+            }
+        }
+    }
+
+    fn each(tx: &Tx<'_>, ids: impl IntoIterator<Item = OfferId>) -> Result<Vec<Self>, StoreFault> {
+        ids.into_iter().filter_map(|id| Self::find(tx, id).transpose()).collect()
+    }
+
+    /// The offers that the rows of an index name.
+    pub(super) fn indexed(
+        tx: &Tx<'_>,
+        prefix: &Key,
+        after: Option<&Key>,
+        limit: usize,
+    ) -> Result<Vec<Self>, StoreFault> {
+        Self::each(tx, tx.scan::<OfferId>(prefix, after, limit)?.into_iter().map(|(_, id)| id))
+    }
+
+    pub(super) fn issued_before(tx: &Tx<'_>, at: Option<Timestamp>, limit: usize) -> Result<Vec<Self>, StoreFault> {
+        Self::indexed(tx, &Index::Issued.key(), at.map(issued_key).as_ref(), limit)
+    }
+
+    pub(super) fn standing(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        let mut all = Self::each(tx, Shop::of(tx)?.standing)?;
+        all.retain(|own| own.ending(tx.wall()).is_none());
+        Ok(all)
+    }
+
+    pub(super) fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Self::key(self.id), self);
+        let unposted = Index::Unposted.key().and(self.id.as_bytes());
+        if self.outgoing.iter().flat_map(|outgoing| &outgoing.places).any(|place| !place.is_posted) {
+            tx.put(&unposted, &self.id);
+        } else {
+            tx.delete(&unposted);
+        }
+    }
+
+    pub(super) fn wake_at(&self, tx: &mut Tx<'_>, at: Timestamp) {
+        Deadline::at_home(OFFER).set(tx, at, self.id);
+    }
+
+    /// Notes a signed form, by whose id it can be chosen from now on.
+    pub(super) fn note_post(&mut self, tx: &mut Tx<'_>, id: OfferId) {
+        tx.put(&Index::Posts.key().and(id.as_bytes()), &self.id);
+        self.post_ids.push(id);
+    }
+
+    pub(super) fn ending(&self, now: Timestamp) -> Option<Ending> {
+        self.ended.or((self.offer.until <= now).then_some(Ending::Expired))
+    }
+
+    pub(super) fn choosers_key(&self) -> Key {
+        Index::Choosers.key().and(self.id.as_bytes())
+    }
+
+    pub(super) fn chosen_by(&self, tx: &Tx<'_>, limit: usize) -> Result<Vec<(RelationshipId, Timestamp)>, StoreFault> {
+        let rows = tx.scan::<Timestamp>(&self.choosers_key(), None, limit)?;
+        Ok(rows.into_iter().map(|(key, at)| (key.last_id().into(), at)).collect())
+    }
+
+    /// Deletes it if its time has come, or else plans that. Its choosers go a few at a time.
+    pub(super) fn remove_in_time(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        let is_chosen = !self.chosen_by(tx, 1)?.is_empty();
+        let at = if is_chosen { self.kept_until.after(KEPT_IF_CHOSEN) } else { self.kept_until };
+        if tx.wall() < at {
+            self.wake_at(tx, at);
+            return Ok(());
+        }
+        if is_chosen {
+            tx.scan_raw(&self.choosers_key(), None, 16)?.iter().for_each(|(key, _)| tx.delete(key));
+            self.wake_at(tx, tx.wall().after(Duration::from_secs(1)));
+            return Ok(());
+        }
+        self.post_ids.iter().for_each(|id| tx.delete(&Index::Posts.key().and(id.as_bytes())));
+        if let Audience::Stranger { wish } = self.audience {
+            tx.delete(&Index::Quotes.key().and(wish.as_bytes()).and(self.id.as_bytes()));
+        }
+        tx.delete(&Index::Unposted.key().and(self.id.as_bytes()));
+        tx.delete(&issued_key(self.offer.issued));
+        tx.delete(&Self::key(self.id));
+        Shop::change(tx, |shop| shop.kept = shop.kept.saturating_sub(1))
+    }
+}

@@ -1,0 +1,241 @@
+//! A wish at a connected company, with its quotes. Both sides keep this row, and delete it when the wish ends.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::entries::{Offered, Told, WishEnded, Wished};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{LogId, RelationshipId},
+        market::IntentId,
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        about,
+        capabilities::unless_too_old,
+        case::{Case, Shelf},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        log,
+        relationship::Relationship,
+        watch_event,
+    },
+    step::{
+        command::PeerState,
+        job::Job,
+        store::StoreFault,
+        tx::{Misbehaviour, StepError, Tx},
+    },
+    wire::{
+        extras::{Clause, WithinLimits},
+        post::Need,
+        statement::Open,
+    },
+};
+
+/// The most wishes that a person has open at one company.
+const OPEN_MAX: usize = 16;
+/// A company keeps the row a little past the last day, since its clock may be ahead. So it admits more rows, too.
+const GRACE: Duration = Duration::from_secs(86_400);
+const KEPT_MAX: usize = 3 * OPEN_MAX;
+
+/// One side's row.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct PeerWish {
+    pub(crate) relationship: RelationshipId,
+    id: IntentId,
+    pub(super) shown: IntentId,
+    /// Our entry that carried it, if we are the person.
+    pub(crate) entry: Option<(LogId, u64)>,
+    pub(super) at: Timestamp,
+    pub(crate) need: Need,
+    pub(crate) terms: Vec<Clause>,
+    pub(crate) quotes: Vec<Offered>,
+    /// How many quotes the company has made, withdrawn ones included.
+    pub(super) quoted: u8,
+}
+
+impl Coded for PeerWish {}
+
+impl PeerWish {
+    /// A wish's thirty days, the rest of its last one, and a day for a clock that is behind.
+    pub(super) const LIFETIME_MAX: Duration = Duration::from_secs(32 * 86_400);
+
+    fn new(peer: &Relationship, id: IntentId, at: Timestamp, need: Need, terms: Vec<Clause>) -> Self {
+        Self { relationship: peer.id, id, shown: id, entry: None, at, need, terms, quotes: Vec::new(), quoted: 0 }
+    }
+
+    /// Sends a wish under a fresh id, and returns that.
+    pub(crate) fn send(
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        need: Need,
+        terms: Vec<Clause>,
+    ) -> Result<IntentId, StepError> {
+        if Self::open_with(tx, peer.id)?.len() >= OPEN_MAX {
+            let (peer, verb) = (peer.petname.clone(), "intent list".to_owned());
+            return Err(Refusal::TooManyCases { peer, most: OPEN_MAX as u64, verb }.into());
+        }
+        let mut wish = Self::new(peer, IntentId::random(&mut *tx.rng), tx.wall(), need, terms);
+        wish.append(tx, peer)?;
+        wish.begin(tx)?;
+        Ok(wish.id)
+    }
+
+    fn append(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+        let Need { category, area, last_day, tells, says } = self.need.clone();
+        let body = Wished { wish: self.id, category, area, last_day, terms: self.terms.clone() };
+        let sequence = log::append(tx, peer, &body, Some(&Told { tells, says }.encode()))?;
+        self.entry = Some((log::own(tx, peer)?.log, sequence));
+        Ok(())
+    }
+
+    /// Those of these wishes that are still open.
+    pub(crate) fn copies(tx: &Tx<'_>, ids: &[(RelationshipId, IntentId)]) -> Result<Vec<Self>, StoreFault> {
+        ids.iter().filter_map(|(peer, id)| Self::find(tx, *peer, *id).transpose()).collect()
+    }
+
+    /// Whether the payload of this entry of ours belongs to an open wish at this peer.
+    pub(crate) fn is_told_in(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> Result<bool, StoreFault> {
+        Ok(Self::open_with(tx, peer)?.iter().any(|wish| wish.entry == Some(entry)))
+    }
+
+    /// Ends our wish, and tells the company.
+    pub(crate) fn end(self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+        if peer.may_be_told() {
+            unless_too_old(log::append(tx, peer, &WishEnded { wish: self.id }, None))?;
+        }
+        Ok(self.remove(tx)?)
+    }
+
+    /// Deletes the row. What the wish told no longer leaves, and a company shreds it.
+    pub(super) fn remove(self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        self.drop_payload(tx);
+        let key = Self::prefix(Shelf::Open).and(self.relationship.as_bytes()).and(self.id.as_bytes());
+        tx.delete(&key);
+        tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
+        let told_nothing = self.need.tells.is_empty() && self.need.says.is_empty();
+        if self.is_ours() || told_nothing { Ok(()) } else { Job::reseal(tx, key.bucket()) }
+    }
+
+    fn drop_payload(&self, tx: &mut Tx<'_>) {
+        if let Some((log, sequence)) = self.entry {
+            log::drop_payload(tx, self.relationship.scope(log), sequence);
+        }
+    }
+}
+
+impl Case for PeerWish {
+    type Id = IntentId;
+    const TYPE: u16 = 7;
+    const OUTLIVES: bool = false;
+    const DUE_MOVES: bool = false;
+
+    fn key(&self) -> (RelationshipId, IntentId) {
+        (self.relationship, self.id)
+    }
+
+    fn show_as(&mut self, id: IntentId) {
+        self.shown = id;
+    }
+
+    fn is_ours(&self) -> bool {
+        self.entry.is_some()
+    }
+
+    fn is_over(&self) -> bool {
+        false
+    }
+
+    fn not_found(id: &str) -> Refusal {
+        Refusal::NoSuchCase { id: id.to_owned(), verb: "intents".to_owned() }
+    }
+
+    fn due(&self) -> Option<Timestamp> {
+        let until = self.need.until();
+        Some(if self.is_ours() { until } else { until.min(self.at.after(Self::LIFETIME_MAX)).after(GRACE) })
+    }
+
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        if self.is_ours() { self.end(tx, peer) } else { Ok(self.remove(tx)?) }
+    }
+
+    fn state(&self) -> Vec<(u16, u32)> {
+        Vec::new()
+    }
+
+    /// The company's quotes replace those that she has. A wish that only she knows is sent again, unless hers is the
+    /// restored side: she may have closed it since the backup.
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        if theirs.is_none() && !(self.is_ours() && peer.gets_values()) || peer.state == PeerState::Closed {
+            return Ok(self.remove(tx)?);
+        }
+        if !self.is_ours() {
+            return self.quotes.iter().try_for_each(|quote| log::append(tx, peer, quote, None).map(drop));
+        }
+        self.drop_payload(tx);
+        self.quotes.clear();
+        if theirs.is_none() && unless_too_old(self.append(tx, peer))?.is_none() {
+            return Ok(self.remove(tx)?);
+        }
+        self.save(tx);
+        Ok(())
+    }
+
+    fn agrees_with(&self, theirs: &Self) -> bool {
+        let parts = |wish: &Self| (wish.need.category, wish.need.last_day, wish.terms.clone(), wish.quotes.clone());
+        parts(self) == parts(theirs)
+    }
+}
+
+impl EntryHandler for Wished {
+    type Row = ();
+    const LINES: Lines = &[("log-wished", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+        let open = PeerWish::open_with(tx, peer.id)?;
+        let is_new = open.len() < KEPT_MAX && open.iter().all(|wish| wish.id != self.wish);
+        Ok((is_new && about::is_companys(tx)?).then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let Self { wish, category, area, last_day, terms } = said.body().clone();
+        // It has no payload if it ended before it left.
+        let told = said.payload().map_or_else(|| Ok(Told::default()), Told::decode);
+        let Told { tells, says } = told.map_err(|_| Misbehaviour::Malformed)?;
+        let need = Need { category, area, last_day, tells, says };
+        if !need.is_within_limits() {
+            return Err(Misbehaviour::Malformed.into());
+        }
+        let mut wish = PeerWish::new(peer, wish, tx.wall(), need, terms);
+        wish.begin(tx)?;
+        watch_event::of_case(tx, peer, "intent", wish.shown);
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-wished"))
+    }
+}
+
+impl EntryHandler for WishEnded {
+    type Row = PeerWish;
+    const LINES: Lines = &[("log-wish-ended", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<PeerWish>, StoreFault> {
+        Ok(PeerWish::find(tx, peer.id, self.wish)?.filter(|wish| !wish.is_ours()))
+    }
+
+    fn apply(_: &Authorized<Self>, wish: PeerWish, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        watch_event::of_case(tx, peer, "intent_ended", wish.shown);
+        Ok(wish.remove(tx)?)
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+        Ok(LogLine::new("log-wish-ended"))
+    }
+}

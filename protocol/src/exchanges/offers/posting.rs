@@ -1,0 +1,221 @@
+//! A company's offers at markets: signing them, and what still has to be posted where.
+
+use allod_crypto::{SecretKey, XWingSecret};
+use serde::Serialize;
+
+use super::own::{Index, Outgoing, OwnOffer, Place, Shop, Signed, Target};
+use crate::{
+    model::market::{Area, BoxAddress, BoxSecret, MarketAccess, MarketUrl, OfferId},
+    peer::{
+        domain::{self, Claim, Ours},
+        markets::{self, Market},
+    },
+    step::{
+        secret::StoredKey,
+        store::StoreFault,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+    wire::{
+        header::Hash,
+        offer::Offer,
+        post::{Inbox, Post, Seller, SignedOffer, Withdrawal},
+    },
+};
+
+/// The most offers whose postings one call lists.
+const OFFERS_AT_ONCE: usize = 100;
+
+/// The markets at which we sell something. One that only serves to be reached gets no offers.
+fn selling(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
+    let mut ours = markets::ours(tx)?;
+    ours.retain(|market| !market.sells.is_empty());
+    Ok(ours)
+}
+
+/// Signs with our domain's key, if we have one.
+pub(super) fn seller(
+    tx: &Tx<'_>,
+    signed_as: &'static str,
+    parts: &impl Serialize,
+) -> Result<Option<Seller>, StoreFault> {
+    let signed = domain::sign(tx, signed_as, |domain| Seller::statement(domain, parts))?;
+    Ok(signed.map(|(Claim { domain, key }, signature)| Seller { domain, key, signature }))
+}
+
+/// Signs an offer with our inbox. `None` without a domain, or without a market at which we sell.
+pub(super) fn sign(tx: &mut Tx<'_>, offer: Offer, wish: Option<Hash>) -> Result<Option<SignedOffer>, StoreFault> {
+    let markets = selling(tx)?;
+    if markets.is_empty() {
+        return Ok(None);
+    }
+    let mut fresh = || StoredKey::keep(&SecretKey::random(&mut *tx.rng));
+    let fresh = (fresh(), fresh());
+    let inbox = Shop::change(tx, |shop| {
+        let (receiver, seed) = shop.secrets.get_or_insert(fresh);
+        let address = |one: Market| BoxAddress { name: BoxSecret::at(&seed.key(), &one.url).name(), market: one.url };
+        let receiver = XWingSecret::from_bytes(receiver.bytes()).public().to_vec();
+        Inbox { receiver, boxes: markets.into_iter().map(address).collect() }
+    })?;
+    let seller = seller(tx, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish))?;
+    Ok(seller.map(|seller| SignedOffer { offer, inbox, wish, seller }))
+}
+
+fn countries(offer: &Offer) -> Vec<Area> {
+    let mut countries: Vec<Area> = offer.areas.iter().map(Area::country).collect();
+    countries.sort();
+    countries.dedup();
+    countries
+}
+
+fn places(markets: &[MarketUrl], offer: &Offer, countries: &[Area]) -> Vec<Place> {
+    let mut places = Vec::new();
+    for market in markets {
+        let targets = countries.iter().map(|country| Target::Board(offer.category, country.clone()));
+        places.extend(targets.map(|to| Place { market: market.clone(), to, is_posted: false }));
+    }
+    places
+}
+
+/// Signs a standing offer for our present domain and markets. Each signed form is issued later than the one before, so
+/// that it replaces it. The caller saves the offer.
+pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> Result<(), StoreFault> {
+    let issued = if own.post_ids.is_empty() { own.offer.issued } else { Shop::issue(tx)? };
+    let signed = sign(tx, Offer { issued, ..own.offer.clone() }, None)?;
+    (own.signed, own.outgoing) = (None, None);
+    let Some(signed) = signed else { return Ok(()) };
+    let markets: Vec<MarketUrl> = signed.inbox.boxes.iter().map(|one| one.market.clone()).collect();
+    let (by, places) = (
+        Claim { domain: signed.seller.domain.clone(), key: signed.seller.key },
+        places(&markets, &own.offer, &countries(&own.offer)),
+    );
+    own.note_post(tx, signed.id());
+    own.signed = Some(Signed { issued, by, markets });
+    own.outgoing = Some(Outgoing { post: Post::Offer(Box::new(signed)).encode(), until: own.offer.until, places });
+    Ok(())
+}
+
+/// Turns a standing offer's post into its withdrawal. Its successor replaces it on their common boards by itself,
+/// unless that ends earlier. The caller saves the offer.
+pub(super) fn withdraw(tx: &Tx<'_>, own: &mut OwnOffer, next: Option<&OwnOffer>) -> Result<(), StoreFault> {
+    own.outgoing = None;
+    let Some(Signed { issued: at, markets, .. }) = own.signed.take() else { return Ok(()) };
+    let Offer { name, category, until, .. } = own.offer.clone();
+    let next =
+        next.filter(|next| next.signed.is_some() && next.offer.category == category && next.offer.until >= until);
+    let replaced = next.map_or_else(Vec::new, |next| countries(&next.offer));
+    let countries: Vec<Area> = countries(&own.offer).into_iter().filter(|one| !replaced.contains(one)).collect();
+    let seller = seller(tx, Withdrawal::SIGNED_AS, &(&name, category, &countries, at, until))?;
+    own.outgoing = seller.filter(|_| !countries.is_empty()).map(|seller| Outgoing {
+        places: places(&markets, &own.offer, &countries),
+        post: Post::Withdrawal(Withdrawal { name, category, countries, at, until, seller }).encode(),
+        until,
+    });
+    Ok(())
+}
+
+/// An offer, a quote or a withdrawal that a market does not have yet.
+#[derive(Clone, Debug)]
+pub struct Posting {
+    pub offer: OfferId,
+    pub market: MarketAccess,
+    pub to: Target,
+    pub post: Vec<u8>,
+}
+
+/// Lists what is to be posted, for up to a hundred offers after this one, and gives the next cursor. Standing offers
+/// are first signed anew if our domain or our markets have changed.
+#[derive(Debug, Default)]
+pub struct Postings(pub Option<OfferId>);
+
+impl Task for Postings {
+    type Output = (Vec<Posting>, Option<OfferId>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let (claim, ours) = (Ours::Show.run(tx)?, markets::ours(tx)?);
+        let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
+        let wanted = claim.as_ref().filter(|_| !urls.is_empty()).map(|claim| (claim, &urls));
+        for mut own in OwnOffer::standing(tx)? {
+            if own.signed.as_ref().map(|signed| (&signed.by, &signed.markets)) != wanted {
+                sign_standing(tx, &mut own)?;
+                own.save(tx);
+            }
+        }
+        let after = self.0.map(|id| Index::Unposted.key().and(id.as_bytes()));
+        let page = OwnOffer::indexed(tx, &Index::Unposted.key(), after.as_ref(), OFFERS_AT_ONCE)?;
+        let mut postings = Vec::new();
+        for own in &page {
+            let Some(outgoing) = own.outgoing.as_ref().filter(|outgoing| tx.wall() < outgoing.until) else { continue };
+            // A quote goes to the markets that its wish names. A board of a market that was removed gets nothing more.
+            let may =
+                |place: &&Place| matches!(place.to, Target::Box(_)) || ours.iter().any(|one| one.url == place.market);
+            postings.extend(outgoing.places.iter().filter(|place| !place.is_posted).filter(may).map(|place| Posting {
+                offer: own.id,
+                market: markets::access(&ours, &place.market),
+                to: place.to.clone(),
+                post: outgoing.post.clone(),
+            }));
+        }
+        Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
+    }
+}
+
+/// What a market answered to a posting. A report that comes too late changes nothing.
+#[derive(Debug)]
+pub enum Posted {
+    Stored(Posting),
+    /// It will never take it, for example since the wish has ended. It is not tried there again.
+    Refused(Posting),
+}
+
+impl Task for Posted {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let (Self::Stored(posting) | Self::Refused(posting)) = &self;
+        let Some(mut own) = OwnOffer::find(tx, posting.offer)? else { return Ok(()) };
+        let Some(outgoing) = own.outgoing.as_mut().filter(|one| one.post == posting.post) else { return Ok(()) };
+        let is_there = |place: &Place| place.market == posting.market.url && place.to == posting.to;
+        match self {
+            Self::Stored(_) => outgoing.places.iter_mut().for_each(|place| place.is_posted |= is_there(place)),
+            Self::Refused(_) => outgoing.places.retain(|place| !is_there(place)),
+        }
+        own.save(tx);
+        Ok(())
+    }
+}
+
+/// Has the standing offers and the newest hundred others posted again at a market that lost what it had.
+#[derive(Debug)]
+pub struct PostAgain(pub MarketUrl);
+
+impl Task for PostAgain {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        for mut own in OwnOffer::standing(tx)?.into_iter().chain(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?) {
+            let mut is_changed = false;
+            for place in own.outgoing.iter_mut().flat_map(|one| &mut one.places).filter(|one| one.market == self.0) {
+                is_changed |= std::mem::take(&mut place.is_posted);
+            }
+            if is_changed {
+                own.save(tx);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Lists the boxes in which choices arrive: one at each market where we sell, and none before the first signed offer.
+/// They are to be opened before an offer is posted.
+#[derive(Debug)]
+pub struct ChoiceBoxes;
+
+impl Task for ChoiceBoxes {
+    type Output = Vec<(MarketAccess, BoxSecret)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let Some((_, seed)) = Shop::of(tx)?.secrets else { return Ok(Vec::new()) };
+        Ok(selling(tx)?.iter().map(|market| (market.access(), BoxSecret::at(&seed.key(), &market.url))).collect())
+    }
+}

@@ -1,0 +1,200 @@
+//! The wishes that a company can answer, and its quotes for them.
+
+use super::{
+    Offered, OwnView, PeerWish,
+    own::{Audience, Index, Outgoing, OwnOffer, Place, Target},
+    posting, view,
+};
+use crate::{
+    model::{
+        id::RelationshipId,
+        limits::QUOTES_PER_SELLER_MAX,
+        market::{BoxAddress, IntentId, OfferId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        case::{Case, Shelf},
+        domain::Ours,
+        log,
+        relationship::Relationship,
+    },
+    sharing::clauses::{
+        are_same,
+        sets::{self, BUILT_IN},
+    },
+    step::{
+        command::{Listing, Page},
+        task::Task,
+        tx::{StepError, Tx},
+    },
+    wire::{
+        extras::Clause,
+        offer::Offer,
+        post::{Need, Post, Quote, Wish},
+    },
+};
+
+/// A customer's open wish.
+#[derive(Clone, Debug)]
+pub struct PeerWishView {
+    pub id: IntentId,
+    pub peer: String,
+    pub person: RelationshipId,
+    pub arrived: Timestamp,
+    pub need: Need,
+    /// The terms under which she would lend.
+    pub terms: Vec<Clause>,
+    /// Their code if they are a ready set, such as `SD-BASE-DP` or `built-in`.
+    pub terms_code: Option<String>,
+    /// Whether they need no signature, or the company signs them by itself.
+    pub accepts_terms: bool,
+    /// Our quotes that she can choose.
+    pub quotes: Vec<OfferId>,
+    pub quotes_left: usize,
+}
+
+fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> Result<PeerWishView, StepError> {
+    let terms_code = sets::code_of(&wish.terms);
+    let is_accepted = sets::accepted(tx)?.iter().any(|set| are_same(&set.clauses, &wish.terms));
+    Ok(PeerWishView {
+        id: wish.shown,
+        peer: Relationship::load(tx, wish.relationship)?.petname,
+        person: wish.relationship,
+        arrived: wish.at,
+        accepts_terms: is_accepted || terms_code.as_deref() == Some(BUILT_IN),
+        terms_code,
+        quotes: wish.quotes.iter().map(|quote| quote.id).collect(),
+        quotes_left: QUOTES_PER_SELLER_MAX.saturating_sub(wish.quoted.into()),
+        need: wish.need,
+        terms: wish.terms,
+    })
+}
+
+fn is_open(tx: &Tx<'_>, wish: &PeerWish) -> bool {
+    !wish.is_ours() && tx.wall() < wish.need.until()
+}
+
+/// Lists the open wishes of customers, grouped by customer. A page may be shorter than its limit and still have a next.
+#[derive(Debug)]
+pub struct PeerWishes(pub Page);
+
+impl Task for PeerWishes {
+    type Output = Listing<PeerWishView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let prefix = PeerWish::prefix(Shelf::Open);
+        let after = self.0.after.as_ref().and_then(|cursor| cursor.split_once('.')).and_then(|(peer, wish)| {
+            Some(prefix.clone().and(RelationshipId::whole(peer)?.as_bytes()).and(IntentId::whole(wish)?.as_bytes()))
+        });
+        let rows = tx.scan::<PeerWish>(&prefix, after.as_ref(), self.0.limit.saturating_add(1))?;
+        let cursor = |wish: &PeerWish| format!("{}.{}", wish.relationship, wish.key().1);
+        let Listing { items, next } = self.0.cut(rows.into_iter().map(|(_, wish)| wish), cursor);
+        let views = items.into_iter().filter(|wish| is_open(tx, wish)).map(|wish| wish_view(tx, wish));
+        Ok(Listing { items: views.collect::<Result<_, _>>()?, next })
+    }
+}
+
+/// Shows the customer's open wish whose id begins like this.
+#[derive(Debug)]
+pub struct ShowPeerWish(pub String);
+
+impl Task for ShowPeerWish {
+    type Output = PeerWishView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<PeerWishView, StepError> {
+        wish_view(tx, PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?)
+    }
+}
+
+fn too_many() -> StepError {
+    Refusal::TooManyQuotes { most: QUOTES_PER_SELLER_MAX as u64 }.into()
+}
+
+/// Answers a customer's wish. The offer gets the wish's category.
+#[derive(Debug)]
+pub struct QuotePeer {
+    pub wish: String,
+    pub offer: Offer,
+    /// Promises to sign her terms if she chooses it, even if the company does not accept them from everybody.
+    pub takes_terms: bool,
+}
+
+impl Task for QuotePeer {
+    type Output = OwnView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+        let mut wish = PeerWish::named_among(tx, &self.wish, |wish| is_open(tx, wish))?;
+        let peer = Relationship::paired(tx, &Relationship::load(tx, wish.relationship)?.petname)?;
+        if usize::from(wish.quoted) >= QUOTES_PER_SELLER_MAX {
+            return Err(too_many());
+        }
+        let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
+        let (id, terms) = (wish.key().1, takes_wish_terms.then(|| wish.terms.clone()));
+        let audience = Audience::Peer { relationship: peer.id, wish: id, shown: wish.shown, terms };
+        let own = OwnOffer::new(tx, Offer { category: wish.need.category, ..self.offer }, audience, wish.need.until())?;
+        let quote = Offered { id: own.id, wish: Some(id), takes_wish_terms, offer: own.offer.clone() };
+        log::append(tx, &peer, &quote, None)?;
+        wish.quotes.push(quote);
+        wish.quoted += 1;
+        wish.save(tx);
+        own.save(tx);
+        Ok(view(tx, own)?)
+    }
+}
+
+/// Answers a board's wish with a sealed quote, which [`super::Postings`] then hands out. The offer gets the wish's
+/// category.
+#[derive(Debug)]
+pub struct QuoteBoard {
+    pub wish: Wish,
+    pub offer: Offer,
+}
+
+impl Task for QuoteBoard {
+    type Output = OwnView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+        let Self { wish, offer } = self;
+        let (id, hash, quotes) = (wish.id(), wish.hash(), Index::Quotes.key().and(wish.id().as_bytes()));
+        let over = || Refusal::CaseIsOver { id: id.to_string(), verb: "intents".to_owned() };
+        if wish.need.until() <= tx.wall() {
+            return Err(over().into());
+        }
+        if tx.scan_raw(&quotes, None, QUOTES_PER_SELLER_MAX)?.len() == QUOTES_PER_SELLER_MAX {
+            return Err(too_many());
+        }
+        // A stranger's last day must not keep our rows for years.
+        let until = wish.need.until().min(tx.wall().after(PeerWish::LIFETIME_MAX));
+        let offer = Offer { category: wish.need.category, ..offer };
+        let mut own = OwnOffer::new(tx, offer, Audience::Stranger { wish: id }, until)?;
+        Ours::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
+        let signed = posting::sign(tx, own.offer.clone(), Some(hash))?.ok_or(Refusal::NoMarketToUse {})?;
+        let envelope = Quote::seal(&signed, &wish, &mut *tx.rng).ok_or_else(over)?;
+        let seller = posting::seller(tx, Quote::SIGNED_AS, &(&hash, &envelope))?.ok_or(Refusal::NoDomain {})?;
+        let place = |one: BoxAddress| Place { market: one.market, to: Target::Box(one.name), is_posted: false };
+        let (post, until) = (Post::Quote(Quote { wish: hash, envelope, seller }).encode(), until.min(own.offer.until));
+        own.outgoing = Some(Outgoing { post, until, places: wish.inbox.boxes.into_iter().map(place).collect() });
+        own.note_post(tx, signed.id());
+        own.wake_at(tx, until);
+        tx.put(&quotes.and(own.id.as_bytes()), &own.id);
+        own.save(tx);
+        Ok(view(tx, own)?)
+    }
+}
+
+/// Lists our quotes for each of these wishes of boards, withdrawn ones included, since they count towards the limit.
+#[derive(Debug)]
+pub struct QuotesFor(pub Vec<IntentId>);
+
+impl Task for QuotesFor {
+    type Output = Vec<Vec<OwnView>>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let quotes = |wish: &IntentId| {
+            let all = OwnOffer::indexed(tx, &Index::Quotes.key().and(wish.as_bytes()), None, QUOTES_PER_SELLER_MAX)?;
+            all.into_iter().map(|own| view(tx, own)).collect::<Result<Vec<_>, _>>()
+        };
+        Ok(self.0.iter().map(quotes).collect::<Result<_, _>>()?)
+    }
+}

@@ -1,0 +1,235 @@
+//! A person's wishes, the offers that she compares for them, and her choice (`docs/PROTOCOL.md` §24).
+//!
+//! A wish stays at home until she publishes it at markets or sends it to a company. Her own text, highest price and
+//! typed-in offers never leave. The node judges prices and criteria, and does all HTTP: it asks [`Errands`] what to do,
+//! and answers with [`Report`] and [`TakeQuotes`]. An offer is chosen with [`crate::step::command::ChooseOffer`].
+
+mod compared;
+mod deal;
+mod publication;
+mod row;
+mod sending;
+
+use std::time::Duration;
+
+pub use compared::{AddOffer, Blocked, OfferView, Offers, Origin, RemoveOffer, TermsFor, takes_terms};
+pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, tend};
+pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
+use row::WishRow;
+pub use row::{Amount, DealState, Failure};
+pub use sending::{Follow, FollowView, Follows, SendTo};
+
+use crate::{
+    exchanges::offers::PeerWish,
+    model::{
+        limits::{TEXT_MAX_BYTES, WISH_LIFETIME_MAX},
+        market::{Area, Category, IntentId, MarketUrl},
+        path::FieldPath,
+        refusal::Refusal,
+        time::Timestamp,
+        words::words,
+    },
+    peer::{about, log, relationship::Relationship},
+    sharing::clauses::sets,
+    step::{
+        task::Task,
+        tx::{StepError, Tx},
+    },
+    wire::post::Need,
+};
+
+/// The most wishes that are open at once.
+pub const OPEN_MAX: usize = 64;
+/// The most wishes that are kept. The one that ended first makes room.
+const KEPT_MAX: usize = 256;
+
+words! {
+    /// How far a wish has come.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum WishState {
+        Private = "private",
+        /// It is to leave, and no market or company has it yet.
+        Queued = "queued",
+        /// A market or a company has it.
+        Published = "published",
+        /// An offer is chosen. [`DealView::state`] says whether anything is lent yet.
+        Chosen = "chosen",
+        /// It was closed, or its time is over.
+        Closed = "closed",
+    }
+}
+
+/// A wish as its owner sees it.
+#[derive(Clone, Debug)]
+pub struct WishView {
+    pub id: IntentId,
+    pub text: String,
+    pub category: Category,
+    pub area: Option<Area>,
+    /// Her highest price.
+    pub most: Option<Amount>,
+    pub added: Timestamp,
+    pub until: Timestamp,
+    /// The name of her terms for it. `None` means her default.
+    pub terms: Option<String>,
+    pub state: WishState,
+    pub ended: Option<Timestamp>,
+    /// What was published.
+    pub published: Option<Need>,
+    /// The markets that it is for, each with whether it has the wish. Empty once the wish has ended.
+    pub markets: Vec<(MarketUrl, bool)>,
+    /// The companies at which it is open.
+    pub sent: Vec<SentView>,
+    /// Her newest choice, also if it failed.
+    pub deal: Option<DealView>,
+}
+
+/// A wish at one connected company.
+#[derive(Clone, Debug)]
+pub struct SentView {
+    pub peer: String,
+    pub need: Need,
+    pub has_arrived: bool,
+}
+
+/// A choice, and what has become of it.
+#[derive(Clone, Debug)]
+pub struct DealView {
+    /// The offer as she saw it.
+    pub offer: OfferView,
+    pub at: Timestamp,
+    pub lends: Vec<FieldPath>,
+    /// The seller's petname, once she is connected with it.
+    pub peer: Option<String>,
+    pub state: DealState,
+}
+
+fn view(tx: &Tx<'_>, wish: WishRow) -> Result<WishView, StepError> {
+    let mut sent = Vec::new();
+    for one in PeerWish::copies(tx, &wish.copies)? {
+        let peer = Relationship::load(tx, one.relationship)?;
+        let own = log::own(tx, &peer)?;
+        let has_arrived = one.entry.is_none_or(|(log, sequence)| log != own.log || sequence <= own.acknowledged);
+        sent.push(SentView { peer: peer.petname, need: one.need, has_arrived });
+    }
+    let boxes = wish.publication.iter().flat_map(|publication| &publication.boxes).filter(|_| wish.is_open(tx.wall()));
+    let markets: Vec<_> = boxes.map(|one| (one.market.clone(), one.is_posted)).collect();
+    let state = match &wish.deal {
+        Some(deal) if !matches!(deal.state, DealState::Failed(_)) => WishState::Chosen,
+        _ if !wish.is_open(tx.wall()) => WishState::Closed,
+        _ if markets.iter().any(|(_, has)| *has) || sent.iter().any(|one| one.has_arrived) => WishState::Published,
+        _ if markets.is_empty() && sent.is_empty() => WishState::Private,
+        _ => WishState::Queued,
+    };
+    let deal = wish.deal.map(|deal| {
+        let peer = deal.peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten().map(|peer| peer.petname);
+        let offer = deal.offer.view(tx, true)?;
+        Ok::<_, StepError>(DealView { offer, at: deal.at, lends: deal.lends, peer, state: deal.state })
+    });
+    let WishRow { id, text, category, area, most, added, until, terms, ended, published, .. } = wish;
+    let deal = deal.transpose()?;
+    Ok(WishView { id, text, category, area, most, added, until, terms, state, ended, published, markets, sent, deal })
+}
+
+/// Keeps a new wish at home.
+#[derive(Debug)]
+pub struct Add {
+    pub text: String,
+    pub category: Category,
+    /// It cannot leave without one.
+    pub area: Option<Area>,
+    pub most: Option<Amount>,
+    /// At most the end of the thirtieth day from now, and thirty days if it is left out.
+    pub until: Option<Timestamp>,
+    pub terms: Option<String>,
+}
+
+impl Task for Add {
+    type Output = WishView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+        let (Self { text, category, area, most, until, terms }, now) = (self, tx.wall());
+        if about::is_companys(tx)? {
+            return Err(Refusal::OnlyPeopleWish {}.into());
+        }
+        Refusal::check_length("text", &text, TEXT_MAX_BYTES)?;
+        if text.trim().is_empty() {
+            return Err(Refusal::WishWithoutText {}.into());
+        }
+        let until = until.unwrap_or(now.after(WISH_LIFETIME_MAX));
+        if until <= now || until.since(now) > WISH_LIFETIME_MAX + Duration::from_secs(86_400) {
+            return Err(Refusal::BadWishEnd {}.into());
+        }
+        let terms = terms.map(|name| sets::named(tx, &name).map(|set| set.name)).transpose()?;
+        let all = WishRow::all(tx)?;
+        if all.iter().filter(|wish| wish.ended.is_none()).count() >= OPEN_MAX {
+            return Err(Refusal::TooManyWishes { most: OPEN_MAX as u64 }.into());
+        }
+        if all.len() >= KEPT_MAX {
+            // One whose box still has to be closed goes last.
+            let ended = all.iter().filter(|wish| wish.ended.is_some());
+            ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)).map(|old| old.remove(tx)).transpose()?;
+        }
+        let wish = WishRow {
+            id: IntentId::random(&mut *tx.rng),
+            text,
+            category,
+            area,
+            most,
+            added: now,
+            until,
+            terms,
+            ended: None,
+            published: None,
+            publication: None,
+            copies: Vec::new(),
+            deal: None,
+        };
+        wish.wake_at(tx, until);
+        wish.save(tx);
+        view(tx, wish)
+    }
+}
+
+/// Lists all wishes that are kept, newest first.
+#[derive(Debug)]
+pub struct List;
+
+impl Task for List {
+    type Output = Vec<WishView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<WishView>, StepError> {
+        let mut all = WishRow::all(tx)?;
+        all.sort_by_key(|wish| std::cmp::Reverse(wish.added));
+        all.into_iter().map(|wish| view(tx, wish)).collect()
+    }
+}
+
+/// Shows the wish whose id begins like this.
+#[derive(Debug)]
+pub struct Show(pub String);
+
+impl Task for Show {
+    type Output = WishView;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+        view(tx, WishRow::named(tx, &self.0)?)
+    }
+}
+
+/// Ends a wish everywhere, and cancels a choice that still waits. Closing it again changes nothing.
+#[derive(Debug)]
+pub struct Close(pub String);
+
+impl Task for Close {
+    type Output = WishView;
+
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+        let mut wish = WishRow::named(tx, &self.0)?;
+        deal::give_up(tx, &mut wish, Failure::Cancelled)?;
+        wish.end(tx)?;
+        view(tx, wish)
+    }
+}

@@ -1,0 +1,321 @@
+//! The offers that stand side by side for a wish: typed in, quoted at a market, or sent by a connected company.
+
+use allod_crypto::sha256;
+use serde::{Deserialize, Serialize};
+
+use super::row::{Held, Source, WishRow};
+use crate::{
+    exchanges::offers::{Following, Offered, PeerWish},
+    model::{
+        address::is_domain,
+        codec::Coded,
+        id::{RelationshipId, some_of},
+        limits::LABEL_MAX_BYTES,
+        market::{IntentId, MarketUrl, OfferId, first_half},
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    peer::{
+        case::Case,
+        domain::{self, Claim, Standing},
+        relationship::Relationship,
+    },
+    sharing::{
+        clauses::{
+            are_same,
+            sets::{self, BUILT_IN, Set},
+        },
+        terms::Proposal,
+    },
+    step::{
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{StepError, Tx},
+    },
+    wire::{extras::WithinLimits, offer::Offer, post::SignedOffer},
+};
+
+/// The most offers that can be typed in for one wish.
+const TYPED_MAX: usize = 100;
+const BLOCKED_MAX: usize = 1_000;
+
+/// An offer before its price and criteria are judged.
+#[derive(Clone, Debug)]
+pub struct OfferView {
+    /// It changes with the offer's content, so it always names what she saw.
+    pub id: OfferId,
+    pub offer: Offer,
+    pub origin: Origin,
+    /// Whether it answers her wish. If not, it is a standing offer or was typed in.
+    pub is_quote: bool,
+    /// Whether its seller says that it signs her terms, or has signed them. False if it was typed in.
+    pub takes_terms: bool,
+}
+
+/// Who makes an offer.
+#[derive(Clone, Debug)]
+pub enum Origin {
+    Typed {
+        from: String,
+        is_current: bool,
+    },
+    /// A connected company, by its petname.
+    Peer {
+        peer: String,
+        domain: Option<Standing>,
+    },
+    /// A stranger. Only a market has checked its domain, and a choice goes to these markets.
+    Market {
+        seller: Claim,
+        markets: Vec<MarketUrl>,
+    },
+}
+
+impl OfferView {
+    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose.
+    #[must_use]
+    pub fn of_board(signed: &SignedOffer, terms: &Set) -> Self {
+        let seller = Claim { domain: signed.seller.domain.clone(), key: signed.seller.key };
+        let markets = signed.inbox.boxes.iter().map(|one| one.market.clone()).collect();
+        let (offer, origin) = (signed.offer.clone(), Origin::Market { seller, markets });
+        Self { id: signed.id(), takes_terms: takes_terms(&offer, terms), offer, origin, is_quote: false }
+    }
+}
+
+/// Whether an offer lists these terms. The built-in ones bind every company.
+#[must_use]
+pub fn takes_terms(offer: &Offer, terms: &Set) -> bool {
+    terms.name == BUILT_IN || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
+}
+
+pub(super) fn from_market(signed: SignedOffer) -> Held {
+    let (hash, SignedOffer { offer, inbox, wish, seller }) = (signed.hash(), signed);
+    let seller = Claim { domain: seller.domain, key: seller.key };
+    Held {
+        id: first_half(hash).into(),
+        offer,
+        source: Source::Market { seller, inbox, hash, is_quote: wish.is_some() },
+    }
+}
+
+pub(super) fn from_peer(relationship: RelationshipId, offered: Offered) -> Held {
+    let shown = first_half(sha256(&[b"allod/shown-offer/1", relationship.as_bytes(), &offered.encode()])).into();
+    let Offered { id, wish, takes_wish_terms, offer } = offered;
+    Held { id: shown, offer, source: Source::Peer { relationship, id, is_quote: wish.is_some(), takes_wish_terms } }
+}
+
+impl Held {
+    /// The domain that signed it, if it came from a market.
+    pub(super) fn domain(&self) -> Option<&str> {
+        if let Source::Market { seller, .. } = &self.source { Some(&seller.domain) } else { None }
+    }
+
+    pub(super) fn view(self, tx: &Tx<'_>, takes_terms: bool) -> Result<OfferView, StoreFault> {
+        let (origin, is_quote) = match self.source {
+            Source::Typed { from, is_current } => (Origin::Typed { from, is_current }, false),
+            Source::Peer { relationship, is_quote, .. } => {
+                let peer = Relationship::load(tx, relationship)?;
+                (Origin::Peer { domain: domain::standing(tx, &peer)?, peer: peer.petname }, is_quote)
+            }
+            Source::Market { seller, inbox, is_quote, .. } => {
+                (Origin::Market { seller, markets: inbox.boxes.into_iter().map(|one| one.market).collect() }, is_quote)
+            }
+        };
+        Ok(OfferView { id: self.id, offer: self.offer, origin, is_quote, takes_terms })
+    }
+
+    /// Whether its seller is bound to these terms, or says that it will be.
+    pub(super) fn takes(&self, tx: &Tx<'_>, wish: Option<&WishRow>, terms: &Set) -> Result<bool, StoreFault> {
+        let Source::Peer { relationship, takes_wish_terms, .. } = self.source else {
+            return Ok(self.domain().is_some() && takes_terms(&self.offer, terms));
+        };
+        let copies = PeerWish::copies(tx, wish.map_or(&[][..], |wish| &wish.copies))?;
+        let were_sent = |copy: &PeerWish| copy.relationship == relationship && are_same(&copy.terms, &terms.clauses);
+        let signs = |one: &Proposal| one.agreement.is_some() && are_same(&one.body.text().clauses, &terms.clauses);
+        Ok(takes_terms(&self.offer, terms)
+            || takes_wish_terms && copies.iter().any(were_sent)
+            || Proposal::with(tx, relationship)?.iter().any(signs))
+    }
+}
+
+/// The named terms, or else her default for the purpose.
+pub(super) fn terms_for(tx: &Tx<'_>, named: Option<&str>, purpose: &Purpose) -> Result<Set, StepError> {
+    named.map_or_else(|| sets::default_for(tx, purpose), |name| sets::named(tx, name))
+}
+
+/// The terms under which she would lend for a purpose.
+#[derive(Debug)]
+pub struct TermsFor {
+    /// The wish's terms, or those that she names in their place.
+    pub named: Option<String>,
+    pub purpose: Purpose,
+}
+
+impl Task for TermsFor {
+    type Output = Set;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Set, StepError> {
+        terms_for(tx, self.named.as_deref(), &self.purpose)
+    }
+}
+
+/// All offers for a wish that the engine has, without those of blocked domains.
+pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> Result<Vec<Held>, StoreFault> {
+    let (mut all, blocked) = (wish.offers(tx)?, blocked(tx)?);
+    all.retain(|held| held.domain().is_none_or(|domain| !Blocked::covers(&blocked, domain)));
+    let mut sent = Following::offers(tx, None)?;
+    sent.retain(|(_, one)| wish.is_open(tx.wall()) && wish.is_met_by(&one.offer));
+    for copy in PeerWish::copies(tx, &wish.copies)? {
+        sent.extend(copy.quotes.into_iter().map(|quote| (copy.relationship, quote)));
+    }
+    for (relationship, offered) in sent {
+        let claimed = Relationship::load(tx, relationship)?.their_domain;
+        if claimed.is_none_or(|proof| !Blocked::covers(&blocked, &proof.domain)) {
+            all.push(from_peer(relationship, offered));
+        }
+    }
+    Ok(all)
+}
+
+/// The views of some offers. None takes terms that she has removed.
+pub(super) fn views(tx: &Tx<'_>, wish: Option<&WishRow>, offers: Vec<Held>) -> Result<Vec<OfferView>, StepError> {
+    let view = |held: Held| {
+        let takes_terms = match terms_for(tx, wish.and_then(|wish| wish.terms.as_deref()), &held.offer.purpose) {
+            Err(StepError::Refused(_)) => false,
+            terms => held.takes(tx, wish, &terms?)?,
+        };
+        Ok(held.view(tx, takes_terms)?)
+    };
+    offers.into_iter().map(view).collect()
+}
+
+/// Lists the offers for the wish whose id begins like this, in no order. Expired quotes are among them, and the
+/// standing offers of boards are not.
+#[derive(Debug)]
+pub struct Offers(pub String);
+
+impl Task for Offers {
+    type Output = Vec<OfferView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<OfferView>, StepError> {
+        let wish = WishRow::named(tx, &self.0)?;
+        views(tx, Some(&wish), gathered(tx, &wish)?)
+    }
+}
+
+/// Types an offer in. It gets the wish's category.
+#[derive(Debug)]
+pub struct AddOffer {
+    pub wish: String,
+    pub from: String,
+    pub offer: Offer,
+    /// Whether it is what she has now. An earlier one then no longer is.
+    pub is_current: bool,
+}
+
+impl Task for AddOffer {
+    type Output = OfferId;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<OfferId, StepError> {
+        let Self { wish, from, offer, is_current } = self;
+        let wish = WishRow::open(tx, &wish)?;
+        let offer = Offer { category: wish.category, ..offer };
+        Refusal::check_length("name", &from, LABEL_MAX_BYTES)?;
+        if !offer.is_within_limits() || from.trim().is_empty() {
+            return Err(Refusal::BadOffer {}.into());
+        }
+        let mut typed = wish.offers(tx)?;
+        typed.retain(|held| held.domain().is_none());
+        if typed.len() >= TYPED_MAX {
+            return Err(Refusal::TooManyTyped { most: TYPED_MAX as u64 }.into());
+        }
+        for mut held in typed.into_iter().filter(|_| is_current) {
+            if let Source::Typed { is_current: was @ true, .. } = &mut held.source {
+                *was = false;
+                wish.keep(tx, &held);
+            }
+        }
+        let id = OfferId::random(&mut *tx.rng);
+        wish.keep(tx, &Held { id, offer, source: Source::Typed { from, is_current } });
+        Ok(id)
+    }
+}
+
+/// Removes the typed-in offer whose id begins like this. The output is its wish and its whole id.
+#[derive(Debug)]
+pub struct RemoveOffer(pub String);
+
+impl Task for RemoveOffer {
+    type Output = (IntentId, OfferId);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let id = |key: &Key| OfferId::from_bytes(key.last_id());
+        let mut fitting = Vec::new();
+        for (key, _) in tx.scan_raw(&Key::table(Table::WishOffers), None, usize::MAX)? {
+            let fits = OfferId::beginning(&self.0).is_some() && id(&key).long().starts_with(&self.0);
+            if fits && tx.get::<Held>(&key)?.is_some_and(|held| held.domain().is_none()) {
+                fitting.push(key);
+            }
+        }
+        match &fitting[..] {
+            [] => Err(Refusal::NoSuchOffer { id: self.0 }.into()),
+            [key] => {
+                tx.delete(key);
+                Ok((key.sixteen(0).into(), id(key)))
+            }
+            _ => {
+                let fits = some_of(fitting.iter().map(|key| id(key).long()));
+                Err(Refusal::Ambiguous { beginning: self.0, fits }.into())
+            }
+        }
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct BlockedRow(Vec<String>);
+
+impl Coded for BlockedRow {}
+
+pub(super) fn blocked(tx: &Tx<'_>) -> Result<Vec<String>, StoreFault> {
+    Ok(tx.get::<BlockedRow>(&Key::meta("blocked"))?.unwrap_or_default().0)
+}
+
+/// Lists or changes the domains whose offers she does not want to see. The output is the list afterwards.
+#[derive(Debug)]
+pub enum Blocked {
+    List,
+    Add(String),
+    Remove(String),
+}
+
+impl Blocked {
+    /// Whether a domain is on this list, or lies under one that is.
+    #[must_use]
+    pub fn covers(list: &[String], domain: &str) -> bool {
+        list.iter().any(|one| domain.strip_suffix(one).is_some_and(|rest| rest.is_empty() || rest.ends_with('.')))
+    }
+}
+
+impl Task for Blocked {
+    type Output = Vec<String>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<String>, StepError> {
+        let mut list = blocked(tx)?;
+        let (Self::Add(name) | Self::Remove(name)) = &self else { return Ok(list) };
+        let domain = name.trim().trim_end_matches('.').to_ascii_lowercase();
+        if !is_domain(&domain) {
+            return Err(Refusal::BadDomain { name: name.clone() }.into());
+        }
+        list.retain(|one| *one != domain);
+        if matches!(self, Self::Add(_)) {
+            if list.len() >= BLOCKED_MAX {
+                return Err(Refusal::TooManyBlocked { most: BLOCKED_MAX as u64 }.into());
+            }
+            list.push(domain);
+            list.sort();
+        }
+        tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
+        Ok(list)
+    }
+}

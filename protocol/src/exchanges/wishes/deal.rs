@@ -1,0 +1,390 @@
+//! A choice, from her yes to the loan.
+//!
+//! ```text
+//! AwaitsSeller -> AwaitsTerms -> Lent      and from the first two -> Failed
+//! ```
+//!
+//! A stranger is invited until it has connected with the offer's domain key. Then the seller is told of the choice, her
+//! terms are signed, and only then is anything lent. The wish stays open until that moment, so that she can choose
+//! another offer if this one comes to nothing.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    compared::{self, Blocked, from_market, gathered, terms_for},
+    row::{Deal, DealState, Failure, Held, Invited, KEPT, Source, WishRow},
+};
+use crate::{
+    exchanges::offers::Chosen,
+    model::{
+        codec::Coded,
+        id::{GrantId, InvitationId, RelationshipId},
+        limits::{INVITATION_LIFETIME_MAX, PENDING_LIFETIME},
+        market::IntentId,
+        path::{FieldPath, Selector},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{
+        capabilities::unless_too_old,
+        case::Case,
+        domain::Claim,
+        log, markets,
+        pairing::{by_offer, invitation::Awaited},
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::{
+        agreement,
+        grant::{Terms, check_terms},
+        lending::check_lendable,
+        terms::{
+            Proposal, Propose, State,
+            choice::{Choose, Loan, Standing},
+        },
+    },
+    step::{
+        command::{ChooseOffer, Mode, NodeKind, PeerState, Picked},
+        store::StoreFault,
+        table::Key,
+        task::Task,
+        tx::{Note, StepError, Tx},
+    },
+    wire::{
+        header::Hash,
+        post::{Choice, Post},
+    },
+};
+
+/// What a choice needs of the engine's memory.
+pub(crate) trait Means {
+    /// Opens an invitation that names no address of ours and admits only this seller. Returns its raw bytes too.
+    fn invite_seller(&mut self, tx: &mut Tx<'_>, awaited: Awaited) -> Result<(InvitationId, Vec<u8>), StepError>;
+
+    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError>;
+}
+
+/// The wishes whose choice waits, so that a peer's message need not read all wishes.
+#[derive(Default, Serialize, Deserialize)]
+struct Waiting(Vec<IntentId>);
+
+impl Coded for Waiting {}
+
+impl Waiting {
+    fn all(tx: &Tx<'_>) -> Result<Vec<IntentId>, StoreFault> {
+        Ok(tx.get::<Self>(&Key::meta("choices"))?.unwrap_or_default().0)
+    }
+
+    fn note(tx: &mut Tx<'_>, wish: &WishRow) -> Result<(), StoreFault> {
+        let mut all = Self::all(tx)?;
+        all.retain(|id| *id != wish.id);
+        all.extend(wish.is_waiting().then_some(wish.id));
+        tx.put(&Key::meta("choices"), &Self(all));
+        Ok(())
+    }
+}
+
+/// Chooses an offer, and goes as far as is possible now. Returns the seller if it was told, and whether all is lent.
+pub(crate) fn choose(
+    tx: &mut Tx<'_>,
+    means: &mut impl Means,
+    ChooseOffer { wish, offer, only, terms }: ChooseOffer,
+) -> Result<(Option<RelationshipId>, bool), StepError> {
+    let mut wish = WishRow::open(tx, &wish.long())?;
+    let held = picked(tx, &wish, offer)?;
+    let (id, offer, terms) = (held.id.to_string(), &held.offer, terms.or_else(|| wish.terms.clone()));
+    if let Source::Typed { from, .. } = held.source {
+        return Err(Refusal::OfferIsTyped { from }.into());
+    }
+    if offer.until <= tx.wall() {
+        return Err(Refusal::OfferEnded { id }.into());
+    }
+    if !offer.purpose.is_known() {
+        return Err(Refusal::OfferPurposeUnknown { id }.into());
+    }
+    let lends = to_lend(tx, &held, only)?;
+    let mine = terms_for(tx, terms.as_deref(), &offer.purpose)?;
+    if !lends.is_empty() && !held.takes(tx, Some(&wish), &mine)? {
+        return Err(Refusal::OfferAgainstTerms { id, name: mine.name }.into());
+    }
+    wish.wake_at(tx, offer.until);
+    let state = DealState::AwaitsSeller;
+    wish.deal = Some(Deal { offer: held, at: tx.wall(), lends, terms, state, peer: None, invited: None, wasted: 0 });
+    advance(tx, means, &mut wish)?;
+    Waiting::note(tx, &wish)?;
+    wish.save(tx);
+    Ok((wish.deal.as_ref().and_then(|deal| deal.peer), !wish.is_waiting()))
+}
+
+fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> Result<Held, StepError> {
+    let (id, found) = match offer {
+        Picked::Held(id) => (id, gathered(tx, wish)?.into_iter().find(|held| held.id == id)),
+        Picked::Board(signed) => {
+            let is_good = wish.is_met_by(&signed.offer)
+                && !Blocked::covers(&compared::blocked(tx)?, &signed.seller.domain)
+                && Post::read(&Post::Offer(signed.clone()).encode()).is_ok();
+            (signed.id(), is_good.then(|| from_market(*signed)))
+        }
+    };
+    Ok(found.ok_or_else(|| Refusal::NoSuchOffer { id: id.to_string() })?)
+}
+
+/// What the offer asks for, or the part of it that she named. All of it must be there.
+fn to_lend(tx: &Tx<'_>, held: &Held, only: Option<Vec<FieldPath>>) -> Result<Vec<FieldPath>, StepError> {
+    let (id, asks) = (held.id.to_string(), &held.offer.asks);
+    if let Some(other) = only.iter().flatten().find(|path| !asks.contains(path)) {
+        return Err(Refusal::OfferDoesNotAsk { path: other.to_string() }.into());
+    }
+    let mut lends = asks.clone();
+    lends.retain(|path| only.as_ref().is_none_or(|only| only.contains(path)));
+    for path in &lends {
+        let selector = Selector::Field(path.clone());
+        if only.is_none() && selector.is_delicate() {
+            return Err(Refusal::OfferAsksDelicate { id, path: path.to_string() }.into());
+        }
+        check_terms(std::slice::from_ref(&selector), None, None, tx.wall())?;
+        check_lendable(tx, None, &selector)?;
+    }
+    Ok(lends)
+}
+
+fn proves(peer: &Relationship, seller: &Claim) -> bool {
+    let is_same = peer.their_domain.as_ref().is_some_and(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
+    is_same && peer.their_profile.kind == NodeKind::Vendor
+}
+
+impl Deal {
+    fn entry(&self, stands: bool) -> Chosen {
+        let offer = if let Source::Peer { id, .. } = self.offer.source { id } else { self.offer.id };
+        Chosen { offer, stands }
+    }
+
+    fn is_with(&self, peer: &Relationship) -> bool {
+        match (self.peer, &self.offer.source) {
+            (Some(id), _) | (None, &Source::Peer { relationship: id, .. }) => id == peer.id,
+            (None, Source::Market { seller, .. }) => proves(peer, seller),
+            (None, Source::Typed { .. }) => false,
+        }
+    }
+
+    /// The confirmed relationship with the seller. One that is frozen or closed is replaced if the offer is a market's.
+    fn seller(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
+        if let (Some(id), _) | (None, &Source::Peer { relationship: id, .. }) = (self.peer, &self.offer.source) {
+            return Relationship::find(tx, id);
+        }
+        let is_open = |peer: &Relationship| matches!(peer.state, PeerState::Paired | PeerState::Restored);
+        Ok(Relationship::all(tx)?.into_iter().find(|peer| is_open(peer) && self.is_with(peer)))
+    }
+
+    fn cancel_invitation(&mut self, tx: &mut Tx<'_>) {
+        if let Some(invited) = self.invited.take() {
+            tx.note(Note::Uninvited(invited.id));
+        }
+    }
+
+    /// Makes sure that an invitation is on its way. Returns when to look again.
+    fn invite(&mut self, tx: &mut Tx<'_>, means: &mut impl Means, wish: IntentId) -> Result<Timestamp, StepError> {
+        let Source::Market { seller, inbox, hash, .. } = self.offer.source.clone() else {
+            return Err(Refusal::NoSuchOffer { id: self.offer.id.to_string() }.into());
+        };
+        if let Some(invited) = &self.invited {
+            let (is_open, pending_since) = by_offer::progress(tx, invited.id)?;
+            // Whoever uses up one invitation after another must not spend her allowance at the market.
+            let pause = INVITATION_LIFETIME_MAX.min(Duration::from_secs(60 << self.wasted.min(6)));
+            let renewal = match pending_since {
+                Some(since) => since.after(PENDING_LIFETIME),
+                None => invited.at.after(if is_open { INVITATION_LIFETIME_MAX } else { pause }),
+            };
+            if (invited.at..renewal).contains(&tx.wall()) {
+                return Ok(renewal);
+            }
+            self.wasted = self.wasted.saturating_add(u8::from(!is_open));
+        }
+        if markets::ours(tx)?.is_empty() {
+            return Err(Refusal::NoMarketToUse {}.into());
+        }
+        let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish })?;
+        let sealed = Choice { offer: hash, invitation }.seal(&inbox, &mut *tx.rng);
+        let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
+        self.cancel_invitation(tx);
+        self.invited = Some(Invited { id, at: tx.wall(), post, posted: Vec::new() });
+        watch_event::at_home(tx, "choice_due", wish);
+        Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
+    }
+
+    /// The agreement to lend under. If there is none yet, her terms are proposed.
+    fn agreement(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<Option<Hash>, StepError> {
+        let declined = || Refusal::TermsDeclined { peer: peer.petname.clone() };
+        let proposal = if let DealState::AwaitsTerms(id) = self.state {
+            Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?
+        } else {
+            let loan = Loan::Unasked { peer: peer.id.long(), purpose: self.offer.offer.purpose.clone() };
+            let choice = Choose { loan, named: self.terms.clone(), propose: false }.run(tx)?;
+            match choice.standing {
+                Standing::BuiltIn => return Ok(Some(agreement::built_in())),
+                Standing::Proposed(known) if known.body.state() != State::Declined => *known,
+                Standing::Proposed(_) | Standing::Unsent { .. } => {
+                    Propose { peer: peer.id.long(), terms: choice.mine.name, until: None }.run(tx)?.proposal
+                }
+                Standing::Differs | Standing::CannotSign => {
+                    return Err(Refusal::TermsCannotBeSigned { peer: peer.petname.clone() }.into());
+                }
+            }
+        };
+        self.state = DealState::AwaitsTerms(proposal.body.id());
+        if proposal.body.state() == State::Declined { Err(declined().into()) } else { Ok(proposal.agreement) }
+    }
+
+    /// Lends once the terms are signed. Returns the grants.
+    fn lend(
+        &mut self,
+        tx: &mut Tx<'_>,
+        means: &mut impl Means,
+        peer: &Relationship,
+    ) -> Result<Option<Vec<GrantId>>, StepError> {
+        let mut grants = Vec::new();
+        if self.lends.is_empty() {
+            return Ok(Some(grants));
+        }
+        let Some(agreement) = self.agreement(tx, peer)? else { return Ok(None) };
+        let (offer, agreement) = (&self.offer.offer, Some(agreement));
+        let until = Some(tx.wall().after(Duration::from_secs(offer.keeps_s)));
+        for mode in [Mode::Follow, Mode::Once] {
+            let fits = |path: &&FieldPath| path.record.kind.is_computed() == (mode == Mode::Once);
+            let selectors: Vec<_> = self.lends.iter().filter(fits).cloned().map(Selector::Field).collect();
+            if !selectors.is_empty() {
+                let purpose = offer.purpose.clone();
+                let terms = Terms { selectors, purpose, mode, until, lease: None, ask: None, agreement };
+                grants.push(means.lend_to(tx, peer, terms)?);
+            }
+        }
+        Ok(Some(grants))
+    }
+}
+
+/// Takes a waiting choice as far as it can go. The caller saves the wish.
+fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> Result<(), StepError> {
+    let Some(deal) = wish.deal.as_mut() else { return Ok(()) };
+    if deal.offer.offer.until <= tx.wall() {
+        return Err(Refusal::OfferEnded { id: deal.offer.id.to_string() }.into());
+    }
+    let Some(peer) = deal.seller(tx)? else {
+        let again = deal.invite(tx, means, wish.id)?;
+        wish.wake_at(tx, again);
+        return Ok(());
+    };
+    deal.cancel_invitation(tx);
+    match peer.state {
+        PeerState::Closed => return Err(Refusal::PeerClosed { peer: peer.petname }.into()),
+        PeerState::Frozen => return Err(peer.why_frozen().into()),
+        _ if !peer.gets_values() => return Ok(()),
+        _ => {}
+    }
+    if deal.peer.replace(peer.id).is_none() {
+        log::append(tx, &peer, &deal.entry(true), None)?;
+    }
+    if let Some(grants) = deal.lend(tx, means, &peer)? {
+        deal.state = DealState::Lent(grants);
+        watch_event::of_case(tx, &peer, "choice_lent", wish.id);
+        wish.end(tx)?;
+    }
+    Ok(())
+}
+
+/// Ends a waiting choice without a loan, and tells a seller who had heard of it. The caller saves the wish.
+pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Result<(), StepError> {
+    let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else { return Ok(()) };
+    deal.state = DealState::Failed(why);
+    deal.cancel_invitation(tx);
+    let told = deal.peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+    if let Some(peer) = told.filter(|peer| matches!(peer.state, PeerState::Paired | PeerState::Restored)) {
+        unless_too_old(log::append(tx, &peer, &deal.entry(false), None))?;
+    }
+    if why != Failure::Cancelled {
+        watch_event::at_home(tx, "choice_failed", wish.id);
+    }
+    Ok(Waiting::note(tx, wish)?)
+}
+
+/// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a peer's log or a
+/// timer, so it ends the choice instead.
+pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Result<(), StepError> {
+    let Some(mut wish) = WishRow::find(tx, id)? else { return Ok(()) };
+    if wish.is_waiting() {
+        let before = wish.encode();
+        match tx.attempt(|tx| advance(tx, means, &mut wish)) {
+            Ok(()) if wish.encode() == before => {}
+            Ok(()) => {
+                Waiting::note(tx, &wish)?;
+                wish.save(tx);
+            }
+            Err(StepError::Refused(refusal)) => {
+                let Some(stored) = WishRow::find(tx, id)? else { return Ok(()) };
+                wish = stored;
+                match failure(&refusal) {
+                    Some(why) => give_up(tx, &mut wish, why)?,
+                    None => wish.wake_at(tx, tx.wall().after(PENDING_LIFETIME)),
+                }
+                wish.save(tx);
+            }
+            Err(stop) => return Err(stop),
+        }
+    }
+    match wish.ended {
+        None if wish.until <= tx.wall() => {
+            watch_event::at_home(tx, "intent_changed", id);
+            wish.end(tx)
+        }
+        Some(at) if at.after(KEPT) <= tx.wall() && !wish.is_waiting() => Ok(wish.remove(tx)?),
+        Some(at) if at.after(KEPT) <= tx.wall() => {
+            wish.wake_at(tx, tx.wall().after(KEPT));
+            Ok(())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// What a refusal means for a choice. `None` if it may pass.
+fn failure(refusal: &Refusal) -> Option<Failure> {
+    match refusal {
+        Refusal::NoMarketToUse {} | Refusal::NoAddress {} | Refusal::TooManyOpen { .. } => None,
+        Refusal::OfferEnded { .. } => Some(Failure::OfferEnded),
+        Refusal::TermsDeclined { .. } => Some(Failure::TermsDeclined),
+        Refusal::PeerClosed { .. } => Some(Failure::SellerGone),
+        _ => Some(Failure::CannotLend),
+    }
+}
+
+fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<IntentId>, StoreFault> {
+    let mut found = Vec::new();
+    for id in Waiting::all(tx)? {
+        let (deal, peer) = (WishRow::find(tx, id)?.and_then(|wish| wish.deal), Relationship::find(tx, peer)?);
+        found.extend(deal.zip(peer).is_some_and(|(deal, peer)| deal.is_with(&peer)).then_some(id));
+    }
+    Ok(found)
+}
+
+/// Has the choices that wait for this peer looked at, since its message may have brought what they wait for.
+pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+    waiting_for(tx, peer)?.into_iter().for_each(|id| tx.note(Note::Wish(id)));
+    Ok(())
+}
+
+/// Drops all that a relationship held of wishes and offers, once it is closed.
+pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+    crate::exchanges::offers::closed(tx, peer)?;
+    heard_from(tx, peer.id)
+}
+
+/// Tells a seller again what became of her choices, since a restore may have lost those entries.
+pub(crate) fn repeat_choices(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    for deal in WishRow::all(tx)?.into_iter().filter_map(|wish| wish.deal) {
+        // A restored home does not know what it said later.
+        if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {
+            unless_too_old(log::append(tx, peer, &deal.entry(!matches!(deal.state, DealState::Failed(_))), None))?;
+        }
+    }
+    Ok(())
+}

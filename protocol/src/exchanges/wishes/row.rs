@@ -1,0 +1,274 @@
+//! What is stored of a wish: its own row, and one for each offer that was typed in or came from a market.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    exchanges::offers::PeerWish,
+    model::{
+        codec::Coded,
+        id::{GrantId, InvitationId, RelationshipId, some_of},
+        limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
+        market::{Area, Category, ComputedAnswer, IntentId, MarketUrl, OfferId},
+        path::FieldPath,
+        refusal::Refusal,
+        time::Timestamp,
+        value::{Decimal, Scalar},
+    },
+    peer::{domain::Claim, relationship::Relationship},
+    sharing::terms::ProposalId,
+    step::{
+        deadline::{Deadline, WISH},
+        job::Job,
+        secret::StoredKey,
+        store::StoreFault,
+        table::{Key, Table},
+        tx::{StepError, Tx},
+    },
+    wire::{
+        extras::WithinLimits,
+        header::Hash,
+        offer::Offer,
+        post::{Inbox, Need},
+    },
+};
+
+/// How long a wish is kept after its end.
+pub(super) const KEPT: Duration = Duration::from_secs(90 * 86_400);
+/// The command that lists wishes, which refusals mention.
+const VERB: &str = "intent list";
+
+/// A sum of money.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Amount {
+    pub value: Decimal,
+    /// Three capitals (ISO 4217).
+    pub currency: String,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct WishRow {
+    pub(super) id: IntentId,
+    pub(super) text: String,
+    pub(super) category: Category,
+    pub(super) area: Option<Area>,
+    pub(super) most: Option<Amount>,
+    pub(super) added: Timestamp,
+    pub(super) until: Timestamp,
+    pub(super) terms: Option<String>,
+    pub(super) ended: Option<Timestamp>,
+    pub(super) published: Option<Need>,
+    /// Gone once all its boxes are closed.
+    pub(super) publication: Option<Publication>,
+    /// The companies that it was sent to, each with the id under which that company knows it.
+    pub(super) copies: Vec<(RelationshipId, IntentId)>,
+    pub(super) deal: Option<Deal>,
+}
+
+impl Coded for WishRow {}
+
+/// A wish at markets, with the secrets that serve it alone.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Publication {
+    pub(super) receiver: StoredKey,
+    pub(super) box_seed: StoredKey,
+    #[serde(with = "serde_bytes")]
+    pub(super) post: Vec<u8>,
+    pub(super) boxes: Vec<BoxRow>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct BoxRow {
+    pub(super) market: MarketUrl,
+    /// The market's proxy at the time. The box is closed through it if the market is removed meanwhile.
+    pub(super) proxy: Option<String>,
+    pub(super) is_posted: bool,
+    pub(super) cursor: Option<String>,
+}
+
+/// An offer, and where it came from.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Held {
+    pub(super) id: OfferId,
+    pub(super) offer: Offer,
+    pub(super) source: Source,
+}
+
+impl Coded for Held {}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) enum Source {
+    Typed { from: String, is_current: bool },
+    Peer { relationship: RelationshipId, id: OfferId, is_quote: bool, takes_wish_terms: bool },
+    Market { seller: Claim, inbox: Inbox, hash: Hash, is_quote: bool },
+}
+
+/// A choice. It holds the offer as she saw it, so nothing that the seller says later changes what is lent.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Deal {
+    pub(super) offer: Held,
+    pub(super) at: Timestamp,
+    pub(super) lends: Vec<FieldPath>,
+    pub(super) terms: Option<String>,
+    pub(super) state: DealState,
+    /// The seller, once it was told of the choice.
+    pub(super) peer: Option<RelationshipId>,
+    pub(super) invited: Option<Invited>,
+    /// How many invitations were used without leading to a relationship.
+    pub(super) wasted: u8,
+}
+
+/// The invitation that is on its way to a stranger.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Invited {
+    pub(super) id: InvitationId,
+    pub(super) at: Timestamp,
+    #[serde(with = "serde_bytes")]
+    pub(super) post: Vec<u8>,
+    /// The seller's markets that have it.
+    pub(super) posted: Vec<MarketUrl>,
+}
+
+/// How far a choice has come.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DealState {
+    /// The seller has not connected yet, or may get no values for the moment.
+    AwaitsSeller,
+    /// Her terms are proposed and not signed yet. The seller may have made a counter-offer.
+    AwaitsTerms(ProposalId),
+    /// Computed answers have a grant of their own, since they are lent once.
+    Lent(Vec<GrantId>),
+    /// Nothing was lent. She can choose again while the wish is open.
+    Failed(Failure),
+}
+
+impl DealState {
+    #[must_use]
+    pub fn is_waiting(&self) -> bool {
+        matches!(self, Self::AwaitsSeller | Self::AwaitsTerms(_))
+    }
+}
+
+/// Why a choice came to nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Failure {
+    Cancelled,
+    OfferEnded,
+    TermsDeclined,
+    /// The relationship with the seller ended.
+    SellerGone,
+    /// Something that was to be lent or her terms were removed meanwhile, or the seller's program is too old.
+    CannotLend,
+}
+
+impl WishRow {
+    fn key(id: IntentId) -> Key {
+        Key::table(Table::Wishes).and(id.as_bytes())
+    }
+
+    pub(super) fn find(tx: &Tx<'_>, id: IntentId) -> Result<Option<Self>, StoreFault> {
+        tx.get(&Self::key(id))
+    }
+
+    pub(super) fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        Ok(tx.scan(&Key::table(Table::Wishes), None, usize::MAX)?.into_iter().map(|(_, wish)| wish).collect())
+    }
+
+    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+        let missing = || Refusal::NoSuchCase { id: beginning.to_owned(), verb: VERB.to_owned() };
+        let prefix = Key::table(Table::Wishes).and(&IntentId::beginning(beginning).ok_or_else(missing)?);
+        let mut fitting = tx.scan::<Self>(&prefix, None, usize::MAX)?;
+        fitting.retain(|(_, wish)| wish.id.long().starts_with(beginning));
+        if fitting.len() > 1 {
+            let fits = some_of(fitting.iter().map(|(_, wish)| wish.id.long()));
+            return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+        }
+        Ok(fitting.pop().ok_or_else(missing)?.1)
+    }
+
+    /// Like [`Self::named`], but refuses a wish that has ended or whose choice waits.
+    pub(super) fn open(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+        let wish = Self::named(tx, beginning)?;
+        let id = wish.id.to_string();
+        if wish.is_waiting() {
+            return Err(Refusal::ChoiceWaits { id }.into());
+        }
+        if wish.is_open(tx.wall()) { Ok(wish) } else { Err(Refusal::CaseIsOver { id, verb: VERB.to_owned() }.into()) }
+    }
+
+    pub(super) fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Self::key(self.id), self);
+    }
+
+    pub(super) fn wake_at(&self, tx: &mut Tx<'_>, at: Timestamp) {
+        Deadline::at_home(WISH).set(tx, at, self.id);
+    }
+
+    /// Ends it at every company and saves it. Its boxes are left for the node to close.
+    pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        for copy in PeerWish::copies(tx, &std::mem::take(&mut self.copies))? {
+            let peer = Relationship::load(tx, copy.relationship)?;
+            copy.end(tx, &peer)?;
+        }
+        if self.ended.is_none() {
+            self.ended = Some(tx.wall());
+            self.wake_at(tx, tx.wall().after(KEPT));
+        }
+        self.save(tx);
+        Ok(())
+    }
+
+    /// Deletes it with its offers.
+    pub(super) fn remove(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        tx.delete_all(&self.offers_key())?;
+        tx.delete(&Self::key(self.id));
+        Job::reseal(tx, Self::key(self.id).bucket())
+    }
+
+    pub(super) fn is_open(&self, now: Timestamp) -> bool {
+        self.ended.is_none() && now < self.until
+    }
+
+    pub(super) fn is_waiting(&self) -> bool {
+        self.deal.as_ref().is_some_and(|deal| deal.state.is_waiting())
+    }
+
+    /// Whether an offer is for its category, and can be had in its area.
+    pub(super) fn is_met_by(&self, offer: &Offer) -> bool {
+        let is_there = |area: &Area| offer.areas.is_empty() || offer.areas.iter().any(|one| one.overlaps(area));
+        offer.category == self.category && self.area.as_ref().is_none_or(is_there)
+    }
+
+    pub(super) fn offers_key(&self) -> Key {
+        Key::table(Table::WishOffers).and(self.id.as_bytes())
+    }
+
+    /// The offers that were typed in, and the quotes from markets.
+    pub(super) fn offers(&self, tx: &Tx<'_>) -> Result<Vec<Held>, StoreFault> {
+        Ok(tx.scan(&self.offers_key(), None, usize::MAX)?.into_iter().map(|(_, held)| held).collect())
+    }
+
+    pub(super) fn keep(&self, tx: &mut Tx<'_>, held: &Held) {
+        tx.put(&self.offers_key().and(held.id.as_bytes()), held);
+    }
+
+    /// What leaves of it, checked against the limits.
+    pub(super) fn need(
+        &self,
+        now: Timestamp,
+        mut tells: Vec<(ComputedAnswer, Scalar)>,
+        says: &str,
+    ) -> Result<Need, Refusal> {
+        let area = self.area.clone().ok_or(Refusal::WishWithoutArea {})?;
+        let lines: Vec<&str> = says.split(char::is_control).filter(|line| !line.is_empty()).collect();
+        let says = lines.join(" ").trim().to_owned();
+        Refusal::check_length("text", &says, WISH_SENTENCE_MAX_BYTES)?;
+        tells.sort_by_key(|(answer, _)| *answer);
+        tells.dedup_by_key(|(answer, _)| *answer);
+        let last = self.until.before(Duration::from_millis(1)).min(now.after(WISH_LIFETIME_MAX));
+        let last_day = u16::try_from(last.day()).map_err(|_| Refusal::BadWishEnd {})?;
+        let need = Need { category: self.category, area, last_day, tells, says };
+        if need.is_within_limits() { Ok(need) } else { Err(Refusal::BadTells { most: WISH_ANSWERS_MAX as u64 }) }
+    }
+}

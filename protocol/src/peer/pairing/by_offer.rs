@@ -1,0 +1,138 @@
+//! A pairing that a person's choice of an offer begins (`docs/PROTOCOL.md` §24.7).
+//!
+//! Nobody compares words. The invitation is sealed to the seller, and admits only a scanner that proves the offer's
+//! domain key. Each side then confirms by itself: the person once a session is open, and the seller after her.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use allod_crypto::{Role, pairing::Invitation};
+
+use super::{
+    Pairings,
+    allowance::{Allowance, Rate},
+    invitation::{Awaited, InvitationRow, InvitationState, Invitee, Scanned},
+    state::Load,
+};
+use crate::{
+    model::{
+        id::{InvitationId, Link, RelationshipId},
+        limits::{INVITATION_LIFETIME_MAX, PENDING_MAX},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::relationship::Relationship,
+    step::{
+        command::{ChoiceIs, NodeKind, PairingStage, PeerState},
+        deadline::{Deadline, WISH},
+        store::StoreFault,
+        table::Key,
+        tx::{StepError, Tx},
+    },
+    wire::{
+        body::Profile,
+        extras::{DomainProof, Extras},
+        header::Hash,
+    },
+};
+
+/// The pairings that choices may begin. Each may cost a new box, of which a market allows 500 a day.
+const CHOICES: Rate = Rate { burst: 100, every: Duration::from_secs(240) };
+/// How often a seller tries again for a person who did not answer. It is counted apart, so that those who sleep keep
+/// nobody else out.
+const RETRIES: Rate = Rate { burst: 100, every: Duration::from_secs(2) };
+/// How long after its invitation was used a choice is looked at, in case the pairing broke.
+const USED_LOOK: Duration = Duration::from_secs(60);
+
+/// Has the wish looked at soon after its invitation was used.
+pub(super) fn note_used(tx: &mut Tx<'_>, row: &InvitationRow) {
+    if let Some(awaited) = &row.awaited {
+        Deadline::at_home(WISH).set(tx, tx.wall().after(USED_LOOK), awaited.wish);
+    }
+}
+
+/// The choices that a seller has acted on in this run.
+#[derive(Default)]
+pub(super) struct Choices {
+    /// The newest pairing of each invitation that is still in memory, by the invitation's hash.
+    begun: BTreeMap<Hash, InvitationId>,
+    new: Allowance,
+    retries: Allowance,
+}
+
+/// Whether a scanner with this profile may learn ours. An invitation that no choice made admits anybody.
+pub(super) fn admits(
+    tx: &Tx<'_>,
+    id: InvitationId,
+    transcript: &Hash,
+    (profile, extras): &(Profile, Extras),
+) -> Result<bool, StoreFault> {
+    let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
+    let Some(Awaited { seller, .. }) = row.as_ref().and_then(|row| row.awaited.as_ref()) else { return Ok(true) };
+    let proves = |proof: DomainProof| {
+        (&proof.domain, proof.key) == (&seller.domain, seller.key)
+            && tx.wall() < proof.until
+            && proof.is_for(transcript, Role::Scanner)
+    };
+    Ok(profile.kind == NodeKind::Vendor && extras.get().is_some_and(proves))
+}
+
+/// Whether an invitation is still unused, and since when the relationship that it led to has been pending.
+pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> Result<(bool, Option<Timestamp>), StoreFault> {
+    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok((false, None)) };
+    let peer = row.relationship.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+    let pending = peer.filter(|peer| peer.state == PeerState::Pending);
+    Ok((row.state == InvitationState::Open, pending.map(|peer| peer.since)))
+}
+
+impl Pairings {
+    /// Opens an invitation for a seller, which names our boxes and no address. Returns its raw bytes too.
+    pub(crate) fn invite_seller(
+        &mut self,
+        tx: &mut Tx<'_>,
+        awaited: Awaited,
+    ) -> Result<(InvitationId, Vec<u8>), StepError> {
+        let (id, ..) = self.invite(tx, &[], INVITATION_LIFETIME_MAX, Invitee::default())?;
+        let mut row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
+        row.awaited = Some(awaited);
+        tx.put(&Key::invitation(id), &row);
+        Ok((id, row.raw.clone()))
+    }
+
+    /// Accepts the invitation of a choice, and returns it for dialling. Otherwise says why not.
+    pub(crate) fn accept_choice(
+        &mut self,
+        tx: &mut Tx<'_>,
+        invitation: &Invitation,
+    ) -> Result<Result<(InvitationId, Scanned), ChoiceIs>, StepError> {
+        let pairings = &self.pairings;
+        self.choices.begun.retain(|_, id| pairings.get(*id).is_some());
+        let earlier = self.choices.begun.get(&invitation.hash()).and_then(|id| pairings.get(*id));
+        let (allowance, rate) = match earlier {
+            None => (&mut self.choices.new, CHOICES),
+            Some(pairing) if pairing.is_under_way() => return Ok(Err(ChoiceIs::Waiting)),
+            Some(pairing) if pairing.stage == PairingStage::Paired => return Ok(Err(ChoiceIs::Connected)),
+            Some(pairing) if pairing.ended == Some(pairing.silence()) => (&mut self.choices.retries, RETRIES),
+            Some(_) => return Ok(Err(ChoiceIs::Refused)),
+        };
+        // Half of the places stay free for the invitations that our own person accepts.
+        let is_busy = self.counter.is_closed || pairings.count(Load::Scanning) >= PENDING_MAX / 2;
+        if is_busy || !allowance.take(rate, tx.now.running) {
+            return Ok(Err(ChoiceIs::Waiting));
+        }
+        match self.accept(tx, &invitation.to_text(), None, |_, _| Ok(None)) {
+            Ok((id, scanned)) => {
+                self.pairings.get_mut(id).expect("it was just made").by_offer = true;
+                self.choices.begun.insert(invitation.hash(), id);
+                Ok(Ok((id, scanned)))
+            }
+            Err(StepError::Refused(_)) => Ok(Err(ChoiceIs::Refused)),
+            Err(stop) => Err(stop),
+        }
+    }
+
+    /// The new relationship of a seller's pairing and its link, once the person has answered with her profile.
+    pub(crate) fn chooser(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
+        let pairing = self.pairings.get(id).filter(|one| one.by_offer && one.stage == PairingStage::Comparing)?;
+        pairing.relationship.zip(pairing.link)
+    }
+}
