@@ -22,6 +22,7 @@ pub mod grants;
 pub mod imports;
 pub mod insights;
 pub mod log;
+pub mod market_server;
 pub mod markets;
 pub mod mirror;
 pub mod node;

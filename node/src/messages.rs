@@ -442,7 +442,7 @@ mod tests {
         let known = facts_used(Lang::English).into_keys().collect();
         let mut named = BTreeSet::new();
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
-        let crates = ["", "core", "formats", "gateway", "network", "platform", "store"];
+        let crates = ["", "core", "formats", "gateway", "market", "network", "platform", "store"];
         let mut folders = crates.map(|name| root.join(name).join("src")).to_vec();
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap() {

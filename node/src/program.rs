@@ -24,7 +24,7 @@ use crate::{
     client::Client,
     demo,
     features::{
-        self, asks, backup,
+        self, asks, backup, markets,
         node::{
             self,
             commands::{DemoAction, RunArgs, older_than},
@@ -172,6 +172,13 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
                 Farewell::Interrupted => Err(CliError::Interrupted),
                 Farewell::Asked | Farewell::Terminated => Ok(()),
             }
+        }
+        // So does a market. Its fetches of sellers' files are not waited for.
+        features::CliCommand::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
+            let threads = threads()?;
+            let outcome = threads.block_on(markets::commands::market(&session, args));
+            threads.shutdown_background();
+            outcome
         }
         features::CliCommand::node(node::CliCommand::Demo(args)) => {
             if let Some(DemoAction::Customer { invitation }) = args.action {

@@ -1,1 +1,26 @@
-//! The market.
+//! A market: boxes for messages that can't go directly, and boards of wishes and offers (`docs/PROTOCOL.md` §25, §26).
+//!
+//! [`Market::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS. [`Operator`] changes the same
+//! home from another process, whether the market runs or not. The clock, sellers' sites and other markets' routes are
+//! reached through [`Outside`], which tests replace.
+//!
+//! One thread owns the database, and answers a post only after its commit. No internet address is written to the disk
+//! or to the log. [`limits`] lists every bound.
+
+mod config;
+mod context;
+mod http;
+pub mod limits;
+mod lookups;
+mod market;
+pub mod notice;
+mod operator;
+mod outside;
+mod quota;
+mod refusal;
+mod store;
+
+pub use config::{Carried, Config};
+pub use market::Market;
+pub use operator::{Ban, Link, LinkState, MarketError, Operator};
+pub use outside::{Internet, Outside};

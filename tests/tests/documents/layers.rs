@@ -13,13 +13,14 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 9] = [
+pub const CRATES: [&str; 10] = [
     "crypto",
     "protocol",
     "node",
     "node/core",
     "node/formats",
     "node/gateway",
+    "node/market",
     "node/network",
     "node/platform",
     "node/store",

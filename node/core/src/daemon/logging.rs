@@ -20,12 +20,13 @@ use tracing_subscriber::{
 
 const LEVEL: &str = "ALLOD_LOG";
 /// The crates whose lines are let through.
-const OURS: [&str; 10] = [
+const OURS: [&str; 11] = [
     "allod",
     "allod_node",
     "allod_core",
     "allod_formats",
     "allod_gateway",
+    "allod_market",
     "allod_network",
     "allod_store",
     "allod_platform",

@@ -9,6 +9,7 @@ use super::routes::MarketJson;
 use crate::{
     cli::{Done, Page, Pages, Screen, Session, asking, forms},
     client::Url,
+    features::market_server::{self, commands::OperatorCommand},
     messages::Facts,
 };
 
@@ -25,6 +26,16 @@ enum Action {
         #[arg(value_name = "URL")]
         url: String,
     },
+    #[command(flatten)]
+    Operator(OperatorCommand),
+}
+
+impl MarketArgs {
+    /// Whether this is `market serve`, which runs until a signal stops it.
+    #[must_use]
+    pub const fn is_serve(&self) -> bool {
+        matches!(self.action, Action::Operator(OperatorCommand::Serve(_)))
+    }
 }
 
 #[derive(Args, Debug)]
@@ -44,6 +55,7 @@ struct Add {
 pub async fn market(session: &Session, args: MarketArgs) -> Done {
     match args.action {
         Action::Add(args) => add(session, args).await,
+        Action::Operator(command) => market_server::commands::run(session, command).await,
         Action::Remove { url } => {
             let (route, market) = (Url::new("/v1/markets/remove"), address(&url)?);
             session.order(&route, json!({ "market": market }), "markets-removed", &named(&market)).await

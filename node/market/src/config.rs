@@ -1,0 +1,42 @@
+//! What an operator decides when a market starts.
+
+use std::{net::SocketAddr, path::PathBuf, time::Duration};
+
+use allod_protocol::model::market::{Area, Board, Category, MarketUrl};
+
+/// The settings of one market.
+#[derive(Clone, Debug)]
+pub struct Config {
+    /// Its directory, which is made if it is missing.
+    pub home: PathBuf,
+    /// The address at which people reach it. A home serves one address for good, since its wishes name it.
+    pub url: MarketUrl,
+    pub listen: SocketAddr,
+    /// New wishes and closings appear together, once in this time. It is cut to whole seconds, and to one at least.
+    pub round: Duration,
+    /// The size of the database at which the market takes nothing more.
+    pub size_max_bytes: u64,
+    pub carried: Carried,
+    /// Where it listens for linked markets, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
+    pub gossip: Option<String>,
+}
+
+impl Config {
+    pub(crate) fn round_s(&self) -> u64 {
+        self.round.as_secs().max(1)
+    }
+}
+
+/// The boards that a market carries. An empty list means all.
+#[derive(Clone, Debug, Default)]
+pub struct Carried {
+    pub countries: Vec<Area>,
+    pub categories: Vec<Category>,
+}
+
+impl Carried {
+    pub(crate) fn has(&self, board: &Board) -> bool {
+        (self.countries.is_empty() || self.countries.contains(&board.country))
+            && (self.categories.is_empty() || self.categories.contains(&board.category))
+    }
+}

@@ -1,0 +1,214 @@
+//! Serves a market's port, and bounds connections, bodies and slow clients.
+//!
+//! It speaks plain HTTP/1.1 to the proxy that adds TLS. `X-Forwarded-For` is believed from loopback alone, and only its
+//! last entry, which that proxy wrote.
+
+mod routes;
+
+use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
+
+use allod_core::{
+    daemon::logging::Seldom,
+    market::json::{About, Refused, WAIT_MAX_S},
+};
+use axum::{
+    body::{Body, Bytes},
+    http::{HeaderMap, HeaderValue, Request, Response, StatusCode},
+};
+use futures::StreamExt;
+use hyper::{
+    body::{Body as _, Incoming},
+    server::conn::http1,
+    service::service_fn,
+};
+use hyper_util::rt::{TokioIo, TokioTimer};
+use tokio::{
+    net::{TcpListener, TcpStream},
+    sync::{Notify, Semaphore},
+    task::JoinSet,
+    time::{sleep, timeout},
+};
+
+use crate::{
+    context::{Context, Proofs},
+    limits::{self, CLIENT_DEADLINE, HEAD_MAX_BYTES, Limit, SMALL_BODY_BYTES},
+    quota::{Address, Pool, Share},
+    refusal::{Answer, Refusal},
+    store::Watchers,
+};
+
+/// The pause after a failed `accept`, which usually means that too many files are open.
+const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
+/// The longest that one request may take in all: its body, its wait, and the taking of its answer.
+const REQUEST_DEADLINE: Duration = Duration::from_secs(2 * CLIENT_DEADLINE.as_secs() + WAIT_MAX_S);
+/// No route uses cookies, so every site's scripts may call all of them.
+const HEADERS: [(&str, &str); 7] = [
+    ("content-type", "application/json"),
+    ("cache-control", "no-store"),
+    ("x-content-type-options", "nosniff"),
+    ("access-control-allow-origin", "*"),
+    ("access-control-allow-methods", "GET, PUT, POST, DELETE"),
+    ("access-control-allow-headers", "authorization, content-type"),
+    ("access-control-max-age", "86400"),
+];
+
+/// What all requests share.
+pub(crate) struct Server {
+    context: Arc<Context>,
+    about: About,
+    watchers: Watchers,
+    proofs: Proofs,
+    requests: Pool,
+    watched: Pool,
+    bodies: Pool,
+    answering: Semaphore,
+}
+
+/// A body, with its share of the memory for large ones.
+#[derive(Default)]
+struct Held {
+    bytes: Vec<u8>,
+    shares: Vec<Share>,
+}
+
+impl AsRef<[u8]> for Held {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
+}
+
+impl Server {
+    pub(crate) fn new(context: Arc<Context>, about: About, watchers: Watchers) -> Self {
+        Self {
+            context,
+            about,
+            watchers,
+            proofs: Proofs::new(limits::CHECKS_A_DAY),
+            requests: Pool::new(limits::REQUESTS),
+            watched: Pool::new(limits::WATCHED_BOXES),
+            bodies: Pool::new(limits::BODY_BYTES),
+            answering: Semaphore::new(limits::ANSWERS_AT_ONCE),
+        }
+    }
+
+    /// Answers until it is dropped, which ends all its connections.
+    pub(crate) async fn serve(self, listener: TcpListener, connections: Limit) {
+        let (server, seats, mut tasks) = (Arc::new(self), Pool::new(connections), JoinSet::new());
+        let mut kept_out = Seldom::default();
+        loop {
+            let accepted = tokio::select! {
+                accepted = listener.accept() => accepted,
+                Some(_) = tasks.join_next() => continue,
+            };
+            let Ok((stream, from)) = accepted else {
+                sleep(ACCEPT_PAUSE).await;
+                continue;
+            };
+            let from = from.ip().to_canonical();
+            if let Ok(seat) = seats.take((!from.is_loopback()).then(|| from.into()), 1) {
+                tasks.spawn(Arc::clone(&server).converse(stream, from, seat));
+            } else if let Some(times) = kept_out.count() {
+                tracing::warn!(times, "the market has too many connections, and turned one away");
+            }
+        }
+    }
+
+    async fn converse(self: Arc<Self>, stream: TcpStream, from: IpAddr, _seat: Share) {
+        // Without it an answer is only slower.
+        let _ = stream.set_nodelay(true);
+        let began = Notify::new();
+        let answer = service_fn(|request| {
+            began.notify_one();
+            Box::pin(async { Ok::<_, Infallible>(self.answer(request, from).await) })
+        });
+        let mut connection = pin!(
+            http1::Builder::new()
+                .timer(TokioTimer::new())
+                .auto_date_header(false)
+                .header_read_timeout(CLIENT_DEADLINE)
+                .max_buf_size(HEAD_MAX_BYTES)
+                .serve_connection(TokioIo::new(stream), answer)
+        );
+        // hyper has no deadline for writing, so a client that stops reading is ended here.
+        let stalled = async { while timeout(REQUEST_DEADLINE, began.notified()).await.is_ok() {} };
+        tokio::select! {
+            _ = &mut connection => {}
+            () = stalled => {}
+        }
+    }
+
+    async fn answer(&self, request: Request<Incoming>, from: IpAddr) -> Response<Body> {
+        let from = caller(from, request.headers());
+        let answered = match self.requests.take(Some(from), 1) {
+            Ok(_request) => self.route(request, from).await,
+            Err(refusal) => Err(refusal),
+        };
+        let (status, held) = answered.map(|held| (200, held)).unwrap_or_else(|refusal| {
+            let (status, error) = refusal.problem();
+            (status, Held { bytes: serde_json::to_vec(&Refused { error }).unwrap_or_default(), shares: Vec::new() })
+        });
+        let mut response = Response::new(Body::from(Bytes::from_owner(held)));
+        *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
+        for (name, value) in HEADERS {
+            response.headers_mut().insert(name, HeaderValue::from_static(value));
+        }
+        response
+    }
+
+    /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body holds none.
+    async fn receive(&self, body: Incoming, most_bytes: usize, from: Address) -> Answer<Held> {
+        if body.size_hint().lower() > most_bytes as u64 {
+            return Err(Refusal::TooLarge);
+        }
+        let (mut held, mut chunks) = (Held::default(), Body::new(body).into_data_stream());
+        let whole = async {
+            while let Some(chunk) = chunks.next().await {
+                let chunk = chunk.map_err(|_| Refusal::Malformed("The body broke off."))?;
+                let size = held.bytes.len() + chunk.len();
+                if size > most_bytes {
+                    return Err(Refusal::TooLarge);
+                }
+                if size > SMALL_BODY_BYTES.max(held.bytes.capacity()) {
+                    let capacity = (2 * size).min(most_bytes);
+                    held.shares.push(self.bodies.take(Some(from), capacity - held.bytes.capacity())?);
+                    held.bytes.reserve_exact(capacity - held.bytes.len());
+                }
+                held.bytes.extend_from_slice(&chunk);
+            }
+            Ok(held)
+        };
+        timeout(CLIENT_DEADLINE, whole).await.map_err(|_| Refusal::Malformed("The body came too slowly."))?
+    }
+
+    /// Writes an answer, which holds its share of memory until the client has taken it.
+    fn json(&self, value: &impl serde::Serialize, to: Address) -> Answer<Held> {
+        let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
+        bytes.shrink_to_fit();
+        let share = (bytes.len() > SMALL_BODY_BYTES).then(|| self.bodies.take(Some(to), bytes.len())).transpose()?;
+        Ok(Held { bytes, shares: share.into_iter().collect() })
+    }
+}
+
+fn caller(from: IpAddr, headers: &HeaderMap) -> Address {
+    let forwarded = || {
+        let last =
+            headers.get_all("x-forwarded-for").iter().next_back()?.as_bytes().rsplit(|byte| *byte == b',').next()?;
+        str::from_utf8(last).ok()?.trim().parse::<IpAddr>().ok()
+    };
+    from.is_loopback().then(forwarded).flatten().unwrap_or(from).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_proxy_on_this_machine_is_believed_and_only_its_own_entry() {
+        let ip = |text: &str| text.parse::<IpAddr>().unwrap();
+        let mut headers = HeaderMap::new();
+        headers.append("x-forwarded-for", HeaderValue::from_static("192.0.2.1"));
+        headers.append("x-forwarded-for", HeaderValue::from_static("192.0.2.2, 192.0.2.3"));
+        assert!(caller(ip("127.0.0.1"), &headers) == ip("192.0.2.3").into());
+        assert!(caller(ip("198.51.100.1"), &headers) == ip("198.51.100.1").into());
+    }
+}

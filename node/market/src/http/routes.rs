@@ -1,0 +1,179 @@
+//! The routes of a market (`docs/PROTOCOL.md` §25).
+
+use std::{sync::Arc, time::Duration};
+
+use allod_core::market::json::{BOXES_PER_READ_MAX, Opened, Posted, Read, WAIT_MAX_S};
+use allod_protocol::{
+    model::{
+        limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
+        market::{Board, BoxName, BoxSecret},
+    },
+    peer::domain::Found,
+    wire::post::Post,
+};
+use axum::http::{HeaderMap, Method, Request};
+use data_encoding::HEXLOWER;
+use hyper::body::Incoming;
+use serde_json::json;
+use tokio::time::{Instant, timeout_at};
+
+use super::{Held, Server};
+use crate::{
+    limits::READ_MAX_BYTES,
+    notice::{self, Entry},
+    quota::Address,
+    refusal::{Answer, Refusal},
+    store::Ledger,
+};
+
+const NO_ROUTE: Refusal = Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
+
+impl Server {
+    pub(super) async fn route(&self, request: Request<Incoming>, from: Address) -> Answer<Held> {
+        let (head, body) = request.into_parts();
+        let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
+        let (store, owned) = (&self.context.store, owned(&head.headers));
+        let own = |name| Some(box_name(name)?).filter(|name| owned == Some(*name)).ok_or(Refusal::Forbidden);
+        match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
+            (&Method::OPTIONS, _) => Ok(Held::default()),
+            (&Method::GET, ("market", "")) => self.json(&self.about, from),
+            (&Method::PUT, ("boxes", name)) => {
+                let name = own(name)?;
+                self.json(&Opened { created: store.change(move |ledger| ledger.open_box(name, from)).await? }, from)
+            }
+            (&Method::DELETE, ("boxes", name)) => {
+                let name = own(name)?;
+                store.change(move |ledger| ledger.close_box(name)).await?;
+                self.json(&json!({}), from)
+            }
+            (&Method::POST, ("boxes", name)) => {
+                let body = self.receive(body, POST_MAX_BYTES, from).await?;
+                self.post(box_name(name)?, body, from).await
+            }
+            (&Method::POST, ("boards", board)) => {
+                let body = self.receive(body, OFFER_MAX_BYTES, from).await?;
+                self.pin(self.carried(board)?, body.bytes, owned, from).await
+            }
+            (&Method::GET, ("boards", board)) => {
+                let mut query = head.uri.query().unwrap_or_default().split('&');
+                let after = query.find_map(|pair| pair.strip_prefix("after=")).unwrap_or_default().to_owned();
+                let (board, _turn) = (self.carried(board)?, self.answering.acquire().await);
+                self.json(&store.look(move |ledger| ledger.board(&board, &after)).await?, from)
+            }
+            (&Method::POST, ("read", "")) => {
+                let (boxes, wait) = parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
+                self.read(boxes, wait, from).await
+            }
+            _ => Err(NO_ROUTE),
+        }
+    }
+
+    async fn post(&self, to: BoxName, body: Held, from: Address) -> Answer<Held> {
+        let id = Post::id(&body.bytes);
+        // The sealed bytes are stored from the body, so their copy is dropped.
+        let post = match notice::read(&body.bytes)? {
+            Post::Frame(_) => Post::Frame(Vec::new()),
+            Post::Kept { slot, .. } => Post::Kept { slot, sealed: Vec::new() },
+            post => post,
+        };
+        if matches!(post, Post::Frame(_)) {
+            let Held { bytes, shares: _shares } = body;
+            self.context.store.look(move |ledger| ledger.post_frame(to, from, id, bytes)).await?;
+        } else {
+            self.proving(from, move |ledger| ledger.post(to, from, &post, body.as_ref())).await?;
+        }
+        self.json(&Posted { id: HEXLOWER.encode(&id) }, from)
+    }
+
+    async fn pin(&self, board: Board, body: Vec<u8>, owned: Option<BoxName>, from: Address) -> Answer<Held> {
+        let (post, id, now) = (notice::read(&body)?, Post::id(&body), self.context.outside.now());
+        let entry = Entry::of(&post, id, board, &self.context.config.url)?;
+        entry.check_not_ahead(now)?;
+        if entry.is_open() && entry.until <= now {
+            return Err(Refusal::Malformed("It has expired."));
+        }
+        let work = move |ledger: &mut Ledger| match &post {
+            Post::Wish(wish) => ledger.post_wish((wish, &entry, &body), owned.ok_or(Refusal::Forbidden)?, from),
+            _ => ledger.post_offer(&entry, &body, from),
+        };
+        self.proving(from, work).await?;
+        self.json(&Posted { id: HEXLOWER.encode(&id) }, from)
+    }
+
+    /// Makes a change. If only a seller's proof is missing, it asks the domain and tries once more.
+    async fn proving(
+        &self,
+        from: Address,
+        work: impl Fn(&mut Ledger) -> Answer<()> + Send + Sync + 'static,
+    ) -> Answer<()> {
+        let work = Arc::new(work);
+        let again = Arc::clone(&work);
+        match self.context.store.change(move |ledger| work(ledger)).await {
+            Err(Refusal::Unproven(claim)) => match self.context.prove(&self.proofs, &claim, from)?.await {
+                Some(Found::Named) => self.context.store.change(move |ledger| again(ledger)).await,
+                _ => Err(Refusal::Unproven(claim)),
+            },
+            outcome => outcome,
+        }
+    }
+
+    async fn read(&self, boxes: Arc<[(BoxName, String)]>, wait: Duration, from: Address) -> Answer<Held> {
+        let (until, _watched) = (Instant::now() + wait, self.watched.take(Some(from), boxes.len())?);
+        // The watching begins before the first look, so that no post falls between them.
+        let watch = self.watchers.watch(boxes.iter().map(|(name, _)| *name).collect());
+        loop {
+            let (asked, turn) = (Arc::clone(&boxes), self.answering.acquire().await);
+            let mail = self.context.store.look(move |ledger| ledger.read(&asked)).await?;
+            if !mail.boxes.is_empty() || !mail.missing.is_empty() || wait.is_zero() {
+                return self.json(&mail, from);
+            }
+            drop(turn);
+            if timeout_at(until, watch.woken.notified()).await.is_err() {
+                return self.json(&mail, from);
+            }
+        }
+    }
+
+    fn carried(&self, board: &str) -> Answer<Board> {
+        let board = Board::parse(board).filter(|board| self.context.config.carried.has(board));
+        board.ok_or(Refusal::NotFound("This market carries no board of this name."))
+    }
+}
+
+/// The boxes of a read with their cursors, each once, and its wait.
+type Asked = (Arc<[(BoxName, String)]>, Duration);
+
+fn parse_read(body: &[u8]) -> Answer<Asked> {
+    /// Longer than any cursor of ours. A longer one is cut, and stays unknown.
+    const CURSOR_MAX_LETTERS: usize = 64;
+    let read: Read = serde_json::from_slice(body).map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
+    if read.boxes.len() > BOXES_PER_READ_MAX {
+        return Err(Refusal::TooLarge);
+    }
+    let mut boxes = Vec::with_capacity(read.boxes.len());
+    for asked in read.boxes {
+        let name = name_of(&asked.secret).ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
+        if boxes.iter().all(|(other, _)| *other != name) {
+            boxes.push((name, asked.after.unwrap_or_default().chars().take(CURSOR_MAX_LETTERS).collect()));
+        }
+    }
+    Ok((boxes.into(), Duration::from_secs(read.wait_s.min(WAIT_MAX_S))))
+}
+
+/// The box whose secret the request bears.
+fn owned(headers: &HeaderMap) -> Option<BoxName> {
+    let (scheme, secret) = headers.get("authorization")?.to_str().ok()?.split_once(' ')?;
+    name_of(secret).filter(|_| scheme.eq_ignore_ascii_case("bearer"))
+}
+
+fn name_of(secret: &str) -> Option<BoxName> {
+    Some(BoxSecret::from_bytes(from_hex(secret)?).name())
+}
+
+fn box_name(text: &str) -> Answer<BoxName> {
+    from_hex(text).map(BoxName).ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))
+}
+
+fn from_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
+    HEXLOWER.decode(text.as_bytes()).ok()?.try_into().ok()
+}

@@ -1,0 +1,109 @@
+//! Every bound of a market. An address is one IPv4 address or one IPv6 /56.
+
+use std::time::Duration;
+
+use allod_protocol::model::limits::QUOTES_PER_SELLER_MAX;
+
+/// A bound that a refusal names, and that `GET /v1/market` lists.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limit {
+    pub name: &'static str,
+    pub most: u64,
+}
+
+macro_rules! listed {
+    ($($(#[$doc:meta])* $constant:ident: $name:literal = $most:expr;)+) => {
+        $($(#[$doc])* pub const $constant: Limit = Limit { name: $name, most: $most };)+
+        /// All that are the same at every market.
+        pub const LISTED: &[Limit] = &[$($constant),+];
+    };
+}
+
+listed! {
+    /// New wishes of one address in one UTC day.
+    WISHES_A_DAY: "wishes_a_day" = 20;
+    /// New choices of one address in one UTC day.
+    CHOICES_A_DAY: "choices_a_day" = 100;
+    /// New boxes of one address in one UTC day.
+    BOXES_A_DAY: "boxes_a_day" = 500;
+    /// The bytes that one address posts in one UTC day.
+    BYTES_A_DAY: "bytes_a_day" = 256 << 20;
+    /// The domains' files that one address makes the market fetch in one UTC day.
+    CHECKS_A_DAY: "checks_a_day" = 100;
+    /// The fetches from one registered domain in one minute, so that nobody can aim a market at a third party.
+    CHECKS_A_MINUTE: "checks_a_minute" = 10;
+    /// The fetches that run at once.
+    CHECKS_AT_ONCE: "checks_at_once" = 32;
+    /// The open offers of one registered domain on one board.
+    OFFERS_A_BOARD: "offers_a_board" = 20;
+    /// The names of one registered domain on one board, with those that are withdrawn and still remembered.
+    NAMES_A_BOARD: "names_a_board" = 1_000;
+    /// The quotes of one registered domain for one wish.
+    QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
+    QUOTES_A_BOX: "quotes_a_box" = 100;
+    /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
+    BOX_BYTES: "box_bytes" = 4 << 20;
+    /// The unread frames of all boxes. One address gets an eighth of this, and of the next three.
+    FRAME_BYTES: "frame_bytes" = 48 << 20;
+    /// The requests that are being answered, with the reads that wait.
+    REQUESTS: "requests" = 8_192;
+    /// The boxes that waiting reads watch.
+    WATCHED_BOXES: "watched_boxes" = 262_144;
+    /// The large bodies that are on their way in or out.
+    BODY_BYTES: "body_bytes" = 64 << 20;
+}
+
+/// The name of the limit that the operator's size setting and the disk make.
+pub const SIZE_BYTES: &str = "size_bytes";
+/// One address gets at most this part of what all callers share.
+pub const SHARES: u64 = 8;
+/// A stored message or a frame weighs at least this, which bounds their number too.
+pub const WEIGHT_MIN_BYTES: usize = 512;
+/// The space that stays free on the disk, so that closings can still be written.
+pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
+
+pub const DAY: Duration = Duration::from_secs(86_400);
+pub const FRAME_LIFE: Duration = Duration::from_secs(30);
+pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
+pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
+/// A quote outlives its wish by this, for a person who was away on the last day.
+pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
+/// A box that nobody reads or renews for this many days is removed.
+pub const BOX_UNREAD_DAYS: i64 = 90;
+/// How far another computer's clock may be ahead.
+pub const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
+/// The longest round. A longer one would hold up the database while it is released.
+pub const ROUND_MAX: Duration = Duration::from_secs(3_600);
+
+/// A seller's domain and another market's key are checked again after this.
+pub const PROOF_FRESH: Duration = DAY;
+/// A seller whose site has not answered for this long loses its offers.
+pub const PROOF_STALE: Duration = Duration::from_secs(7 * 86_400);
+/// The result of a fetch is reused for this long, whatever it was.
+pub const LOOKUP_REUSED: Duration = Duration::from_secs(30);
+/// The keys that one table of counts or of fetches holds. Further addresses share their counts.
+pub const KEYS_MAX: usize = 100_000;
+
+/// Open connections. A few more than requests, so that a refusal can be sent.
+pub const CONNECTIONS: Limit = Limit { name: "connections", most: REQUESTS.most + 512 };
+/// The files that the process needs beside its connections.
+pub const OTHER_FILES: u64 = 256;
+pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
+/// A body up to this size needs no share of [`BODY_BYTES`].
+pub const SMALL_BODY_BYTES: usize = 9 * 1_024;
+/// The JSON of a read of the most boxes.
+pub const READ_MAX_BYTES: usize = 256 * 1_024;
+/// The time for a request's headers, again for its body, and again for taking its answer.
+pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);
+/// The answers that are built at once, before they have their share of [`BODY_BYTES`].
+pub const ANSWERS_AT_ONCE: usize = 8;
+/// The jobs that wait for the database's thread, and the most in one commit.
+pub const JOBS_MAX: usize = 1_024;
+/// The rows of one table that one sweep removes.
+pub const SWEEP_ROWS: usize = 2_000;
+
+/// The markets that one market is linked with.
+pub const LINKS_MAX: usize = 32;
+/// What came from other markets fills at most half of a market. Each link gets an equal share of that, and one origin
+/// this part of a link's share.
+pub const ORIGINS_A_SHARE: u64 = 4;

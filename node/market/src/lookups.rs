@@ -1,0 +1,66 @@
+//! Fetches from the web what strangers name, without becoming their tool.
+//!
+//! Callers with the same question share one fetch, and its result is reused for a moment. New fetches are counted by
+//! who asks and by the registered domain that is asked.
+
+use std::{collections::HashMap, hash::Hash, sync::Mutex, time::Duration};
+
+use allod_protocol::model::time::Timestamp;
+use futures::future::{BoxFuture, FutureExt, Shared};
+
+use crate::{
+    limits::{CHECKS_A_MINUTE, CHECKS_AT_ONCE, DAY, LOOKUP_REUSED, Limit},
+    quota::{Pool, Tally, locked},
+    refusal::Answer,
+    store::registered,
+};
+
+/// A result that may still be on its way. `None` if its task was stopped.
+pub(crate) type Lookup<V> = Shared<BoxFuture<'static, Option<V>>>;
+
+pub(crate) struct Lookups<K, V>(Mutex<Tables<K, V>>);
+
+struct Tables<K, V> {
+    recent: HashMap<K, (Timestamp, Lookup<V>)>,
+    by_asker: Tally,
+    by_domain: Tally,
+    running: Pool,
+}
+
+impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
+    /// Each asker may cause `a_day` fetches.
+    pub(crate) fn new(a_day: Limit) -> Self {
+        Self(Mutex::new(Tables {
+            recent: HashMap::new(),
+            by_asker: Tally::new(a_day, DAY),
+            by_domain: Tally::new(CHECKS_A_MINUTE, Duration::from_secs(60)),
+            running: Pool::new(CHECKS_AT_ONCE),
+        }))
+    }
+
+    /// Joins a recent fetch from `host`, or starts one. It goes on if nobody waits for it.
+    pub(crate) fn start(
+        &self,
+        (key, host): (K, &str),
+        asker: impl Hash,
+        now: Timestamp,
+        fetch: impl Future<Output = V> + Send + 'static,
+    ) -> Answer<Lookup<V>> {
+        let mut tables = locked(&self.0);
+        let is_recent = |at: &Timestamp| *at <= now && now.since(*at) < LOOKUP_REUSED;
+        if let Some((_, lookup)) = tables.recent.get(&key).filter(|(at, _)| is_recent(at)) {
+            return Ok(lookup.clone());
+        }
+        let running = tables.running.take(None, 1)?;
+        tables.by_asker.charge(asker, 1, now)?;
+        tables.by_domain.charge(registered(host), 1, now)?;
+        tables.recent.retain(|_, (at, _)| is_recent(at));
+        let task = tokio::spawn(async move {
+            let _running = running;
+            fetch.await
+        });
+        let lookup = task.map(Result::ok).boxed().shared();
+        tables.recent.insert(key, (now, lookup.clone()));
+        Ok(lookup)
+    }
+}

@@ -1,0 +1,151 @@
+//! Starts and stops a market, and keeps its rounds.
+
+use std::{io, net::SocketAddr, sync::Arc, thread::JoinHandle, time::Duration};
+
+use allod_core::market::json::About;
+use allod_platform::{
+    home::{self, Home, HomeError},
+    process,
+};
+use tokio::{
+    net::{TcpListener, TcpSocket},
+    task::JoinSet,
+    time::sleep,
+};
+
+use crate::{
+    config::Config,
+    context::Context,
+    http::Server,
+    limits::{self, CONNECTIONS, Limit, OTHER_FILES},
+    operator::{MarketError, open_ledger, refuse_a_nodes},
+    outside::Outside,
+    store::{Ledger, Store},
+};
+
+/// How often the clock is looked at. It is the wall clock, which may jump, so nothing sleeps until a time of it.
+const TICK: Duration = Duration::from_millis(100);
+const SWEEP_EVERY_S: u64 = 10;
+/// The sellers that are checked again in one sweep, which makes 138,000 a day.
+const RECHECKS_AT_ONCE: i64 = 16;
+
+/// A running market. Dropping it ends its work at once, as a crash would.
+pub struct Market {
+    address: SocketAddr,
+    store: Store,
+    thread: JoinHandle<()>,
+    tasks: JoinSet<()>,
+    _home: Home,
+}
+
+impl Market {
+    /// Locks the home, opens the ports, and serves on the current tokio runtime.
+    ///
+    /// # Errors
+    /// After a failure nothing is left running.
+    pub async fn start(config: Config, outside: Arc<dyn Outside>) -> Result<Self, MarketError> {
+        let (dir, failed) = (&config.home, |error| MarketError::Listen { address: config.listen.to_string(), error });
+        refuse_a_nodes(dir)?;
+        home::create_directory(dir).map_err(|error| HomeError::Io { path: dir.clone(), detail: error.to_string() })?;
+        let home = Home::open(dir)?;
+        let listener = listen(config.listen).map_err(failed)?;
+        let address = listener.local_addr().map_err(failed)?;
+        let mut ledger = open_ledger(dir, Some(&config.url), Arc::clone(&outside))?;
+        if ledger.url != config.url {
+            return Err(MarketError::OtherUrl(ledger.url));
+        }
+        ledger.size_max_bytes = config.size_max_bytes;
+        let (watchers, about) = (ledger.watchers.clone(), about(&config));
+        let (store, thread) = Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
+        let (context, mut tasks) = (Arc::new(Context { config, outside, store: store.clone() }), JoinSet::new());
+        tasks.spawn(Server::new(Arc::clone(&context), about, watchers).serve(listener, connections()));
+        tasks.spawn(every(context.config.round_s(), Arc::clone(&context), release));
+        tasks.spawn(every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
+        tasks.spawn(every(SWEEP_EVERY_S, context, check_sellers_again));
+        Ok(Self { address, store, thread, tasks, _home: home })
+    }
+
+    /// Where it listens for HTTP.
+    #[must_use]
+    pub fn address(&self) -> SocketAddr {
+        self.address
+    }
+
+    /// Returns only if a part of the market has ended, after which it should be stopped.
+    pub async fn failed(&mut self) {
+        tokio::select! {
+            () = self.store.ended() => {}
+            _ = self.tasks.join_next() => {}
+        }
+    }
+
+    /// Ends all connections, and closes the database.
+    pub async fn stop(mut self) {
+        self.tasks.shutdown().await;
+        self.store.stop().await;
+        // A thread that panicked has said so already.
+        let _ = tokio::task::spawn_blocking(|| self.thread.join()).await;
+    }
+}
+
+fn listen(address: SocketAddr) -> io::Result<TcpListener> {
+    /// Thousands of readers come back together after a restart. The system may allow fewer.
+    const BACKLOG: u32 = 4_096;
+    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    socket.set_reuseaddr(true)?;
+    socket.bind(address)?;
+    socket.listen(BACKLOG)
+}
+
+/// The most connections, as far as the limit of open files allows them.
+fn connections() -> Limit {
+    let wanted = CONNECTIONS.most + OTHER_FILES;
+    let files = process::allow_files(wanted).unwrap_or(wanted);
+    if files < wanted {
+        tracing::warn!(files, wanted, "the limit of open files is low, so the market takes fewer connections");
+    }
+    Limit { most: files.min(wanted).saturating_sub(OTHER_FILES).max(1), ..CONNECTIONS }
+}
+
+fn about(config: &Config) -> About {
+    let size = Limit { name: limits::SIZE_BYTES, most: config.size_max_bytes };
+    let limits = limits::LISTED.iter().chain([&size]).map(|limit| (limit.name.to_owned(), limit.most)).collect();
+    About { format: 1, url: config.url.to_string(), round_s: config.round_s(), limits, gossip: None }
+}
+
+/// Runs work whenever the clock passes a multiple of the period, so that markets with the same round release together.
+fn every<F: Future<Output = ()>>(
+    period_s: u64,
+    context: Arc<Context>,
+    work: impl Fn(Arc<Context>) -> F,
+) -> impl Future<Output = ()> {
+    let period = move |context: &Context| context.outside.now().as_millis() / 1_000 / period_s;
+    let mut last = period(&context);
+    async move {
+        loop {
+            sleep(TICK).await;
+            let present = period(&context);
+            if std::mem::replace(&mut last, present) != present {
+                work(Arc::clone(&context)).await;
+            }
+        }
+    }
+}
+
+/// The store logs a failure, and the next round makes up for it.
+async fn release(context: Arc<Context>) {
+    let _ = context.store.change(Ledger::release).await;
+}
+
+async fn sweep(context: Arc<Context>) {
+    while context.store.change(Ledger::sweep).await == Ok(true) {}
+}
+
+async fn check_sellers_again(context: Arc<Context>) {
+    let check = async |claim| {
+        let found = context.outside.domain(Clone::clone(&claim)).await;
+        context.store.change(move |ledger| ledger.note_proof(&claim, found)).await
+    };
+    let due = context.store.change(|ledger| ledger.sellers_due(RECHECKS_AT_ONCE)).await.unwrap_or_default();
+    futures::future::join_all(due.into_iter().map(check)).await;
+}

@@ -1,0 +1,136 @@
+//! What an operator does to a market's home, whether the market runs or not.
+
+use std::{path::Path, sync::Arc};
+
+use allod_platform::home::{self, HomeError};
+use allod_protocol::model::market::{IntentId, MarketUrl};
+
+pub use crate::store::{Ban, Link, LinkState};
+use crate::{
+    outside::{Internet, Outside},
+    refusal::{Answer, Refusal},
+    store::{FILE, Ledger},
+};
+
+/// Why a market did not start or go on, or an operator's command failed.
+#[derive(Debug, thiserror::Error)]
+pub enum MarketError {
+    #[error(transparent)]
+    Home(#[from] HomeError),
+    #[error("the home is a person's or a company's")]
+    NodesHome,
+    #[error("no market has run from this home")]
+    NoMarket,
+    #[error("the home is that of the market {0}")]
+    OtherUrl(MarketUrl),
+    #[error("a later version wrote the database")]
+    Newer,
+    #[error("the database failed: {0}")]
+    Database(String),
+    #[error("cannot listen on {address}: {error}")]
+    Listen { address: String, error: std::io::Error },
+    #[error("{0} is not a TCP multiaddr")]
+    BadGossip(String),
+    #[error("a market can't link with or ban itself")]
+    Itself,
+    #[error("the market has the most links already")]
+    TooManyLinks,
+}
+
+impl From<Refusal> for MarketError {
+    fn from(refusal: Refusal) -> Self {
+        Self::Database(match refusal {
+            Refusal::Fault(Some(code)) => format!("{code:?}"),
+            Refusal::Limit(_) => std::io::Error::from(std::io::ErrorKind::StorageFull).to_string(),
+            other => format!("{other:?}"),
+        })
+    }
+}
+
+/// A market's home, opened beside the market. A running market follows each change within a second.
+pub struct Operator(Ledger);
+
+impl Operator {
+    /// # Errors
+    /// [`MarketError::NoMarket`] if no market has ever started from this home.
+    pub fn open(home: &Path) -> Result<Self, MarketError> {
+        refuse_a_nodes(home)?;
+        if !home.join(FILE).exists() {
+            return Err(MarketError::NoMarket);
+        }
+        home::confirm_private(home)?;
+        open_ledger(home, None, Arc::new(Internet)).map(Self)
+    }
+
+    /// Removes what is banned, and refuses it from now on. Returns how many messages were removed.
+    pub fn ban(&mut self, ban: &Ban) -> Result<usize, MarketError> {
+        if *ban == Ban::Origin(self.0.url.clone()) {
+            return Err(MarketError::Itself);
+        }
+        self.change(|ledger| ledger.ban(ban))
+    }
+
+    /// Ends a ban. Returns whether there was one.
+    pub fn lift(&mut self, ban: &Ban) -> Result<bool, MarketError> {
+        self.change(|ledger| ledger.lift(ban))
+    }
+
+    /// All bans, in their written forms.
+    pub fn bans(&self) -> Result<Vec<String>, MarketError> {
+        Ok(self.0.bans()?)
+    }
+
+    /// The wishes on the boards whose written ids begin with this text.
+    pub fn wishes_beginning(&self, text: &str) -> Result<Vec<IntentId>, MarketError> {
+        Ok(self.0.wishes_beginning(text)?)
+    }
+
+    /// Names another market. If it is named already, the link is tried again at once.
+    pub fn link(&mut self, url: &MarketUrl) -> Result<(), MarketError> {
+        if *url == self.0.url {
+            return Err(MarketError::Itself);
+        }
+        if self.change(|ledger| ledger.link(url))? { Ok(()) } else { Err(MarketError::TooManyLinks) }
+    }
+
+    /// Ends a link, and returns whether there was one. What it brought stays until it expires.
+    pub fn unlink(&mut self, url: &MarketUrl) -> Result<bool, MarketError> {
+        self.change(|ledger| ledger.unlink(url))
+    }
+
+    /// The links, with the states that the market noted last.
+    pub fn links(&self) -> Result<Vec<Link>, MarketError> {
+        Ok(self.0.links()?)
+    }
+
+    /// Whether a market runs from this home and listens for other markets. If not, no link carries anything.
+    #[must_use]
+    pub fn is_gossiping(home: &Path) -> bool {
+        std::fs::File::open(home.join(GOSSIP_LOCK)).is_ok_and(|file| file.try_lock_shared().is_err())
+    }
+
+    fn change<T>(&mut self, work: impl FnOnce(&mut Ledger) -> Answer<T>) -> Result<T, MarketError> {
+        self.0.begin()?;
+        let outcome = self.0.attempt(work);
+        self.0.commit()?;
+        Ok(outcome?)
+    }
+}
+
+/// The file in a home that is locked while its market listens for other markets.
+pub(crate) const GOSSIP_LOCK: &str = "gossip.lock";
+
+pub(crate) fn refuse_a_nodes(home: &Path) -> Result<(), MarketError> {
+    let is_a_nodes = ["vault", home::SETTINGS_FILE, "store"].iter().any(|part| home.join(part).exists());
+    if is_a_nodes { Err(MarketError::NodesHome) } else { Ok(()) }
+}
+
+pub(crate) fn open_ledger(
+    home: &Path,
+    url: Option<&MarketUrl>,
+    outside: Arc<dyn Outside>,
+) -> Result<Ledger, MarketError> {
+    Ledger::open(home, url, outside)
+        .map_err(|error| MarketError::Database(error.to_string()))?
+        .ok_or(MarketError::Newer)
+}

@@ -1,0 +1,62 @@
+//! Why a market does not do what it is asked.
+
+use allod_core::market::json::{Problem, ProblemCode};
+use allod_protocol::peer::domain::Claim;
+use rusqlite::ErrorCode;
+
+use crate::limits::{Limit, SIZE_BYTES};
+
+pub(crate) type Answer<T> = Result<T, Refusal>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Refusal {
+    Malformed(&'static str),
+    Forbidden,
+    /// All else is in order, and this claim has not been checked or did not hold.
+    Unproven(Claim),
+    Banned,
+    NotFound(&'static str),
+    Over,
+    TooLarge,
+    /// The limit of this name is reached.
+    Limit(&'static str),
+    /// The database failed with this code. Its text could quote a row, and is not kept.
+    Fault(Option<ErrorCode>),
+}
+
+impl Refusal {
+    pub(crate) const FULL: Self = Self::Limit(SIZE_BYTES);
+
+    /// The HTTP status and the body.
+    pub(crate) fn problem(&self) -> (u16, Problem) {
+        let (status, code, message) = match *self {
+            Self::Malformed(why) => (400, ProblemCode::Malformed, why),
+            Self::Forbidden => (403, ProblemCode::Forbidden, "This needs the box's secret as a bearer token."),
+            Self::Unproven(_) => (403, ProblemCode::Unproven, "The domain does not name this key, or did not answer."),
+            Self::Banned => (403, ProblemCode::Banned, "The market's operator has banned this."),
+            Self::NotFound(why) => (404, ProblemCode::NotFound, why),
+            Self::Over => (409, ProblemCode::Over, "The wish is closed, or the offer was replaced or withdrawn."),
+            Self::TooLarge => (413, ProblemCode::TooLarge, "The body is too large."),
+            Self::Limit(_) => (429, ProblemCode::Limit, "A limit is reached. GET /v1/market lists them."),
+            Self::Fault(_) => (500, ProblemCode::Failed, "The market failed. Try again later."),
+        };
+        let limit = if let Self::Limit(name) = *self { Some(name.to_owned()) } else { None };
+        (status, Problem { code, message: message.to_owned(), limit })
+    }
+}
+
+impl From<rusqlite::Error> for Refusal {
+    fn from(error: rusqlite::Error) -> Self {
+        match error.sqlite_error_code() {
+            Some(ErrorCode::DiskFull) => Self::FULL,
+            code => Self::Fault(code),
+        }
+    }
+}
+
+impl Limit {
+    /// Refuses a total above this limit.
+    pub(crate) fn allows(self, total: u64) -> Answer<()> {
+        if total <= self.most { Ok(()) } else { Err(Refusal::Limit(self.name)) }
+    }
+}

@@ -1,0 +1,82 @@
+//! What the operator has banned.
+
+use std::fmt;
+
+use allod_protocol::model::market::{IntentId, MarketUrl};
+use rusqlite::params;
+
+use super::ledger::Ledger;
+use crate::refusal::{Answer, Refusal};
+
+/// Something that a market neither shows nor takes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ban {
+    /// The offers and quotes of this domain and of all below it.
+    Domain(String),
+    Wish(IntentId),
+    /// All that was posted at this other market.
+    Origin(MarketUrl),
+}
+
+impl fmt::Display for Ban {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Domain(domain) => domain.fmt(f),
+            Self::Wish(id) => id.fmt(f),
+            Self::Origin(url) => url.fmt(f),
+        }
+    }
+}
+
+/// The condition that selects the rows of a domain and of all below it.
+const UNDER: &str = "(domain = ?1 OR substr(domain, -length(?1) - 1) = '.' || ?1)";
+
+impl Ledger {
+    /// Returns how many messages it removed.
+    pub(crate) fn ban(&self, ban: &Ban) -> Answer<usize> {
+        self.run("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
+        match ban {
+            Ban::Domain(domain) => {
+                Ok(self.remove(UNDER, [domain])?
+                    + self.run(&format!("DELETE FROM messages WHERE {UNDER}"), [domain])?)
+            }
+            Ban::Wish(id) => {
+                self.close_wish(*id.as_bytes())?;
+                self.remove("domain IS NULL AND id = ?", [id.as_bytes()])
+            }
+            Ban::Origin(url) => self.remove("origin = ?", [url.as_str()]),
+        }
+    }
+
+    /// Returns whether there was such a ban. The linked markets are read again, since they still have what it removed.
+    pub(crate) fn lift(&self, ban: &Ban) -> Answer<bool> {
+        let was_banned = self.run("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
+        self.run("UPDATE links SET cursor = '', state = NULL WHERE ?", [was_banned])?;
+        Ok(was_banned)
+    }
+
+    pub(crate) fn bans(&self) -> Answer<Vec<String>> {
+        Ok(self.rows::<(String,)>("SELECT name FROM bans", [])?.into_iter().map(|row| row.0).collect())
+    }
+
+    /// The known wishes whose written ids begin with this text.
+    pub(crate) fn wishes_beginning(&self, text: &str) -> Answer<Vec<IntentId>> {
+        let Some(bytes) = IntentId::beginning(text) else { return Ok(Vec::new()) };
+        let ids = "SELECT DISTINCT id FROM notices WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
+        let ids = self.rows::<([u8; 16],)>(ids, params![bytes])?.into_iter().map(|row| IntentId::from(row.0));
+        Ok(ids.filter(|id| id.long().starts_with(text)).collect())
+    }
+
+    pub(crate) fn check_not_banned(&self, name: &str) -> Answer<()> {
+        if self.number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
+            Ok(())
+        } else {
+            Err(Refusal::Banned)
+        }
+    }
+
+    pub(super) fn check_domain_not_banned(&self, domain: &str) -> Answer<()> {
+        std::iter::successors(Some(domain), |name| Some(name.split_once('.')?.1))
+            .try_for_each(|name| self.check_not_banned(name))
+    }
+}

@@ -1,0 +1,81 @@
+//! The frames of live connections, which never reach the disk.
+//!
+//! A frame is dropped when it expires, or when its box's owner reads on from a cursor past it.
+
+use std::collections::{HashMap, VecDeque};
+
+use allod_protocol::model::{market::BoxName, time::Timestamp};
+
+use super::ledger::micros;
+use crate::{
+    limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, WEIGHT_MIN_BYTES},
+    quota::{Address, Pool, Share},
+    refusal::Answer,
+};
+
+pub(super) struct Frames {
+    boxes: HashMap<BoxName, VecDeque<Frame>>,
+    room: Pool,
+    last_seq: i64,
+}
+
+pub(super) struct Frame {
+    pub(super) seq: i64,
+    /// The last stored message's position when it came, which orders it among the stored ones.
+    pub(super) follows: i64,
+    pub(super) id: [u8; 16],
+    pub(super) body: Vec<u8>,
+    until: Timestamp,
+    _share: Share,
+}
+
+impl Default for Frames {
+    fn default() -> Self {
+        Self { boxes: HashMap::new(), room: Pool::new(FRAME_BYTES), last_seq: 0 }
+    }
+}
+
+impl Frames {
+    pub(super) fn add(
+        &mut self,
+        (to, from): (BoxName, Address),
+        (id, mut body): ([u8; 16], Vec<u8>),
+        follows: i64,
+        now: Timestamp,
+    ) -> Answer<()> {
+        let weight = |body: &[u8]| body.len().max(WEIGHT_MIN_BYTES);
+        let held: usize = self.of(to, now).map(|frame| weight(&frame.body)).sum();
+        BOX_BYTES.allows((held + weight(&body)) as u64)?;
+        let share = self.room.take(Some(from), weight(&body))?;
+        body.shrink_to_fit();
+        self.last_seq = micros(now).max(self.last_seq + 1);
+        let frame = Frame { seq: self.last_seq, follows, id, body, until: now.after(FRAME_LIFE), _share: share };
+        self.boxes.entry(to).or_default().push_back(frame);
+        Ok(())
+    }
+
+    /// Drops the frames up to the one at this position. A position of an earlier run names none, and drops none.
+    pub(super) fn acknowledge(&mut self, name: BoxName, seq: i64) {
+        if let Some(frames) = self.boxes.get_mut(&name)
+            && let Some(index) = frames.iter().position(|frame| frame.seq == seq)
+        {
+            frames.drain(..=index);
+        }
+    }
+
+    pub(super) fn remove(&mut self, name: BoxName) {
+        self.boxes.remove(&name);
+    }
+
+    pub(super) fn expire(&mut self, now: Timestamp) {
+        self.boxes.retain(|_, frames| {
+            frames.retain(|frame| frame.until > now);
+            !frames.is_empty()
+        });
+    }
+
+    /// A box's frames, oldest first.
+    pub(super) fn of(&self, name: BoxName, now: Timestamp) -> impl Iterator<Item = &Frame> {
+        self.boxes.get(&name).into_iter().flatten().filter(move |frame| frame.until > now)
+    }
+}

@@ -1,0 +1,241 @@
+//! The open database, with what a market keeps in memory beside it.
+
+use std::{
+    collections::HashSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+    time::Duration,
+};
+
+use allod_crypto::SigningIdentity;
+use allod_formats::text::registered_domain;
+use allod_platform::{disk, rng};
+use allod_protocol::model::{
+    market::{BoxName, MarketUrl},
+    time::Timestamp,
+};
+use rand_core::Rng as _;
+use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSql};
+use tokio::sync::Notify;
+
+use super::{boxes::Watchers, frames::Frames};
+use crate::{
+    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, SWEEP_ROWS},
+    outside::Outside,
+    quota::Tally,
+    refusal::{Answer, Refusal},
+};
+
+/// The database's name in a home.
+pub(crate) const FILE: &str = "market.sqlite";
+const FORMAT: i64 = 1;
+/// How long the market and an operator's command wait for each other.
+const BUSY_WAIT: Duration = Duration::from_secs(20);
+/// `secure_delete` overwrites what is removed, so that the file does not keep closed wishes and old messages.
+const SETTINGS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;
+    PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
+    PRAGMA temp_store = MEMORY;";
+
+pub(crate) struct Ledger {
+    db: Connection,
+    home: PathBuf,
+    outside: Arc<dyn Outside>,
+    pub(crate) url: MarketUrl,
+    pub(crate) key: SigningIdentity,
+    pub(super) disk: u64,
+    pub(crate) size_max_bytes: u64,
+    /// Measured when the transaction began.
+    is_full: bool,
+    pub(super) frames: Frames,
+    pub(crate) watchers: Watchers,
+    /// The boxes whose day of reading is not yet written.
+    pub(super) touched: HashSet<BoxName>,
+    pub(super) daily: Daily,
+    /// Is notified when a notice was stored.
+    pub(crate) news: Arc<Notify>,
+}
+
+/// What each address has used today.
+pub(super) struct Daily {
+    pub(super) wishes: Tally,
+    pub(super) choices: Tally,
+    pub(super) boxes: Tally,
+    pub(super) bytes: Tally,
+}
+
+impl Ledger {
+    /// Opens a home's database, and makes it for `url` if it is new. `None` if a later version wrote it.
+    pub(crate) fn open(
+        home: &Path,
+        url: Option<&MarketUrl>,
+        outside: Arc<dyn Outside>,
+    ) -> rusqlite::Result<Option<Self>> {
+        let db = Connection::open(home.join(FILE))?;
+        db.busy_timeout(BUSY_WAIT)?;
+        db.set_prepared_statement_cache_capacity(128);
+        db.execute_batch(SETTINGS)?;
+        match (db.pragma_query_value(None, "user_version", |row| row.get(0))?, url) {
+            (0, Some(url)) => create(&db, url)?,
+            (0 | FORMAT, _) => {}
+            _ => return Ok(None),
+        }
+        let (url, seed, disk): (String, [u8; 32], i64) =
+            db.query_row("SELECT url, seed, disk FROM market", [], |row| row.try_into())?;
+        let daily = Daily {
+            wishes: Tally::new(limits::WISHES_A_DAY, DAY),
+            choices: Tally::new(limits::CHOICES_A_DAY, DAY),
+            boxes: Tally::new(limits::BOXES_A_DAY, DAY),
+            bytes: Tally::new(limits::BYTES_A_DAY, DAY),
+        };
+        Ok(Some(Self {
+            db,
+            home: home.to_owned(),
+            outside,
+            url: url.try_into().map_err(|why: &str| rusqlite::Error::ToSqlConversionFailure(why.into()))?,
+            key: SigningIdentity::from_bytes(&seed),
+            disk: disk.cast_unsigned(),
+            size_max_bytes: u64::MAX,
+            is_full: false,
+            frames: Frames::default(),
+            watchers: Watchers::default(),
+            touched: HashSet::new(),
+            daily,
+            news: Arc::default(),
+        }))
+    }
+
+    pub(crate) fn begin(&mut self) -> Answer<()> {
+        self.run("BEGIN IMMEDIATE", [])?;
+        let pragma = |name| self.value::<i64>(name, []).ok().flatten().unwrap_or_default().cast_unsigned();
+        let page_bytes = pragma("PRAGMA page_size");
+        let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
+        let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
+        let free_bytes = disk::free_and_whole_bytes(&self.home).map_or(u64::MAX, |(free, _)| free);
+        self.is_full = used_bytes >= self.size_max_bytes || free_bytes.max(spare_bytes) < DISK_RESERVE_BYTES;
+        Ok(())
+    }
+
+    /// Runs work inside the transaction, and undoes it if it is refused.
+    pub(crate) fn attempt<T>(&mut self, work: impl FnOnce(&mut Self) -> Answer<T>) -> Answer<T> {
+        if self.db.is_autocommit() {
+            return Err(Refusal::Fault(None));
+        }
+        self.run("SAVEPOINT attempt", [])?;
+        let outcome = work(self);
+        if outcome.is_err() {
+            // This fails only if SQLite has given up the transaction, and then so does the commit.
+            let _ = self.run("ROLLBACK TO attempt", []);
+        }
+        let released = self.run("RELEASE attempt", []);
+        outcome.and_then(|value| released.map(|_| value))
+    }
+
+    pub(crate) fn commit(&mut self) -> Answer<()> {
+        self.run("COMMIT", []).map(drop).inspect_err(|_| drop(self.run("ROLLBACK", [])))
+    }
+
+    /// Removes some of what has expired. Returns whether more may be left.
+    pub(crate) fn sweep(&mut self) -> Answer<bool> {
+        let (now, today) = (millis(self.now()), self.today());
+        self.frames.expire(self.now());
+        for name in std::mem::take(&mut self.touched) {
+            self.run("UPDATE boxes SET read_day = ? WHERE name = ?", params![today, name.0])?;
+        }
+        let mut is_more = false;
+        for (table, key, column, bound) in [
+            ("messages", "seq", "until", now),
+            ("wishes", "id", "until", now),
+            ("notices", "seq", "kept_until", now),
+            ("listings", "seq", "until", now),
+            ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
+        ] {
+            let expired = format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");
+            is_more |= self.run(&format!("DELETE FROM {table} WHERE {key} IN ({expired})"), [bound])? == SWEEP_ROWS;
+        }
+        Ok(is_more)
+    }
+
+    pub(crate) fn now(&self) -> Timestamp {
+        self.outside.now()
+    }
+
+    pub(super) fn today(&self) -> i64 {
+        self.now().day().cast_signed()
+    }
+
+    pub(super) fn check_room(&self) -> Answer<()> {
+        if self.is_full { Err(Refusal::FULL) } else { Ok(()) }
+    }
+
+    /// The next position. It follows the clock, so that a cursor does not tell how much others have posted.
+    pub(super) fn next_seq(&self) -> Answer<i64> {
+        self.run("UPDATE market SET seq = max(seq + 1, ?)", [micros(self.now())])?;
+        self.last_seq()
+    }
+
+    pub(super) fn last_seq(&self) -> Answer<i64> {
+        self.value("SELECT seq FROM market", [])?.ok_or(Refusal::Fault(None))
+    }
+
+    /// Writes positions as a cursor of this disk.
+    pub(super) fn cursor(&self, positions: &[i64]) -> String {
+        positions.iter().fold(format!("{:x}", self.disk), |cursor, position| format!("{cursor}.{position:x}"))
+    }
+
+    /// Reads a cursor. `None` if it is of another disk, or ahead of this one.
+    pub(super) fn positions<const N: usize>(&self, cursor: &str) -> Answer<Option<[i64; N]>> {
+        let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.disk)) else { return Ok(None) };
+        let numbers: Option<Vec<i64>> = rest.split('.').map(|part| i64::from_str_radix(part, 16).ok()).collect();
+        let last = self.last_seq()?;
+        Ok(numbers.and_then(|numbers| <[i64; N]>::try_from(numbers).ok()).filter(|positions| positions[0] <= last))
+    }
+
+    /// Runs a statement, and returns how many rows it changed.
+    pub(super) fn run(&self, sql: &str, values: impl Params) -> Answer<usize> {
+        Ok(self.db.prepare_cached(sql)?.execute(values)?)
+    }
+
+    /// The first column of the first row.
+    pub(super) fn value<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Option<T>> {
+        Ok(self.db.prepare_cached(sql)?.query_row(values, |row| row.get(0)).optional()?)
+    }
+
+    /// A count or a sum, where no row means 0.
+    pub(super) fn number(&self, sql: &str, values: impl Params) -> Answer<u64> {
+        Ok(self.value::<Option<i64>>(sql, values)?.flatten().unwrap_or_default().cast_unsigned())
+    }
+
+    /// All rows, as tuples.
+    pub(super) fn rows<T>(&self, sql: &str, values: impl Params) -> Answer<Vec<T>>
+    where
+        T: for<'a> TryFrom<&'a Row<'a>, Error = rusqlite::Error>,
+    {
+        let mut statement = self.db.prepare_cached(sql)?;
+        let rows = statement.query_map(values, |row| T::try_from(row))?;
+        Ok(rows.collect::<Result<_, _>>()?)
+    }
+}
+
+fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
+    let (seed, disk) = (SigningIdentity::random(&mut rng()).to_bytes(), rng().next_u64().cast_signed());
+    db.execute_batch(concat!("BEGIN IMMEDIATE;", include_str!("schema.sql")))?;
+    db.execute("INSERT INTO market VALUES (?, ?, ?, 0, '')", params![url.as_str(), *seed, disk])?;
+    db.execute_batch(&format!("PRAGMA user_version = {FORMAT}; COMMIT"))
+}
+
+pub(super) fn millis(time: Timestamp) -> i64 {
+    i64::try_from(time.as_millis()).unwrap_or(i64::MAX)
+}
+
+pub(super) fn micros(time: Timestamp) -> i64 {
+    millis(time).saturating_mul(1_000)
+}
+
+pub(super) fn timestamp(millis: i64) -> Timestamp {
+    Timestamp::from_millis(millis.cast_unsigned())
+}
+
+/// What somebody had to register to have this host, and so what limits count.
+pub(crate) fn registered(host: &str) -> &str {
+    registered_domain(host).unwrap_or(host)
+}
