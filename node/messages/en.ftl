@@ -414,6 +414,7 @@ help-group-connect = Connect with others
 help-group-lend = Lend and take back
 help-group-watch = See what happens with your data
 help-group-rights = Companies, rights and terms
+help-group-trade = Buy and sell
 help-group-safe = Back up and recover
 help-group-tools = Assistants and your shell
 help-value-command = COMMAND

@@ -412,6 +412,7 @@ help-group-connect = Se mettre en relation
 help-group-lend = Prêter et reprendre
 help-group-watch = Suivre ce que deviennent vos données
 help-group-rights = Entreprises, droits et conditions
+help-group-trade = Acheter et vendre
 help-group-safe = Sauvegarder et restaurer
 help-group-tools = Assistants et shell
 help-value-command = COMMANDE

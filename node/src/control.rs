@@ -55,6 +55,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
     tokio::spawn(features::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
+    tokio::spawn(features::wishes::errands::keep_running(api.clone()));
     tokio::spawn(features::mirror::routes::start(api.clone()));
     tokio::spawn(features::customers::roster::follow(api.clone()));
     features::agents::sockets::start(api.clone());
@@ -125,6 +126,24 @@ mod contract {
             "get /v1/fields",
             "get /v1/records",
             "get /v1/history",
+            "get /v1/wishes",
+            "post /v1/wishes",
+            "get /v1/wishes/{id}",
+            "post /v1/wishes/{id}/close",
+            "post /v1/wishes/{id}/preview",
+            "post /v1/wishes/{id}/publish",
+            "post /v1/wishes/{id}/send",
+            "get /v1/wishes/{id}/offers",
+            "post /v1/wishes/{id}/offers",
+            "post /v1/compared/{offer}/remove",
+            "post /v1/compared/{offer}/preview",
+            "post /v1/compared/{offer}/accept",
+            "get /v1/blocked",
+            "post /v1/blocked",
+            "post /v1/blocked/remove",
+            "get /v1/followed",
+            "post /v1/peers/{name}/follow",
+            "post /v1/peers/{name}/unfollow",
             "get /v1/rules",
             "post /v1/rules",
             "post /v1/rules/{id}/remove",

@@ -34,6 +34,7 @@ pub mod rights;
 pub mod rules;
 pub mod terms;
 pub mod watching;
+pub mod wishes;
 
 use axum::Router;
 use utoipa_axum::router::OpenApiRouter;
@@ -123,6 +124,7 @@ features! {
     rules + page,
     watching + page,
     terms + page,
+    wishes,
     rights + page,
     agents + page,
     mirror,

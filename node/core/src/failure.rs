@@ -184,6 +184,27 @@ allod_protocol::refusals! {
     NotGivenUp { file: Text } = "node-not-given-up", NotFound;
     TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
 
+    // Wishes, and choosing an offer.
+    BadCategory { } = "node-wishes-bad-category", Usage;
+    /// The area is malformed, or is missing and no country is known.
+    BadArea { } = "node-wishes-bad-area", Usage;
+    /// Each market is under the domain of a peer.
+    MarketOfPeer { market: Text, peer: Text } = "node-wishes-market-of-peer", Declined;
+    /// Every market refused a wish. `problem` is `limit` or `refused`.
+    WishRefused { market: Text, problem: Text } = "node-wishes-refused", Declined;
+    PreviewChanged { } = "node-wishes-preview-changed", Conflict;
+    OfferFitsSeveral { id: Text, wish: Text } = "node-wishes-fits-several", Usage;
+    NotEligible { answer: Text, wish: Text } = "node-wishes-not-eligible", Declined;
+    /// An offer asks for a path without a value. `how` is `typed` or `computed`.
+    OfferAsksMissing { path: Text, how: Text } = "node-wishes-asks-missing", NotFound;
+    /// No market lists the offer any longer.
+    OfferGone { wish: Text } = "node-wishes-offer-gone", Expired;
+    SellerDenied { domain: Text } = "node-wishes-seller-denied", Declined;
+    SellerSilent { domain: Text } = "node-wishes-seller-silent", Unreachable;
+    /// `why` is a word such as `declined` or `ended`.
+    ChoiceFailed { from: Text, why: Text } = "node-wishes-choice-failed", Declined;
+    NotBlocked { domain: Text } = "node-wishes-not-blocked", NotFound;
+
     // The register of companies.
     NoCompany { name: Text } = "node-no-company", NotFound;
     /// The name is ambiguous. `sort` is `both` for a company and a peer that were not merged, or else `peers`. The

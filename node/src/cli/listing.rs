@@ -149,7 +149,7 @@ impl<'a> Pages<'a> {
         if end < items.len() {
             self.after = Some(end.to_string());
         }
-        self.wanted = Some(0);
+        (self.wanted, self.about) = (Some(0), answer);
         Ok(items.into_iter().take(end).skip(first).collect())
     }
 

@@ -1,17 +1,14 @@
 //! Computed answers, such as "over 18", which leave in place of the data behind them.
 //!
 //! [`allod_core::computed`] computes them, and the engine fixes each for its month when it leaves. Reading and lending
-//! them goes through [`super::records::computed`]. A feature that lets one leave in another way calls [`release`] first.
+//! them goes through [`super::records::computed`].
 
 pub mod commands;
 pub mod page;
 pub mod routes;
 
 use allod_core::failure::Failure;
-use allod_protocol::{
-    model::{market::ComputedAnswer, value::Scalar},
-    record::answers::Fix,
-};
+use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
 
 use self::routes::ComputedAnswerJson;
 use super::records::computed;
@@ -29,14 +26,4 @@ pub async fn current(api: &Api) -> Result<Vec<(ComputedAnswer, Option<Scalar>)>,
     }
     let all = computed::all(api, &computed::as_of(api), &ComputedAnswer::ALL).await?;
     Ok(all.into_iter().map(|one| (one.answer, one.value.ok())).collect())
-}
-
-/// Fixes these answers for the month, durably, and returns the values that may leave. From then on the engine can lend
-/// them by itself, in the mode `once`.
-///
-/// # Errors
-/// An answer lacks its inputs. None is fixed then.
-pub async fn release(api: &Api, answers: &[ComputedAnswer]) -> Result<Vec<(ComputedAnswer, Scalar)>, Failure> {
-    let selectors = Vec::from_iter(answers.iter().map(|answer| answer.selector()));
-    Ok(api.run(Fix(computed::leaving(api, &selectors).await?)).await?.0)
 }

@@ -2,7 +2,7 @@
 
 pub mod commands;
 pub mod json;
-mod letter;
+pub mod letter;
 pub mod page;
 mod receipt;
 pub mod routes;

@@ -25,7 +25,7 @@ use crate::{
 };
 
 /// The headings of `allod --help`, each with the commands that stand under it.
-const HEADINGS: [(&str, &str); 9] = [
+const HEADINGS: [(&str, &str); 10] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
     ("help-group-data", "me set get list history remove search query insights answers"),
     ("help-group-files", "import imports collect customer-list export"),
@@ -33,6 +33,7 @@ const HEADINGS: [(&str, &str); 9] = [
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
     ("help-group-watch", "access used downloads log watch breaches breach"),
     ("help-group-rights", "companies rights terms agreements receipt"),
+    ("help-group-trade", "intent offer"),
     ("help-group-safe", "backup restore resume passphrase"),
     ("help-group-tools", "keys systems mirror agent mcp completions man"),
 ];

@@ -17,7 +17,7 @@ pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, tend};
 pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
 use row::WishRow;
 pub use row::{Amount, DealState, Failure};
-pub use sending::{Follow, FollowView, Follows, SendTo};
+pub use sending::{Draft, Follow, FollowView, Follows, SendTo};
 
 use crate::{
     exchanges::offers::PeerWish,

@@ -7,14 +7,22 @@ use allod_core::failure::Failure;
 use super::json::TermsJson;
 use crate::{
     api::{Api, errors::ErrorBody},
-    features::{companies::who, records::sender},
+    features::{
+        companies::who::{self, Who},
+        records::sender,
+    },
     letter::{Letter, long_date},
     messages::{Lang, Messages},
 };
 
 /// Whether a proposal failed because the company cannot get it through Allod.
 pub fn is_needed(error: &ErrorBody) -> bool {
-    ["no-peer", "peer-closed", "peer-too-old"].contains(&error.id.as_str())
+    is_needed_after(&error.id)
+}
+
+/// Whether the refusal with this id means that a company can only be written to.
+pub fn is_needed_after(id: &str) -> bool {
+    ["no-peer", "peer-closed", "peer-too-old"].contains(&id)
 }
 
 /// The name of the letter's files.
@@ -22,10 +30,18 @@ pub fn stem(who: &str) -> String {
     format!("terms-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
 }
 
-/// Composes the letter, which gives the company the person's name and one way to answer.
+/// Composes the letter.
 pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
-    let (company, sender) = (who::resolve(api, who).await?, sender::sender(api).await?);
     let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));
+    let mut body = vec![word("greeting"), word("opening")];
+    body.extend(set.clauses.iter().zip(1..).map(|(clause, number)| format!("{number}. {}", clause.said(lang))));
+    body.extend(["answer", "rights", "closing"].map(word));
+    Ok(Letter { subject: word("subject"), body, ..addressed(api, who::resolve(api, who).await?, lang).await? })
+}
+
+/// A letter without subject and body, which gives the company the person's name and one way to answer.
+pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Result<Letter, Failure> {
+    let sender = sender::sender(api).await?;
     let is_by_post =
         company.is_confirmed() && company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
     let mut from = if is_by_post { sender.address } else { vec![sender.email] };
@@ -33,17 +49,13 @@ pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<
     from.retain(|line| !line.is_empty());
     let mut to = vec![company.legal_name.unwrap_or(company.company)];
     to.extend(company.address.unwrap_or_default().lines().map(str::to_owned));
-    let mut body = vec![word("greeting"), word("opening")];
-    body.extend(set.clauses.iter().zip(1..).map(|(clause, number)| format!("{number}. {}", clause.said(lang))));
-    body.extend(["answer", "rights", "closing"].map(word));
     Ok(Letter {
         lang: lang.as_str().to_owned(),
         from,
         to,
         email: company.email.unwrap_or_default(),
         dated: long_date(jiff::Timestamp::now().to_zoned_datetime(jiff::tz::TimeZone::system()).date(), lang),
-        subject: word("subject"),
-        body,
         name: sender.name,
+        ..Letter::default()
     })
 }

@@ -73,13 +73,14 @@ pub enum Origin {
 }
 
 impl OfferView {
-    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose.
+    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose, unless she has removed them.
     #[must_use]
-    pub fn of_board(signed: &SignedOffer, terms: &Set) -> Self {
+    pub fn of_board(signed: &SignedOffer, terms: Option<&Set>) -> Self {
         let seller = Claim { domain: signed.seller.domain.clone(), key: signed.seller.key };
         let markets = signed.inbox.boxes.iter().map(|one| one.market.clone()).collect();
         let (offer, origin) = (signed.offer.clone(), Origin::Market { seller, markets });
-        Self { id: signed.id(), takes_terms: takes_terms(&offer, terms), offer, origin, is_quote: false }
+        let takes_terms = terms.is_some_and(|terms| takes_terms(&offer, terms));
+        Self { id: signed.id(), takes_terms, offer, origin, is_quote: false }
     }
 }
 

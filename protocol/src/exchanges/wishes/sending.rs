@@ -7,19 +7,20 @@ use super::{
     view,
 };
 use crate::{
-    exchanges::offers::{Following, PeerWish},
+    exchanges::offers::{Following, PeerWish, Wished},
     model::{
         market::{Category, ComputedAnswer},
         purpose::Purpose,
         refusal::Refusal,
         value::Scalar,
     },
-    peer::{about, case::Case, relationship::Relationship},
+    peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
     step::{
         command::NodeKind,
         task::Task,
         tx::{StepError, Tx},
     },
+    wire::{extras::Extras, kind::EntryKind, post::Need},
 };
 
 fn company(tx: &Tx<'_>, name: &str) -> Result<Relationship, StepError> {
@@ -31,6 +32,30 @@ fn company(tx: &Tx<'_>, name: &str) -> Result<Relationship, StepError> {
         Ok(peer)
     } else {
         Err(Refusal::NotASeller { peer: peer.petname }.into())
+    }
+}
+
+/// Says what would leave of a wish, for markets or for a connected company. It changes nothing.
+#[derive(Debug)]
+pub struct Draft {
+    pub wish: String,
+    pub peer: Option<String>,
+    pub tells: Vec<(ComputedAnswer, Scalar)>,
+    pub says: String,
+}
+
+impl Task for Draft {
+    type Output = Need;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Need, StepError> {
+        let wish = WishRow::open(tx, &self.wish)?;
+        if let Some(name) = &self.peer {
+            let peer = company(tx, name)?;
+            if !peer_reads(tx, peer.id, (Wished::KIND, 1), &Extras::default())? {
+                return Err(Refusal::PeerTooOld { peer: peer.petname }.into());
+            }
+        }
+        Ok(wish.need(tx.wall(), self.tells, &self.says)?)
     }
 }
 

@@ -1,0 +1,30 @@
+//! Buying: a person's wishes, the offers that are judged for them at home, and her choice.
+//!
+//! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what would leave, and does
+//! the work at markets.
+
+mod boards;
+mod choosing;
+pub mod errands;
+mod gathering;
+mod intent_commands;
+pub mod json;
+mod judging;
+pub mod letter;
+mod offer_commands;
+pub mod routes;
+mod telling;
+mod views;
+pub mod wording;
+
+use self::json::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Intent(intent_commands::IntentArgs) => intent_commands::intent,
+        Notes::json::<WishJson>()
+            .or::<WishSentJson>("send")
+            .example("allod intent add 'Cheaper electricity' --category energy --area FR");
+    Offer(offer_commands::OfferArgs) => offer_commands::offer,
+        Notes::items::<ComparedJson>().or::<ChoiceJson>("accept").example("allod offer list WISH");
+}

@@ -1,0 +1,253 @@
+//! Chooses an offer. All that can be checked at home comes first, and only then is the seller's web site asked.
+
+use std::time::Duration;
+
+use allod_core::{
+    domain_file,
+    failure::{Failure, NodeRefusal},
+};
+use allod_formats::time_text::now;
+use allod_protocol::{
+    exchanges::wishes::{self, DealState, Origin, Show, TermsFor, WishState, WishView, takes_terms},
+    model::{
+        id::some_of,
+        market::{IntentId, OfferId},
+        path::{FieldPath, Selector},
+        refusal::Refusal,
+    },
+    peer::domain::{self, Claim, State},
+    step::command::{self, ChooseOffer, Missing, PeerState, PeerView, Picked, WithAnswers},
+};
+use futures::future::try_join_all;
+use serde_json::json;
+use tokio::time::{Instant, sleep};
+
+use super::{
+    errands,
+    gathering::{Contact, Found, gather},
+    json::{ChoiceJson, ChoicePreviewJson, ChoiceRequest},
+    judging::Judge,
+    views,
+};
+use crate::{
+    api::{Api, input::field_path, internal, json::FieldJson, known_time, told},
+    features::{markets::WAIT_MAX, records::computed},
+};
+
+/// How often a choice is looked at while its caller waits for the loan.
+const LOOK_EVERY: Duration = Duration::from_millis(50);
+
+/// What would leave, in the engine's form and in hers.
+pub struct Previewed {
+    wish: WishView,
+    found: Found,
+    lends: Vec<FieldPath>,
+    /// What the seller's web site has to confirm.
+    claim: Option<Claim>,
+    pub json: ChoicePreviewJson,
+}
+
+fn can_choose(wish: &WishView) -> bool {
+    !matches!(wish.state, WishState::Chosen | WishState::Closed)
+}
+
+/// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as after a restart.
+async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishView, Found), Failure> {
+    let missing = || Refusal::NoSuchOffer { id: beginning.chars().take(64).collect() };
+    OfferId::beginning(beginning).ok_or_else(missing)?;
+    let wishes = match wish {
+        Some(id) => vec![api.run(Show(id)).await?.0],
+        None => api.run(wishes::List).await?.0,
+    };
+    let fits = |found: &Found| found.view.id.long().starts_with(beginning);
+    let mut fitting = Vec::new();
+    for wish in &wishes {
+        let chosen = wish.deal.iter().map(|deal| Found { view: deal.offer.clone(), signed: None });
+        let mut offers = gather(api, wish, Contact::Nobody).await?.offers;
+        offers.extend(chosen.filter(|_| !can_choose(wish)));
+        fitting.extend(offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+    }
+    if fitting.is_empty() {
+        // Reading a board tells the market its category, so a mistyped id must not reveal all her wishes.
+        let open = Vec::from_iter(wishes.iter().filter(|wish| can_choose(wish)));
+        let asked = Vec::from_iter(open.iter().copied().filter(|wish| open.len() == 1 || wish.published.is_some()));
+        let gathered = try_join_all(asked.iter().map(|wish| gather(api, wish, Contact::Markets))).await?;
+        for (wish, gathered) in asked.into_iter().zip(gathered) {
+            fitting.extend(gathered.offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+        }
+    }
+    if fitting.iter().any(|(wish, _)| can_choose(wish)) {
+        fitting.retain(|(wish, _)| can_choose(wish));
+    }
+    let (wish, found) = fitting.first().cloned().ok_or_else(missing)?;
+    if fitting.iter().any(|(_, other)| other.view.id != found.view.id) {
+        let fits = some_of(fitting.iter().map(|(_, found)| found.view.id.long()));
+        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+    }
+    if can_choose(&wish) && fitting.len() > 1 {
+        return Err(NodeRefusal::OfferFitsSeveral { id: found.view.id.long(), wish: wish.id.long() }.into());
+    }
+    Ok((wish, found))
+}
+
+/// Refuses a wish for which nothing more can be chosen, and an offer that can't be chosen by anybody.
+fn check(wish: &WishView, found: &Found) -> Result<(), Refusal> {
+    let id = found.view.id.to_string();
+    match &found.view.origin {
+        _ if wish.deal.as_ref().is_some_and(|deal| deal.state.is_waiting()) => {
+            Err(Refusal::ChoiceWaits { id: wish.id.to_string() })
+        }
+        Origin::Typed { from, .. } => Err(Refusal::OfferIsTyped { from: from.clone() }),
+        _ if found.has_ended() => Err(Refusal::OfferEnded { id }),
+        _ if !can_choose(wish) => Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent list".to_owned() }),
+        _ if !found.view.offer.purpose.is_known() => Err(Refusal::OfferPurposeUnknown { id }),
+        _ => Ok(()),
+    }
+}
+
+/// What the offer asks for, or the part of it that she named.
+fn lends(found: &Found, only: Option<&Vec<String>>) -> Result<Vec<FieldPath>, Failure> {
+    let asks = &found.view.offer.asks;
+    let Some(only) = only else { return Ok(asks.clone()) };
+    let only: Vec<FieldPath> = only.iter().map(|path| field_path(path)).collect::<Result<_, _>>()?;
+    if let Some(other) = only.iter().find(|path| !asks.contains(path)) {
+        return Err(Refusal::OfferDoesNotAsk { path: other.to_string() }.into());
+    }
+    Ok(asks.iter().filter(|path| only.contains(path)).cloned().collect())
+}
+
+async fn values(api: &Api, lends: &[FieldPath]) -> Result<Vec<FieldJson>, Failure> {
+    if lends.is_empty() {
+        return Ok(Vec::new());
+    }
+    let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
+    let preview = command::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
+    let (mut views, _) = api.run(preview).await?;
+    computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
+    Ok(views.into_iter().map(Into::into).collect())
+}
+
+/// The claim that has to be confirmed, and the markets that get the choice. A connected company needs neither, unless
+/// its own web site has denied it.
+async fn route(api: &Api, origin: &Origin) -> Result<(Option<Claim>, Vec<String>), Failure> {
+    Ok(match origin {
+        Origin::Market { seller, markets } => {
+            let is_seller = |peer: &PeerView| {
+                let is_same = |one: &domain::Standing| (&one.domain, one.key) == (&seller.domain, seller.key);
+                matches!(peer.state, PeerState::Paired | PeerState::Restored)
+                    && peer.domain.as_ref().is_some_and(is_same)
+            };
+            let is_connected = api.run(command::Peers {}).await?.0.iter().any(is_seller);
+            (Some(seller.clone()), markets.iter().filter(|_| !is_connected).map(ToString::to_string).collect())
+        }
+        Origin::Peer { domain: Some(claim), .. } if matches!(claim.state, State::NotNamed | State::Gone) => {
+            (Some(Claim { domain: claim.domain.clone(), key: claim.key }), Vec::new())
+        }
+        Origin::Peer { .. } | Origin::Typed { .. } => (None, Vec::new()),
+    })
+}
+
+/// Checks all that can be checked at home. Nothing leaves, and nothing is stored.
+pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Previewed, Failure> {
+    let (wish, found) = find(api, id, request.wish.clone()).await?;
+    check(&wish, &found)?;
+    let (view, id) = (&found.view, found.view.id.long());
+    let (mut offer, _) = Judge::of(api, &wish).await?.judge(view);
+    if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
+        return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
+    }
+    let (lends, named) = (lends(&found, request.only.as_ref())?, request.terms.clone().or(wish.terms.clone()));
+    let (terms, _) = api.run(TermsFor { named: named.clone(), purpose: view.offer.purpose.clone() }).await?;
+    if named != wish.terms {
+        offer.takes_terms = Some(takes_terms(&view.offer, &terms));
+    }
+    // A connected company may have signed other terms earlier, which the engine knows.
+    let may_have_signed = named != wish.terms && matches!(view.origin, Origin::Peer { .. });
+    if !lends.is_empty() && offer.takes_terms != Some(true) && !may_have_signed {
+        return Err(Refusal::OfferAgainstTerms { id, name: terms.name }.into());
+    }
+    let (values, (claim, markets)) = (values(api, &lends).await?, route(api, &view.origin).await?);
+    let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
+    let mut json = ChoicePreviewJson {
+        wish: wish.id.long(),
+        offer,
+        introduced_as: if markets.is_empty() { None } else { Some(api.run(command::Status {}).await?.0.name) },
+        missing: those(&|path| values.iter().all(|field| field.path != path.text())),
+        delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
+        values,
+        until: known_time(now().after(Duration::from_secs(view.offer.keeps_s))),
+        clauses: terms.clauses.iter().filter(|_| !lends.is_empty()).map(Into::into).collect(),
+        terms: Some(terms.name).filter(|_| !lends.is_empty()),
+        site: claim.as_ref().map(|claim| claim.domain.clone()),
+        markets,
+        digest: String::new(),
+    };
+    let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
+    json.digest = views::digest(&json!([id, values, json.introduced_as, json.clauses, json.site, json.markets]));
+    Ok(Previewed { wish, found, lends, claim, json })
+}
+
+/// Refuses unless she has seen and allowed all that would leave.
+fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result<(), Failure> {
+    if request.digest.as_ref().is_some_and(|seen| *seen != preview.digest) {
+        return Err(NodeRefusal::PreviewChanged {}.into());
+    }
+    if let Some(path) = preview.missing.first() {
+        let how = if path.starts_with("answer/") { "computed" } else { "typed" }.to_owned();
+        return Err(NodeRefusal::OfferAsksMissing { path: path.clone(), how }.into());
+    }
+    match preview.delicate.first().filter(|_| request.only.is_none()) {
+        Some(path) => Err(Refusal::OfferAsksDelicate { id: preview.offer.offer.clone(), path: path.clone() }.into()),
+        None => Ok(()),
+    }
+}
+
+/// Makes the choice, and waits at most [`WAIT_MAX`] for the loan.
+pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoiceJson, Failure> {
+    let seen = preview(api, id, request).await?;
+    check_consent(&seen.json, request)?;
+    let Previewed { wish, found, lends, claim, json } = seen;
+    if found.signed.is_some() {
+        let there = gather(api, &wish, Contact::Markets).await?.offers;
+        if there.iter().all(|other| other.view.id != found.view.id) {
+            return Err(NodeRefusal::OfferGone { wish: wish.id.long() }.into());
+        }
+    }
+    if let Some(claim) = claim {
+        match domain_file::fetch(&claim).await.0 {
+            domain::Found::Named => {}
+            domain::Found::NotNamed => return Err(NodeRefusal::SellerDenied { domain: claim.domain }.into()),
+            domain::Found::NoAnswer => return Err(NodeRefusal::SellerSilent { domain: claim.domain }.into()),
+        }
+    }
+    // Those calls took time, in which a value or her terms may have changed.
+    let again = ChoiceRequest { wish: Some(json.wish), digest: Some(json.digest), ..request.clone() };
+    check_consent(&preview(api, &json.offer.offer, &again).await?.json, &again)?;
+    let answers = computed::leaving(api, &Vec::from_iter(lends.iter().cloned().map(Selector::Field))).await?;
+    let offer = found.signed.map_or(Picked::Held(found.view.id), |signed| Picked::Board(Box::new((*signed).clone())));
+    let (only, end) = (request.only.as_ref().map(|_| lends), Instant::now() + WAIT_MAX);
+    let (_, peers) =
+        api.run(WithAnswers(answers, ChooseOffer { wish: wish.id, offer, only, terms: again.terms })).await?;
+    let mut choice = outcome(api, wish.id, end).await?;
+    if choice.state == "lent" && told(peers).iter().any(|peer| peer.because.as_deref() == Some("offline")) {
+        (choice.state, choice.because) = ("queued".to_owned(), Some("away".to_owned()));
+    }
+    Ok(choice)
+}
+
+async fn outcome(api: &Api, id: IntentId, end: Instant) -> Result<ChoiceJson, Failure> {
+    errands::hurry(api, id, end).await?;
+    loop {
+        let (wish, _) = api.run(Show(id.long())).await?;
+        let state = wish.deal.as_ref().map(|deal| deal.state.clone());
+        if state.as_ref().is_some_and(DealState::is_waiting) && Instant::now() < end {
+            sleep(LOOK_EVERY).await;
+            continue;
+        }
+        let choice = views::wish(api, wish).await?.choice.ok_or_else(|| internal("choice"))?;
+        return match (state, choice.because.clone()) {
+            (Some(DealState::Failed(_)), Some(why)) => Err(NodeRefusal::ChoiceFailed { from: choice.from, why }.into()),
+            _ => Ok(choice),
+        };
+    }
+}

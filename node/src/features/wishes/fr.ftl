@@ -1,0 +1,223 @@
+## Wishes.
+
+wishes-category-energy = Énergie
+wishes-category-phone = Téléphone et internet
+wishes-category-insurance = Assurance
+wishes-category-bank = Banque
+wishes-category-home = Logement
+wishes-category-moving = Déménagement
+wishes-category-vehicles = Véhicules
+wishes-category-travel = Voyage
+wishes-category-shopping = Achats
+wishes-category-other = Autre
+wishes-state-private = chez vous
+wishes-state-queued = attend un marché
+wishes-state-published = publié
+wishes-state-chosen = offre choisie
+wishes-state-closed = clos
+wishes-column-wish = Souhait
+wishes-column-category = Catégorie
+wishes-column-sent = Envoyé à
+wishes-column-offers = Offres
+wishes-column-site = Site web
+wishes-last-day = Dernier jour
+wishes-sentence = Votre phrase
+wishes-added = Votre souhait { $id } est ouvert jusqu’au { $day }. Il reste sur cet ordinateur.
+wishes-next-type = Pour saisir une offre : allod offer add { $id } --from NOM --price MONTANT
+wishes-next-list = Pour comparer les offres : allod offer list { $id }
+wishes-next-choose = Pour en choisir une : allod offer accept OFFRE
+wishes-none = Vous n’avez pas encore de souhait. Pour en faire un : allod intent add "Électricité moins chère" --category energy
+wishes-closed = Le souhait est clos.
+wishes-closing = { $markets } l’affiche peut-être encore. Allod continue de demander son retrait.
+wishes-leaves-market = Ceci part vers { $markets }, où tout le monde peut le lire :
+wishes-stays-market = Votre nom, votre propre texte, votre prix maximal, vos conditions et vos relevés restent sur cet ordinateur.
+wishes-market-sees = Le marché voit votre adresse internet. Un souhait rare, un marché peu fréquenté ou le même souhait envoyé en votre nom peuvent révéler qui vous êtes.
+wishes-ask-publish = Publier ce souhait ?
+wishes-published = Votre souhait est chez { $markets }. Les entreprises le verront à la prochaine tournée du marché, et leurs offres vous y attendront.
+wishes-queued = Aucun marché n’a encore votre souhait. Allod réessaie tant qu’il est en marche.
+wishes-market-of-peer = { $market } est écarté : il dépend du site que { $peer } donne pour sien, et { $peer } vous connaît.
+wishes-market-unreachable = { $market } n’a pas répondu.
+wishes-market-refused = { $market } a refusé.
+wishes-market-limit = { $market } a refusé, car l’une de ses limites est atteinte.
+wishes-market-partly = Seule une partie des offres de { $market } a pu être lue.
+wishes-leaves-peer = Ceci part vers { $peer }, en votre nom :
+wishes-under = À ces conditions :
+wishes-stays-peer = Votre propre texte, votre prix maximal et vos relevés restent sur cet ordinateur.
+wishes-ask-send = Demander une offre à { $peer } ?
+
+## The letter.
+
+wishes-letter-subject = Demande d’offre : { $category }
+wishes-letter-opening = Je compare des offres et souhaite recevoir la vôtre. Voici ce que je recherche :
+wishes-letter-area = Pays ou zone
+wishes-letter-wanted = Je vous remercie de me répondre par écrit d’ici le { $day }, en précisant tous les prix toutes taxes comprises, la durée d’engagement, les critères à remplir et les données personnelles dont vous auriez besoin.
+wishes-letter-terms = Merci de m’indiquer aussi si vous acceptez ces conditions pour mes données personnelles :
+wishes-letter-only = Cette demande n’est pas une commande. Je vous donne mes coordonnées uniquement pour y répondre, et non à des fins de prospection.
+wishes-letter-written = Voici une lettre à envoyer vous-même à { $peer } : { $files }. Vérifiez d’abord l’adresse. À réception de la réponse : allod offer add { $id } --from NOM --price MONTANT
+
+## Offers.
+
+wishes-typed = L’offre de { $from } est notée sous { $offer }.
+wishes-typed-current = Votre contrat actuel chez { $from } est noté sous { $offer }. Les autres offres lui seront comparées.
+wishes-removed = L’offre est retirée.
+wishes-offers-none = Il n’y a pas encore d’offre pour ce souhait.
+wishes-left-out = { $count ->
+        [one] Une offre permanente d’un site que vous avez bloqué est écartée.
+       *[other] { $count } offres permanentes de sites que vous avez bloqués sont écartées.
+    }
+wishes-usage = Les prix au kWh sont calculés sur vos propres relevés : { $kwh } kWh en { $days ->
+        [one] un jour.
+       *[other] { $days } jours.
+    }
+wishes-offer-priced = { $from }, « { $name } » : { $price } la première année
+wishes-offer-about = { $from }, « { $name } » : environ { $price } la première année
+wishes-offer-unpriced = { $from }, « { $name } » : pas encore de prix
+wishes-unpriced-no-readings = Il faut pour cela vos relevés d’électricité : allod import FICHIER
+wishes-unpriced-no-off-peak = Il faut les heures creuses de votre compteur, par exemple : allod set preference/energy/off_peak=22:00-06:00
+wishes-unpriced-unknown-zone = Ses horaires sont dans un fuseau qu’Allod ne connaît pas.
+wishes-unpriced-out-of-range = Ses chiffres, ou vos relevés, sont trop grands pour être vrais.
+wishes-estimated-few-days = Une estimation : vos relevés couvrent moins d’un an et ont été extrapolés.
+wishes-estimated-coarse-readings = Une estimation : des relevés journaliers ont été répartis également sur les heures.
+wishes-offer-current = C’est votre contrat actuel.
+wishes-offer-same = Elle coûte autant que votre contrat actuel.
+wishes-offer-saves = Elle fait économiser { $saves } par rapport à votre contrat actuel.
+wishes-offer-dearer = Elle coûte { $saves } de plus que votre contrat actuel.
+wishes-offer-over-max = Elle dépasse votre prix maximal.
+wishes-offer-other-currency = Elle est dans une autre devise : Allod ne la compare pas aux autres.
+wishes-price-once = { $price } une fois
+wishes-price-monthly = { $price } par mois
+wishes-price-kwh = { $price } le kWh
+wishes-price-rate = { $price } le kWh ({ $when })
+wishes-price-meter = heures creuses
+wishes-weekdays = lun.|mar.|mer.|jeu.|ven.|sam.|dim.
+wishes-needs-min = au moins { $number }
+wishes-needs-max = au plus { $number }
+wishes-needs-met = Vous remplissez son critère « { $label } » ({ $wanted }).
+wishes-needs-failed = Vous ne remplissez pas son critère « { $label } » ({ $wanted }). Votre réponse : { $value }.
+wishes-needs-missing = Allod manque de données pour son critère « { $label } » ({ $wanted }), qui compte donc comme non rempli. Voir : allod answers
+wishes-needs-unknown = Allod ne sait pas vérifier son critère « { $label } » ({ $wanted }), qui compte donc comme non rempli.
+wishes-offer-asks = Si vous la choisissez, l’entreprise reçoit { $things } pendant { $keeps } ({ $purpose }).
+wishes-offer-takes-terms = Elle accepte vos conditions.
+wishes-offer-against-terms = Elle n’accepte pas vos conditions.
+wishes-offer-typed = C’est vous qui l’avez saisie.
+wishes-offer-of-peer = Elle vient de { $peer }, une de vos relations, dont votre Allod a vérifié le site web.
+wishes-offer-unchecked = Elle vient de { $peer }, une de vos relations. Aucun site web ne confirme ce nom.
+wishes-offer-by-market = Un marché affirme qu’elle vient de ce site web. Votre Allod ne le vérifie que si vous la choisissez.
+wishes-offer-by-me = Trouvée sur un marché, elle est signée par une entreprise dont votre Allod a vérifié le site web.
+wishes-offer-valid = Elle vaut jusqu’au { $day }.
+wishes-follows = Vous demandez à { $peer } de vous montrer ses offres permanentes : { $categories }.
+wishes-unfollowed = Vous ne voyez plus les offres permanentes que { $peer } envoie à ses clients.
+wishes-follows-none = Vous ne suivez les offres d’aucune entreprise. Pour commencer : allod offer follow QUI
+wishes-blocked = Vous ne verrez plus d’offre de { $domain }, ni d’aucun nom qui en dépend. Ce site n’en est pas informé.
+wishes-unblocked = Vous voyez de nouveau les offres de { $domain }.
+wishes-blocked-none = Vous n’avez bloqué aucun site web.
+
+## Choosing.
+
+wishes-lends = Vous prêtez ceci à { $from } jusqu’au { $day } ({ $purpose }) :
+wishes-lends-nothing = { $from } apprend que vous avez choisi son offre, et ne demande aucune de vos informations.
+wishes-introduced = Allod vous reliera à { $from }, qui apprendra que votre Allod vous appelle « { $name } » et pourra voir votre adresse internet.
+wishes-learns-met = { $from } apprend aussi que vous remplissez ses critères.
+wishes-asks-site = Allod demande d’abord au site { $site } si cette offre est bien la sienne. Ce site voit votre adresse internet.
+wishes-asks-markets = Votre choix est scellé, puis déposé pour l’entreprise chez { $markets }, qui voit votre adresse internet.
+wishes-ask-choose = Choisir l’offre de { $from } ?
+wishes-outside = Le contrat et le paiement se font en dehors d’Allod.
+wishes-chose-lent = Vous avez choisi « { $name } » de { $from }, et prêté ce que cette offre demande.
+wishes-chose-queued = Vous avez choisi « { $name } » de { $from }.
+wishes-chose-failed = Votre choix de « { $name } » de { $from } n’a pas abouti, et rien n’a été prêté.
+wishes-choice-unposted = Rien n’est encore prêté, et aucun marché n’a pris votre choix. Allod réessaie tant qu’il est en marche, jusqu’à la fin de l’offre.
+wishes-choice-seller = Rien n’est encore prêté, car { $from } n’a pas répondu. Laissez Allod en marche : il continue seul jusqu’à la fin de l’offre.
+wishes-choice-terms = Rien n’est prêté tant que { $from } n’a pas signé vos conditions.
+wishes-choice-away = { $from } est hors ligne, et recevra à son retour votre choix et ce que vous prêtez.
+wishes-choice-cancelled = Vous avez clos le souhait avant.
+wishes-choice-ended = L’offre a pris fin avant.
+wishes-choice-declined = { $from } a refusé vos conditions.
+wishes-choice-gone = Vous n’êtes plus en relation avec { $from }.
+wishes-choice-impossible = Une information à prêter n’existe plus, ou vos conditions n’ont pas pu être signées.
+
+## Errors.
+
+node-wishes-bad-category = Les catégories sont energy, phone, insurance, bank, home, moving, vehicles, travel, shopping et other.
+    .try = nommez-en une, par exemple --category energy
+node-wishes-bad-area = Allod doit savoir où vous le voulez : un pays comme FR, ou une zone comme FR-69.
+    .try = ajoutez --area FR, avec votre pays
+node-wishes-market-of-peer = Aucun marché ne peut recevoir votre souhait : { $market } dépend du site que { $peer } donne pour sien, et { $peer } vous connaît.
+    .try = ajoutez un autre marché : allod market add URL
+node-wishes-refused = Votre souhait n’est pas publié : { $problem ->
+        [limit] { $market } l’a refusé, car l’une de ses limites est atteinte.
+       *[refused] { $market } l’a refusé.
+    }
+    .try = réessayez demain, ou ajoutez un autre marché : allod market add URL
+node-wishes-preview-changed = Ce qui partirait a changé depuis que vous l’avez vu, et n’a donc pas été envoyé.
+    .try = recommencez, et regardez ce qui partirait maintenant
+node-wishes-fits-several = L’offre { $id } convient à plusieurs de vos souhaits.
+    .try = allod offer accept { $id } --intent { $wish }
+node-wishes-not-eligible = Vous ne pouvez pas choisir cette offre, car son critère { $answer } n’est pas rempli. L’entreprise n’en sait rien.
+    .try = allod offer list { $wish }
+node-wishes-asks-missing = Cette offre demande { $path }, qu’Allod n’a pas. L’entreprise n’en sait rien.
+    .try = { $how ->
+        [computed] allod answers
+       *[typed] allod set { $path }
+    }
+node-wishes-offer-gone = Cette offre a été retirée ou remplacée. L’entreprise n’en sait rien.
+    .try = allod offer list { $wish }
+node-wishes-seller-denied = Le site { $domain } ne confirme pas que cette offre est la sienne. Votre choix n’a donc pas été envoyé.
+    .try = choisissez une autre offre ; pour masquer celle-ci : allod offer block { $domain }
+node-wishes-seller-silent = Le site { $domain } n’a pas répondu, et Allod ne peut pas savoir si cette offre est la sienne. Votre choix n’a pas été envoyé.
+    .try = vérifiez votre connexion, puis réessayez
+node-wishes-choice-failed = Votre choix n’a pas abouti, et rien n’a été prêté : { $why ->
+        [declined] { $from } a refusé vos conditions.
+        [ended] l’offre de { $from } a pris fin.
+       *[other] il n’a pas pu être conclu avec { $from }.
+    }
+    .try = allod intent list
+node-wishes-not-blocked = { $domain } n’est pas dans votre liste de sites bloqués.
+    .try = allod offer blocked
+
+## Help.
+
+help-intent = Dit ce que vous voulez acheter, et demande des offres aux entreprises
+help-intent-more = Un souhait reste sur cet ordinateur tant que vous ne le publiez ni ne l’envoyez. Son texte et votre prix maximal ne partent jamais.
+help-intent-add = Note un nouveau souhait, qui reste chez vous
+help-intent-add-text = Ce que vous voulez, avec vos mots. Ils ne partent jamais
+help-intent-add-category = energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
+help-intent-add-area = Un pays comme FR, ou une zone comme FR-69 [sinon votre pays]
+help-intent-add-max = Le plus que vous paieriez la première année, comme "620,00 EUR". Ce montant ne part jamais
+help-intent-add-until = La fin du souhait, dans les 30 jours [sinon 30d]
+help-intent-add-terms = Les conditions qu’une entreprise doit accepter [sinon les vôtres habituelles]
+help-intent-list = Montre vos souhaits
+help-intent-publish = Dépose un souhait sur vos marchés, après avoir montré ce qui part
+help-intent-send = Demande une offre à une entreprise en votre nom, par Allod ou par lettre
+help-intent-send-who = L’entreprise
+help-intent-send-to = Le fichier ou le dossier de la lettre, si l’entreprise n’a pas Allod
+help-intent-close = Met fin à un souhait, y compris sur ses marchés
+help-any-intent = L’identifiant du souhait, ou ses premières lettres
+help-any-tell = Une réponse calculée à joindre, comme answer/energy/yearly ; trois au plus
+help-any-say = Une phrase que les entreprises pourront lire
+help-offer = Compare et choisit des offres ; pour une entreprise, les publie et en fait
+help-offer-more = Les offres sont jugées sur cet ordinateur. Quand votre Allod lit les offres d’un marché, celui-ci voit votre adresse internet, la catégorie et le pays.
+help-offer-list = Compare les offres d’un souhait : d’abord celles qui vous sont ouvertes, puis les moins chères
+help-offer-list-offline = Ne contacter aucun marché
+help-offer-add = Saisit une offre, ou votre contrat actuel
+help-offer-add-from = Le nom de l’entreprise
+help-offer-add-price = Un prix payé en une fois, comme "620,00 EUR"
+help-offer-add-file = Le fichier d’une offre, pour un prix au mois ou au kWh
+help-offer-add-current = C’est votre contrat actuel
+help-offer-remove = Retire une offre que vous avez saisie
+help-offer-remove-offer = L’identifiant de l’offre, ou ses premières lettres
+help-offer-accept = Choisit une offre, après avoir montré ce qui part
+help-offer-accept-offer = L’identifiant de l’offre, ou ses premières lettres
+help-offer-accept-only = Ne prêter que ceci parmi ce que l’offre demande ; une information sensible doit être nommée
+help-offer-accept-terms = D’autres conditions que celles du souhait
+help-offer-accept-intent = Le souhait, si l’offre convient à plusieurs
+help-offer-follow = Demande à une entreprise reliée de vous montrer ses offres permanentes
+help-offer-follow-who = L’entreprise
+help-offer-follow-category = Seulement cette catégorie, que l’entreprise apprend [sinon toutes]
+help-offer-unfollow = Cesse de suivre les offres d’une entreprise
+help-offer-unfollow-who = L’entreprise
+help-offer-followed = Montre de qui vous suivez les offres
+help-offer-block = Masque toutes les offres d’un site web
+help-offer-block-domain = Son nom, comme shop.example
+help-offer-unblock = Montre de nouveau les offres d’un site web
+help-offer-unblock-domain = Son nom, comme shop.example
+help-offer-blocked = Montre les sites web que vous avez bloqués

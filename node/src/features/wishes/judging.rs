@@ -1,0 +1,198 @@
+//! Judges offers at home, by her own readings and answers, and puts them in order.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use allod_core::{
+    failure::Failure,
+    finance::{
+        Books,
+        tariff::{self, Cost, Verdict},
+    },
+    index::Index,
+};
+use allod_formats::{
+    json::to_json,
+    offer::{self, Amount},
+};
+use allod_protocol::{
+    exchanges::wishes::{OfferView, Origin, WishView},
+    model::{
+        market::ComputedAnswer,
+        value::{Scalar, Value},
+    },
+    peer::domain::Standing,
+    step::command,
+    wire::offer::{Criterion, Hours, Price, Rate},
+};
+
+use super::{
+    json::{ComparedJson, MonthCostJson, RequirementJson, TariffJson, TariffRateJson, UsageJson},
+    views::{self, is_proven},
+};
+use crate::{
+    api::{Api, known_time},
+    features::{answers, records::search::with_index},
+};
+
+/// What she knows that bears on offers.
+pub struct Judge {
+    books: Arc<Books>,
+    answers: Vec<(ComputedAnswer, Option<Scalar>)>,
+    /// The domains and keys that her own node has checked.
+    proven: Vec<Standing>,
+    highest: Option<Amount>,
+}
+
+/// Offers in their order, and the currency in which they are compared.
+pub struct Ranking {
+    pub items: Vec<ComparedJson>,
+    pub currency: Option<String>,
+    pub usage: Option<UsageJson>,
+}
+
+impl Judge {
+    pub async fn of(api: &Api, wish: &WishView) -> Result<Self, Failure> {
+        let (peers, _) = api.run(command::Peers {}).await?;
+        Ok(Self {
+            books: with_index(api, Index::books).await?,
+            answers: answers::current(api).await?,
+            proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
+            highest: views::highest_price(wish),
+        })
+    }
+
+    /// Judges offers side by side. A thousand tariffs take most of a second, so call it where blocking is allowed.
+    pub fn rank(&self, offers: &[OfferView]) -> Ranking {
+        let current = offers.iter().find(|view| matches!(view.origin, Origin::Typed { is_current: true, .. }));
+        let currency = current.map(|view| &view.offer.price.currency);
+        let currency = currency.or(self.highest.as_ref().map(|most| &most.currency)).or_else(|| commonest(offers));
+        let present = current.and_then(|view| self.books.cost(&view.offer.price).ok()).map(|cost| cost.total);
+        let mut judged = Vec::from_iter(offers.iter().map(|view| {
+            let (mut json, total) = self.judge(view);
+            json.other_currency = currency != Some(&view.offer.price.currency);
+            let saves = present.as_ref().zip(total.as_ref()).and_then(|(present, total)| present.minus(total));
+            json.saves = saves.filter(|_| !json.current).map(|amount| amount.to_string());
+            (json, total)
+        }));
+        judged.sort_by_cached_key(|(json, total)| {
+            let price = total.as_ref().map(|total| (total.currency.clone(), total.cents));
+            (!json.eligible, total.is_none(), json.other_currency, price, json.from.clone(), json.offer.clone())
+        });
+        let usage = self.usage().filter(|_| offers.iter().any(|view| view.offer.price.kwh.is_some()));
+        Ranking { items: judged.into_iter().map(|(json, _)| json).collect(), currency: currency.cloned(), usage }
+    }
+
+    fn usage(&self) -> Option<UsageJson> {
+        let year = self.books.year();
+        let (from, to) = (month(year.months().first()?), month(year.months().last()?));
+        Some(UsageJson { from, to, days: year.days().into(), kwh: year.kwh().to_string() })
+    }
+
+    /// One offer by itself, and its price.
+    pub fn judge(&self, view: &OfferView) -> (ComparedJson, Option<Amount>) {
+        let (offer, cost) = (&view.offer, self.books.cost(&view.offer.price));
+        let (unpriced, cost) = (cost.as_ref().err().map(|why| why.as_str().to_owned()), cost.ok());
+        let total = cost.as_ref().map(|cost| cost.total.clone());
+        let (via, peer, checked_by) = match &view.origin {
+            Origin::Typed { .. } => ("typed", None, None),
+            Origin::Peer { peer, domain } => {
+                ("peer", Some(peer), domain.as_ref().is_some_and(is_proven).then_some("me"))
+            }
+            Origin::Market { seller, .. } => {
+                let is_known = self.proven.iter().any(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
+                ("market", None, Some(if is_known { "me" } else { "market" }))
+            }
+        };
+        let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
+        let reasons = [
+            ("few_days", cost.as_ref().is_some_and(|cost| cost.scaled_from_days.is_some())),
+            ("coarse_readings", cost.as_ref().is_some_and(|cost| cost.is_spread)),
+        ];
+        let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
+        let is_typed = via == "typed";
+        let json = ComparedJson {
+            offer: view.id.long(),
+            name: offer.name.clone(),
+            from: views::seller(&view.origin).to_owned(),
+            peer: peer.cloned(),
+            via: via.to_owned(),
+            quote: view.is_quote,
+            current: matches!(view.origin, Origin::Typed { is_current: true, .. }),
+            checked_by: checked_by.map(str::to_owned),
+            price: total.as_ref().map(ToString::to_string),
+            unpriced_because: unpriced,
+            saves: None,
+            estimated: cost.as_ref().is_some_and(Cost::is_estimated),
+            estimated_because: reasons.iter().filter(|(_, is)| *is).map(|(word, _)| (*word).to_owned()).collect(),
+            tariff: stated(&offer.price),
+            months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
+            other_currency: false,
+            over_max: room.is_some_and(|room| room.cents < 0),
+            eligible: requires.iter().all(|one| one.met),
+            requires,
+            facts: offer.facts.iter().map(|(name, value)| (name.clone(), scalar(value))).collect(),
+            asks: offer.asks.iter().map(ToString::to_string).collect(),
+            purpose: offer.purpose.as_str().to_owned(),
+            keeps: offer::write(offer)["keeps"].as_str().unwrap_or_default().to_owned(),
+            takes_terms: (!is_typed).then_some(view.takes_terms),
+            terms: offer.terms.clone(),
+            valid: (!is_typed).then(|| known_time(offer.until)),
+        };
+        (json, total)
+    }
+
+    fn months(&self, cost: &Cost) -> impl Iterator<Item = MonthCostJson> {
+        self.books.year().months().iter().zip(&cost.months_cents).map(|(one, cents)| MonthCostJson {
+            month: month(one),
+            cost: Amount { cents: *cents, currency: String::new() }.number(),
+            partial: one.is_partial(),
+        })
+    }
+
+    fn requirement(&self, criterion: &Criterion, currency: &str) -> RequirementJson {
+        let verdict = tariff::judge(criterion, currency, &self.answers);
+        let own = self.answers.iter().find(|(answer, _)| answer.as_str() == criterion.answer);
+        RequirementJson {
+            answer: criterion.answer.clone(),
+            met: verdict == Verdict::Met,
+            min: criterion.min.map(|min| min.to_string()),
+            max: criterion.max.map(|max| max.to_string()),
+            is: criterion.is.as_ref().map(scalar),
+            value: own.and_then(|(_, value)| value.as_ref()).map(scalar),
+            because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
+        }
+    }
+}
+
+pub fn scalar(value: &Scalar) -> serde_json::Value {
+    to_json(&Value::Scalar(value.clone()))
+}
+
+fn month(month: &tariff::Month) -> String {
+    month.first_day.strftime("%Y-%m").to_string()
+}
+
+fn commonest(offers: &[OfferView]) -> Option<&String> {
+    let mut counts = BTreeMap::<&String, usize>::new();
+    offers.iter().for_each(|view| *counts.entry(&view.offer.price.currency).or_default() += 1);
+    counts.into_iter().rev().max_by_key(|(_, count)| *count).map(|(currency, _)| currency)
+}
+
+fn stated(price: &Price) -> TariffJson {
+    let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
+    let rate = |rate: &Rate| TariffRateJson {
+        hours: match rate.hours {
+            Hours::Between { from_minute, to_minute } => format!("{}-{}", time(from_minute), time(to_minute)),
+            Hours::Meter => "meter".to_owned(),
+        },
+        days: (1..=7).filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0).collect(),
+        kwh: rate.kwh.to_string(),
+    };
+    TariffJson {
+        currency: price.currency.clone(),
+        once: price.once.to_string(),
+        monthly: price.monthly.to_string(),
+        kwh: price.kwh.map(|kwh| kwh.to_string()),
+        rates: price.rates.iter().map(rate).collect(),
+    }
+}

@@ -1,0 +1,121 @@
+//! Turns the engine's wishes and choices into JSON, and says which markets may be used for a wish.
+
+use allod_core::{failure::Failure, market::client::Client};
+use allod_formats::{offer::Amount, text::registered_domain};
+use allod_protocol::{
+    exchanges::wishes::{self, BoxState, ChoicePost, DealState, DealView, Errands, Origin, WishView},
+    model::market::MarketUrl,
+    peer::domain::{Standing, State},
+    step::command::{self, PeerView},
+};
+
+use super::{
+    errands::{Schedule, problem},
+    json::{ChoiceJson, MarketUseJson, WishJson},
+};
+use crate::{
+    api::{Api, known_time, rows::fingerprint},
+    features::markets,
+};
+
+impl MarketUseJson {
+    pub(super) fn new(market: &MarketUrl, problem: Option<&str>) -> Self {
+        Self { market: market.to_string(), problem: problem.map(str::to_owned), peer: None }
+    }
+}
+
+/// Her markets. One under the domain of somebody who knows her has no client, since it could tell that she is behind
+/// an address. A claim that the domain itself denied does not count, or any peer could shut a market out.
+pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, Failure> {
+    let (ours, (peers, _)) = (markets::clients(api).await?, api.run(command::Peers {}).await?);
+    let each = ours.into_iter().map(|(market, client)| {
+        let site = registered_domain(market.url.host());
+        let runs_it = |peer: &&PeerView| {
+            let claim = peer.domain.as_ref().filter(|claim| claim.state != State::NotNamed);
+            claim.is_some_and(|claim| site.is_some() && registered_domain(&claim.domain) == site)
+        };
+        let peer = peers.iter().find(runs_it).map(|peer| peer.peer.clone());
+        let usage = MarketUseJson::new(&market.url, peer.as_ref().map(|_| "of_peer"));
+        let client = peer.is_none().then_some(client);
+        (MarketUseJson { peer, ..usage }, client)
+    });
+    Ok(each.collect())
+}
+
+/// A short name for what a preview shows.
+pub fn digest(shown: &serde_json::Value) -> String {
+    format!("{:016x}", fingerprint(shown.to_string().as_bytes()))
+}
+
+/// Whether our own node has seen the domain name this key, and has heard nothing else since.
+pub fn is_proven(domain: &Standing) -> bool {
+    matches!(domain.state, State::Proven | State::Stale)
+}
+
+/// The seller's domain, unless nobody checked it, and else its name.
+pub fn seller(origin: &Origin) -> &str {
+    match origin {
+        Origin::Typed { from, .. } => from,
+        Origin::Peer { domain: Some(domain), .. } if is_proven(domain) => &domain.domain,
+        Origin::Peer { peer, .. } => peer,
+        Origin::Market { seller, .. } => &seller.domain,
+    }
+}
+
+pub fn highest_price(wish: &WishView) -> Option<Amount> {
+    let most = wish.most.as_ref()?;
+    Some(Amount { cents: most.value.millionths()? / 10_000, currency: most.currency.clone() })
+}
+
+pub async fn wish(api: &Api, wish: WishView) -> Result<WishJson, Failure> {
+    Ok(wishes(api, vec![wish]).await?.remove(0))
+}
+
+pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Result<Vec<WishJson>, Failure> {
+    let (schedule, ((boxes, choices), _)) = (api.kept::<Schedule>(), api.run(Errands).await?);
+    let one = |wish: WishView| {
+        let waits = |market| MarketUseJson::new(market, schedule.posting_error(wish.id, market).as_ref().map(problem));
+        let having = boxes.iter().filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
+        let unposted = Vec::from_iter(choices.iter().filter(|choice| choice.wish == wish.id));
+        WishJson {
+            intent: wish.id.long(),
+            category: wish.category.as_str().to_owned(),
+            area: wish.area.as_ref().map(ToString::to_string).unwrap_or_default(),
+            until: known_time(wish.until),
+            state: wish.state.as_str().to_owned(),
+            max: highest_price(&wish).map(|amount| amount.to_string()),
+            markets: having.map(|one| one.market.url.to_string()).collect(),
+            waits_for: wish.markets.iter().filter(|(_, has)| !has).map(|(market, _)| waits(market)).collect(),
+            sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
+            choice: wish.deal.as_ref().map(|deal| choice(deal, &unposted)),
+            terms: wish.terms.clone(),
+            text: wish.text.clone(),
+        }
+    };
+    Ok(wishes.into_iter().map(one).collect())
+}
+
+fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
+    let (state, because) = match (&deal.state, &deal.offer.origin) {
+        (DealState::Lent(_), _) => ("lent", None),
+        (DealState::AwaitsSeller, Origin::Market { markets, .. }) if unposted.len() == markets.len() => {
+            ("queued", Some("unposted"))
+        }
+        (DealState::AwaitsSeller, _) => ("queued", Some("seller")),
+        (DealState::AwaitsTerms(_), _) => ("queued", Some("terms")),
+        (DealState::Failed(wishes::Failure::Cancelled), _) => ("failed", Some("cancelled")),
+        (DealState::Failed(wishes::Failure::OfferEnded), _) => ("failed", Some("ended")),
+        (DealState::Failed(wishes::Failure::TermsDeclined), _) => ("failed", Some("declined")),
+        (DealState::Failed(wishes::Failure::SellerGone), _) => ("failed", Some("gone")),
+        (DealState::Failed(wishes::Failure::CannotLend), _) => ("failed", Some("impossible")),
+    };
+    ChoiceJson {
+        offer: deal.offer.id.long(),
+        state: state.to_owned(),
+        name: deal.offer.offer.name.clone(),
+        from: seller(&deal.offer.origin).to_owned(),
+        peer: deal.peer.clone(),
+        grant: if let DealState::Lent(grants) = &deal.state { grants.first().map(|id| id.long()) } else { None },
+        because: because.map(str::to_owned),
+    }
+}
