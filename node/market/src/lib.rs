@@ -7,8 +7,10 @@
 //! One thread owns the database, and answers a post only after its commit. No internet address is written to the disk
 //! or to the log. [`limits`] lists every bound.
 
+pub mod catch_up;
 mod config;
 mod context;
+mod gossip;
 mod http;
 pub mod limits;
 mod lookups;

@@ -16,6 +16,7 @@ use tokio::{
 use crate::{
     config::Config,
     context::Context,
+    gossip::Gossip,
     http::Server,
     limits::{self, CONNECTIONS, Limit, OTHER_FILES},
     operator::{MarketError, open_ledger, refuse_a_nodes},
@@ -55,9 +56,13 @@ impl Market {
             return Err(MarketError::OtherUrl(ledger.url));
         }
         ledger.size_max_bytes = config.size_max_bytes;
-        let (watchers, about) = (ledger.watchers.clone(), about(&config));
+        let gossip = config.gossip.as_ref().map(|address| Gossip::listen(address, &config, &mut ledger)).transpose()?;
+        let (watchers, about) = (ledger.watchers.clone(), about(&config, gossip.as_ref()));
         let (store, thread) = Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
         let (context, mut tasks) = (Arc::new(Context { config, outside, store: store.clone() }), JoinSet::new());
+        if let Some(gossip) = gossip {
+            gossip.spawn(&context, &mut tasks);
+        }
         tasks.spawn(Server::new(Arc::clone(&context), about, watchers).serve(listener, connections()));
         tasks.spawn(every(context.config.round_s(), Arc::clone(&context), release));
         tasks.spawn(every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
@@ -107,10 +112,11 @@ fn connections() -> Limit {
     Limit { most: files.min(wanted).saturating_sub(OTHER_FILES).max(1), ..CONNECTIONS }
 }
 
-fn about(config: &Config) -> About {
+fn about(config: &Config, gossip: Option<&Gossip>) -> About {
     let size = Limit { name: limits::SIZE_BYTES, most: config.size_max_bytes };
     let limits = limits::LISTED.iter().chain([&size]).map(|limit| (limit.name.to_owned(), limit.most)).collect();
-    About { format: 1, url: config.url.to_string(), round_s: config.round_s(), limits, gossip: None }
+    let gossip = gossip.map(|gossip| gossip.about.clone());
+    About { format: 1, url: config.url.to_string(), round_s: config.round_s(), limits, gossip }
 }
 
 /// Runs work whenever the clock passes a multiple of the period, so that markets with the same round release together.

@@ -9,6 +9,7 @@ mod boxes;
 mod frames;
 mod ledger;
 mod links;
+mod origins;
 mod sellers;
 mod wishes;
 

@@ -174,6 +174,6 @@ impl Ledger {
         let is_within = fits("origin =", origin, of_link / ORIGINS_A_SHARE)?
             && fits("via =", via.as_str(), of_link)?
             && fits("via !=", self.url.as_str(), all)?;
-        if is_within { Ok(()) } else { Err(Refusal::Limit("share")) }
+        if is_within { Ok(()) } else { Err(Refusal::FULL) }
     }
 }

@@ -20,7 +20,7 @@ use tokio::sync::Notify;
 
 use super::{boxes::Watchers, frames::Frames};
 use crate::{
-    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, SWEEP_ROWS},
+    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS},
     outside::Outside,
     quota::Tally,
     refusal::{Answer, Refusal},
@@ -147,6 +147,7 @@ impl Ledger {
             ("wishes", "id", "until", now),
             ("notices", "seq", "kept_until", now),
             ("listings", "seq", "until", now),
+            ("origins", "url", "checked", millis(self.now().before(PROOF_STALE))),
             ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
         ] {
             let expired = format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");

@@ -103,7 +103,7 @@ CREATE INDEX sellers_by_due ON sellers (due);
 -- A domain, a wish's id in its written form, or an origin's address.
 CREATE TABLE bans (name TEXT PRIMARY KEY) WITHOUT ROWID;
 
--- `state` is missing until the running market has tried the link.
+-- `state` is missing until the running market has seen the link, and `trying` until it knows.
 CREATE TABLE links (url TEXT PRIMARY KEY, state TEXT, cursor TEXT NOT NULL) WITHOUT ROWID;
 
 -- Where a link's notices of one origin had to be passed over, and when they are read again.

@@ -1,0 +1,60 @@
+//! The requests and answers by which a market catches up with a linked one (`docs/PROTOCOL.md` §26).
+
+use allod_protocol::model::{
+    codec::Coded,
+    market::{Area, Category, MarketUrl},
+};
+use serde::{Deserialize, Serialize};
+use serde_bytes::ByteBuf;
+
+use crate::{limits::NOTICES_A_PAGE, notice::Notice};
+
+/// The request-response protocol. Each side writes one message, and closes its half of the stream.
+pub const CATCH_UP: &str = "/allod/market/catch-up/1";
+/// What precedes the gossipsub version in its protocol's name, and a board in its topic's name.
+pub const GOSSIP: &str = "/allod/market/gossip";
+const CURSOR_MAX_BYTES: usize = 128;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Request {
+    /// Asks for a [`Page`] of the notices after a cursor. An empty or unknown cursor reads from the start.
+    Read {
+        after: String,
+        /// Only the notices of this origin.
+        origin: Option<MarketUrl>,
+        /// Only these boards. An empty list means all.
+        countries: Vec<Area>,
+        categories: Vec<Category>,
+    },
+    /// The sender has stored something, and is worth reading. The answer is empty.
+    News,
+}
+
+impl Coded for Request {
+    const MAX_BYTES: usize = 4_096;
+}
+
+/// Notices in the order in which a market stored them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Page {
+    /// Who answers. Without this, a market could pass for linked by naming another's key as its own.
+    pub market: MarketUrl,
+    /// Each is an encoded [`Notice`], so that one of a later version does not spoil the page.
+    pub notices: Vec<ByteBuf>,
+    pub next: String,
+    pub more: bool,
+}
+
+impl Coded for Page {
+    const MAX_BYTES: usize = NOTICES_A_PAGE * (Notice::MAX_BYTES + 3) + 512;
+}
+
+impl Page {
+    /// Decodes a page that is within its limits.
+    #[must_use]
+    pub fn read(bytes: &[u8]) -> Option<Self> {
+        Self::decode(bytes)
+            .ok()
+            .filter(|page| page.notices.len() <= NOTICES_A_PAGE && page.next.len() <= CURSOR_MAX_BYTES)
+    }
+}

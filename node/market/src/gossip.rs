@@ -1,0 +1,133 @@
+//! Shares the boards with linked markets (`docs/PROTOCOL.md` §26).
+//!
+//! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its neighbours' notices
+//! after a cursor: on connecting, when they report news, and every few minutes. A market passes on all that it has
+//! stored, so both ways reach across several links.
+
+mod driver;
+mod intake;
+mod link;
+mod swarm;
+
+use std::{collections::HashMap, io, net::TcpListener, sync::Arc, time::Duration};
+
+use allod_core::market::json;
+use allod_platform::{file, home::HomeError};
+use libp2p::Swarm;
+use tokio::{
+    sync::{Notify, mpsc},
+    task::JoinSet,
+    time::sleep,
+};
+
+use self::{
+    driver::{Command, Driver},
+    intake::Seen,
+    link::Link,
+    swarm::{Behaviour, Topics, multiaddr_of, socket_of},
+};
+use crate::{
+    config::Config,
+    context::Context,
+    limits::{GOSSIP_WAITING, NOTICE_PACE, ROWS_A_PAGE},
+    operator::{GOSSIP_LOCK, MarketError},
+    refusal::{Answer, Refusal},
+    store::Ledger,
+};
+
+/// How often the operator's list of links is read.
+const FOLLOW_EVERY: Duration = Duration::from_millis(250);
+/// The least time between two reports of news.
+const NEWS_EVERY: Duration = Duration::from_millis(500);
+
+/// The open port for linked markets, before anything is answered.
+pub(crate) struct Gossip {
+    swarm: Swarm<Behaviour>,
+    topics: Topics,
+    news: Arc<Notify>,
+    /// The boards that have notices, and the position up to which all is old.
+    held: (Vec<String>, i64),
+    lock: std::fs::File,
+    pub(crate) about: json::Gossip,
+}
+
+impl Gossip {
+    pub(crate) fn listen(address: &str, config: &Config, ledger: &mut Ledger) -> Result<Self, MarketError> {
+        let failed = |error| MarketError::Listen { address: address.to_owned(), error };
+        let socket = socket_of(address).ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
+        // libp2p would share a port that is taken. This also chooses one, if the port is 0.
+        let listen = multiaddr_of(TcpListener::bind(socket).and_then(|free| free.local_addr()).map_err(failed)?);
+        let (topics, other) = (Topics::default(), |why: String| failed(io::Error::other(why)));
+        let mut swarm = swarm::swarm(&ledger.key, topics.clone()).map_err(|error| other(error.to_string()))?;
+        swarm.listen_on(listen.clone()).map_err(|error| other(error.to_string()))?;
+        ledger.begin()?;
+        let held = ledger.start_links(&config.carried)?;
+        ledger.commit()?;
+        let path = config.home.join(GOSSIP_LOCK);
+        let lock = file::private().open(&path).and_then(|file| file.lock().map(|()| file));
+        let lock = lock.map_err(|error| HomeError::Io { path, detail: error.to_string() })?;
+        let about = json::Gossip { address: listen.to_string(), key: swarm.local_peer_id().to_string() };
+        Ok(Self { swarm, topics, news: Arc::clone(&ledger.news), held, lock, about })
+    }
+
+    pub(crate) fn spawn(self, context: &Arc<Context>, tasks: &mut JoinSet<()>) {
+        let (driver, commands) = mpsc::channel(GOSSIP_WAITING);
+        tasks.spawn(Driver::new(self.swarm, self.topics, Arc::clone(context)).run(commands));
+        let (following, announcing) = (follow(Arc::clone(context), driver.clone()), Arc::clone(context));
+        tasks.spawn(async move {
+            let _lock = self.lock;
+            tokio::select! {
+                () = following => {}
+                _ = announce(&announcing, &driver, &self.news, self.held) => {}
+            }
+        });
+    }
+}
+
+/// Keeps one task for each link that the operator has named. Returns if one panics.
+async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
+    let (mut tasks, mut running, seen) = (JoinSet::new(), HashMap::new(), Arc::<Seen>::default());
+    loop {
+        if let Ok((named, fresh)) = context.store.change(|ledger| ledger.follow_links()).await {
+            let ended = running.extract_if(|url, _| !named.contains(url) || fresh.contains(url));
+            ended.for_each(|(_, task): (_, tokio::task::AbortHandle)| task.abort());
+            for url in fresh {
+                // A ban may have been lifted, and then what it removed must be taken again.
+                seen.forget();
+                let link = Link::new(Arc::clone(&context), url.clone(), driver.clone(), Arc::clone(&seen));
+                running.insert(url, tasks.spawn(link.run()));
+            }
+        }
+        if std::iter::from_fn(|| tasks.try_join_next()).any(|ended| ended.is_err_and(|why| why.is_panic())) {
+            return;
+        }
+        sleep(FOLLOW_EVERY).await;
+    }
+}
+
+/// Subscribes to each board that gets a notice, publishes our own notices, and reports news.
+async fn announce(
+    context: &Context,
+    driver: &mpsc::Sender<Command>,
+    news: &Notify,
+    (boards, mut after): (Vec<String>, i64),
+) -> Answer<()> {
+    let tell = |command| async move { driver.send(command).await.map_err(|_| Refusal::Fault(None)) };
+    for board in boards {
+        tell(Command::Share(board, None)).await?;
+    }
+    loop {
+        news.notified().await;
+        let stored = context.store.look(move |ledger| ledger.stored_after(after)).await.unwrap_or_default();
+        if stored.len() == ROWS_A_PAGE {
+            news.notify_one();
+        }
+        let published = stored.iter().filter(|(.., own)| own.is_some()).count() as u32;
+        for (seq, board, own) in stored {
+            after = seq;
+            tell(Command::Share(board, own)).await?;
+        }
+        tell(Command::News).await?;
+        sleep(NEWS_EVERY.max(2 * NOTICE_PACE * published)).await;
+    }
+}

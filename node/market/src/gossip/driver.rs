@@ -1,0 +1,241 @@
+//! Runs the swarm, and connects it with the links' tasks. It never waits for the database or for a link.
+
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+    time::Duration,
+};
+
+use allod_protocol::model::{codec::Coded, market::MarketUrl};
+use futures::StreamExt;
+use libp2p::{
+    Multiaddr, PeerId, Swarm,
+    gossipsub::{self, MessageAcceptance, MessageId},
+    request_response::{self, Message, OutboundFailure, OutboundRequestId, ResponseChannel},
+    swarm::{SwarmEvent, dial_opts::DialOpts},
+};
+use tokio::{
+    sync::{Notify, Semaphore, mpsc, oneshot},
+    task::JoinSet,
+    time::{interval, sleep},
+};
+
+use super::swarm::{Behaviour, BehaviourEvent, Topics, topic};
+use crate::{
+    catch_up::Request,
+    config::Carried,
+    context::Context,
+    limits::{GOSSIP_FLOOD, PAGE_PACE},
+    quota::Tally,
+};
+
+/// How soon a link whose task has ended loses its connections.
+const TICK: Duration = Duration::from_millis(250);
+
+/// What the driver knows of a linked market.
+#[derive(Clone)]
+pub(super) struct Seat {
+    pub(super) peer: PeerId,
+    /// Whether that key has answered under this link's address.
+    pub(super) is_confirmed: bool,
+    /// The seat ends when this closes.
+    pub(super) heard: mpsc::Sender<Heard>,
+    pub(super) signals: Arc<Signals>,
+}
+
+/// What the driver tells a link's task.
+pub(super) struct Signals {
+    /// Something happened that is a reason to read the other market now.
+    pub(super) wake: Notify,
+    pub(super) flood: Notify,
+    /// One page is served to it at a time.
+    pub(super) serving: Arc<Semaphore>,
+}
+
+/// A message of gossip, which is forwarded only after [`Command::Judge`] accepts it.
+pub(super) struct Heard {
+    pub(super) id: MessageId,
+    pub(super) from: PeerId,
+    pub(super) bytes: Vec<u8>,
+}
+
+pub(super) type Outcome = Result<Vec<u8>, OutboundFailure>;
+
+pub(super) enum Command {
+    Admit(MarketUrl, Seat),
+    /// Sends a request, and dials first if it must.
+    Ask(PeerId, Vec<Multiaddr>, Request, oneshot::Sender<Outcome>),
+    Judge(MessageId, PeerId, MessageAcceptance),
+    /// Subscribes to a board, and publishes a notice of our own if one is given.
+    Share(String, Option<Vec<u8>>),
+    /// Tells every linked market that we have stored something.
+    News,
+}
+
+pub(super) struct Driver {
+    swarm: Swarm<Behaviour>,
+    topics: Topics,
+    context: Arc<Context>,
+    seats: HashMap<MarketUrl, Seat>,
+    asked: HashMap<OutboundRequestId, oneshot::Sender<Outcome>>,
+    pages: JoinSet<Option<(ResponseChannel<Vec<u8>>, Vec<u8>)>>,
+    gossiped: Tally,
+}
+
+impl Driver {
+    pub(super) fn new(swarm: Swarm<Behaviour>, topics: Topics, context: Arc<Context>) -> Self {
+        let gossiped = Tally::new(GOSSIP_FLOOD, Duration::from_secs(10));
+        Self { swarm, topics, context, seats: HashMap::new(), asked: HashMap::new(), pages: JoinSet::new(), gossiped }
+    }
+
+    pub(super) async fn run(mut self, mut commands: mpsc::Receiver<Command>) {
+        let mut ticks = interval(TICK);
+        loop {
+            tokio::select! {
+                event = self.swarm.select_next_some() => self.handle(event),
+                Some(command) = commands.recv() => self.obey(command),
+                Some(page) = self.pages.join_next() => if let Ok(Some((channel, bytes))) = page {
+                    // The other market may have hung up.
+                    let _ = self.swarm.behaviour_mut().catch_up.send_response(channel, bytes);
+                },
+                _ = ticks.tick() => self.admit(),
+            }
+        }
+    }
+
+    fn obey(&mut self, command: Command) {
+        match command {
+            Command::Admit(url, seat) => {
+                self.seats.insert(url, seat);
+                self.admit();
+            }
+            Command::Ask(peer, addresses, request, reply) => {
+                // From our listening port, two markets that dial at once would meet as two callers, and fail. The dial
+                // is refused if we are connected, and any other failure reaches the request.
+                let _ = self.swarm.dial(DialOpts::peer_id(peer).allocate_new_port().addresses(addresses).build());
+                self.asked.insert(self.swarm.behaviour_mut().catch_up.send_request(&peer, request.encode()), reply);
+            }
+            Command::Judge(id, from, verdict) => self.judge(&id, &from, verdict),
+            Command::Share(board, notice) => {
+                let (gossip, topic) = (&mut self.swarm.behaviour_mut().gossip, topic(&board));
+                // Gossip promises nothing. What it can't send, the others get by catching up.
+                if self.topics.add(topic.hash()) {
+                    let _ = gossip.subscribe(&topic);
+                }
+                if let Some(bytes) = notice {
+                    let _ = gossip.publish(topic, bytes);
+                }
+            }
+            Command::News => {
+                for peer in self.swarm.connected_peers().copied().collect::<Vec<_>>() {
+                    self.swarm.behaviour_mut().catch_up.send_request(&peer, Request::News.encode());
+                }
+            }
+        }
+    }
+
+    /// Lets in the keys of the seats, and hangs up on all others.
+    fn admit(&mut self) {
+        self.seats.retain(|_, seat| !seat.heard.is_closed());
+        let wanted: HashSet<PeerId> = self.seats.values().map(|seat| seat.peer).collect();
+        let linked = &mut self.swarm.behaviour_mut().linked;
+        for peer in linked.allowed_peers() ^ &wanted {
+            if wanted.contains(&peer) {
+                linked.allow_peer(peer);
+            } else {
+                linked.disallow_peer(peer);
+            }
+        }
+    }
+
+    fn handle(&mut self, event: SwarmEvent<BehaviourEvent>) {
+        match event {
+            SwarmEvent::ConnectionEstablished { peer_id, endpoint, .. } => {
+                // An explicit peer gets every message, whatever the mesh is.
+                self.swarm.behaviour_mut().gossip.add_explicit_peer(&peer_id);
+                if endpoint.is_listener() {
+                    self.wake(peer_id);
+                }
+            }
+            SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => {
+                self.swarm.behaviour_mut().gossip.remove_explicit_peer(&peer_id);
+                if self.seat(peer_id).is_some_and(|(_, seat)| seat.is_confirmed) {
+                    self.wake(peer_id);
+                }
+            }
+            SwarmEvent::Behaviour(BehaviourEvent::Gossip(gossipsub::Event::Message {
+                propagation_source,
+                message_id,
+                message,
+            })) => self.hear(Heard { id: message_id, from: propagation_source, bytes: message.data }),
+            SwarmEvent::Behaviour(BehaviourEvent::CatchUp(event)) => self.exchange(event),
+            _ => {}
+        }
+    }
+
+    fn hear(&mut self, heard: Heard) {
+        let (id, from) = (heard.id.clone(), heard.from);
+        let is_flood = self.gossiped.charge(from, 1, self.context.outside.now()).is_err();
+        let is_queued = self.seat(from).is_some_and(|(_, seat)| {
+            if is_flood {
+                seat.signals.flood.notify_one();
+            }
+            !is_flood && seat.heard.try_send(heard).is_ok()
+        });
+        if !is_queued {
+            self.judge(&id, &from, MessageAcceptance::Ignore);
+        }
+    }
+
+    fn exchange(&mut self, event: request_response::Event<Vec<u8>, Vec<u8>>) {
+        let (id, outcome) = match event {
+            request_response::Event::Message { peer, message: Message::Request { request, channel, .. }, .. } => {
+                return self.answer(peer, &request, channel);
+            }
+            request_response::Event::Message { message: Message::Response { request_id, response }, .. } => {
+                (request_id, Ok(response))
+            }
+            request_response::Event::OutboundFailure { request_id, error, .. } => (request_id, Err(error)),
+            _ => return,
+        };
+        if let Some(reply) = self.asked.remove(&id) {
+            let _ = reply.send(outcome);
+        }
+    }
+
+    /// Dropping the channel refuses the request.
+    fn answer(&mut self, peer: PeerId, request: &[u8], channel: ResponseChannel<Vec<u8>>) {
+        match Request::decode(request) {
+            Ok(Request::News) => {
+                self.wake(peer);
+                let _ = self.swarm.behaviour_mut().catch_up.send_response(channel, Vec::new());
+            }
+            Ok(Request::Read { after, origin, countries, categories }) => {
+                let Some((asker, seat)) = self.seat(peer) else { return };
+                let Ok(turn) = Arc::clone(&seat.signals.serving).try_acquire_owned() else { return };
+                let (asker, store, carried) =
+                    (asker.clone(), self.context.store.clone(), Carried { countries, categories });
+                self.pages.spawn(async move {
+                    let _turn = turn;
+                    sleep(PAGE_PACE).await;
+                    let page = store.look(move |ledger| ledger.page(&after, origin.as_ref(), &carried, &asker)).await;
+                    Some((channel, page.ok()?.encode()))
+                });
+            }
+            Err(_) => {}
+        }
+    }
+
+    fn judge(&mut self, id: &MessageId, from: &PeerId, verdict: MessageAcceptance) {
+        self.swarm.behaviour_mut().gossip.report_message_validation_result(id, from, verdict);
+    }
+
+    fn wake(&self, peer: PeerId) {
+        self.seats.values().filter(|seat| seat.peer == peer).for_each(|seat| seat.signals.wake.notify_one());
+    }
+
+    /// If two links name one key, it belongs to the one under whose address it answers.
+    fn seat(&self, peer: PeerId) -> Option<(&MarketUrl, &Seat)> {
+        self.seats.iter().filter(|(_, seat)| seat.peer == peer).max_by_key(|(_, seat)| seat.is_confirmed)
+    }
+}
