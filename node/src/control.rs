@@ -58,6 +58,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::wishes::errands::keep_running(api.clone()));
     tokio::spawn(features::mirror::routes::start(api.clone()));
     tokio::spawn(features::customers::roster::follow(api.clone()));
+    tokio::spawn(features::offers::keep_selling(api.clone()));
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
@@ -258,6 +259,14 @@ mod contract {
             "get /v1/used",
             "get /v1/customers",
             "get /v1/customers/news",
+            "get /v1/intents",
+            "get /v1/intents/{id}",
+            "post /v1/intents/{id}/offers",
+            "get /v1/offers",
+            "post /v1/offers",
+            "get /v1/offers/{id}",
+            "post /v1/offers/{id}/withdraw",
+            "get /v1/selling",
             "get /v1/downloads",
             "post /v1/downloads",
             "post /v1/downloads/{id}/gone",

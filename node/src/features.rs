@@ -26,6 +26,7 @@ pub mod market_server;
 pub mod markets;
 pub mod mirror;
 pub mod node;
+pub mod offers;
 pub mod pairing;
 pub mod peers;
 pub mod records;
@@ -121,6 +122,7 @@ features! {
     gifts + page,
     companies + page,
     customers + page,
+    offers + page,
     rules + page,
     watching + page,
     terms + page,

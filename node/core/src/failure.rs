@@ -140,6 +140,13 @@ allod_protocol::refusals! {
     MarketRefused { market: Text } = "node-markets-refused", Declined;
     MarketFailed { market: Text } = "node-markets-failed", Failed;
 
+    // Selling.
+    OnlySellers { } = "node-offers-only-companies", Usage;
+    /// No customer and no market has this wish open.
+    WishNotOpen { id: Text } = "node-offers-wish-over", Expired;
+    /// The categories of a quote and of its wish.
+    OtherCategory { offer: Text, wish: Text } = "node-offers-other-category", Usage;
+
     // Queries.
     BadQuery { why: Text } = "node-bad-query", Usage;
     QueryOnlyReads { } = "node-query-only-reads", Usage;

@@ -1,8 +1,9 @@
-//! Tells a company's systems that the feed moved, after Standard Webhooks 1.0.0.
+//! Tells a company's systems that the feed moved or that a wish came, after Standard Webhooks 1.0.0.
 //!
 //! A webhook is a bell. It names nobody and holds no value, since what lands in a log can't be taken back. So nothing
 //! is queued or stored: a system is rung when it is behind and has not been rung for the feed's present end. One bell
-//! stands for all changes before it, and a start rings every system that is behind.
+//! stands for all changes before it, and a start rings every system that is behind. Wishes have a bell
+//! of their own, which rings the systems that have a key with the scope `offers`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -15,13 +16,13 @@ use std::{
 
 use allod_core::{
     daemon::Node,
-    failure::NodeRefusal,
+    failure::{Failure, NodeRefusal},
     http_client::{self, Reach},
 };
 use allod_formats::time_text::{known_time, now};
 use allod_protocol::sharing::{
     feed::Cursor,
-    systems::{Bells, EndWebhook, Webhook},
+    systems::{Bells, EndWebhook, Webhook, WishBells},
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rand_core::Rng;
@@ -89,10 +90,28 @@ enum Outcome {
     Gone,
 }
 
-/// What is remembered of one webhook.
+/// What a bell rings for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum News {
+    /// The feed ends here.
+    Feed(Cursor),
+    /// The number of the newest event that told of a wish.
+    Wishes(u64),
+}
+
+impl News {
+    const fn kind(self) -> &'static str {
+        match self {
+            Self::Feed(_) => "lent.changed",
+            Self::Wishes(_) => "intent",
+        }
+    }
+}
+
+/// What is remembered of one kind of bell at one webhook.
 struct Ringing {
-    /// The end of the feed at the last bell that was answered.
-    rung: Option<Cursor>,
+    /// What the last bell that was answered rang for.
+    rung: Option<News>,
     /// The id and body of the bell that is being tried. They stay the same at each retry.
     bell: Option<(String, String)>,
     failures: u32,
@@ -105,9 +124,9 @@ impl Ringing {
         Self { rung: None, bell: None, failures: 0, not_before: Some(Instant::now()) }
     }
 
-    fn ended(&mut self, end: Cursor, outcome: Outcome, asked_pause: Duration) {
+    fn ended(&mut self, news: News, outcome: Outcome, asked_pause: Duration) {
         let pause = if outcome == Outcome::Delivered {
-            (self.rung, self.bell, self.failures) = (Some(end), None, 0);
+            (self.rung, self.bell, self.failures) = (Some(news), None, 0);
             BELLS_APART
         } else {
             let pause = RETRY_FIRST.saturating_mul(2u32.saturating_pow(self.failures)).max(asked_pause).min(RETRY_MAX);
@@ -124,23 +143,24 @@ pub async fn keep_ringing(node: Arc<Node>, attempts: Arc<Attempts>) {
     let (mut feed, mut under_way) = (node.event_buffer.changes.feed(), JoinSet::new());
     let reach = if node.settings().gateway.private_webhooks { Reach::Any } else { Reach::PublicOnly };
     // The names of systems are secret while the node is locked, so each is known by a hash of its webhook's secret.
-    let mut all = BTreeMap::<[u8; 32], Ringing>::new();
+    let mut all = BTreeMap::<([u8; 32], &str), Ringing>::new();
+    let mut last_wish = 0;
     loop {
         feed.mark_unchanged();
         let mut wake = Instant::now() + RETRY_MAX;
-        match node.engine().run(Bells).await {
+        match due(&node, last_wish).await {
             Err(_) => wake = Instant::now() + WHILE_LOCKED,
-            Ok(((end, behind), _)) => {
-                let behind_ids = BTreeSet::from_iter(behind.iter().map(Webhook::id));
-                all.retain(|id, ringing| behind_ids.contains(id) || ringing.not_before.is_none_or(is_ahead));
-                for webhook in behind {
-                    let ringing = all.entry(webhook.id()).or_insert_with(Ringing::new);
-                    match ringing.not_before.filter(|_| ringing.rung != Some(end)) {
+            Ok(due) => {
+                let due_ids = BTreeSet::from_iter(due.iter().map(|(webhook, news)| (webhook.id(), news.kind())));
+                all.retain(|id, ringing| due_ids.contains(id) || ringing.not_before.is_none_or(is_ahead));
+                for (webhook, news) in due {
+                    let ringing = all.entry((webhook.id(), news.kind())).or_insert_with(Ringing::new);
+                    match ringing.not_before.filter(|_| ringing.rung != Some(news)) {
                         Some(at) if is_ahead(at) => wake = wake.min(at),
                         Some(_) => {
                             ringing.not_before = None;
-                            let bell = ringing.bell.get_or_insert_with(new_bell).clone();
-                            under_way.spawn(async move { (webhook.id(), end, attempt(webhook, bell, reach).await) });
+                            let bell = ringing.bell.get_or_insert_with(|| new_bell(news)).clone();
+                            under_way.spawn(async move { (webhook.id(), news, attempt(webhook, bell, reach).await) });
                         }
                         None => {}
                     }
@@ -149,10 +169,14 @@ pub async fn keep_ringing(node: Arc<Node>, attempts: Arc<Attempts>) {
         }
         tokio::select! {
             Ok(()) = feed.changed() => sleep(LOOKS_APART).await,
+            (number, _) = node.event_buffer.next_of("intent", last_wish) => {
+                sleep(LOOKS_APART).await;
+                last_wish = node.event_buffer.newest().max(number);
+            }
             () = sleep_until(wake) => {}
-            Some(Ok((id, end, (outcome, asked_pause)))) = under_way.join_next() => {
+            Some(Ok((id, news, (outcome, asked_pause)))) = under_way.join_next() => {
                 attempts.0[outcome as usize].fetch_add(1, Ordering::Relaxed);
-                all.entry(id).or_insert_with(Ringing::new).ended(end, outcome, asked_pause);
+                all.entry((id, news.kind())).or_insert_with(Ringing::new).ended(news, outcome, asked_pause);
                 match outcome {
                     Outcome::Delivered => {}
                     Outcome::Failed => tracing::warn!("a webhook was not delivered, and will be tried again"),
@@ -168,12 +192,20 @@ pub async fn keep_ringing(node: Arc<Node>, attempts: Arc<Attempts>) {
     }
 }
 
+/// The webhooks that have news, whether or not they were rung for it already.
+async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Webhook, News)>, Failure> {
+    let ((end, behind), _) = node.engine().run(Bells).await?;
+    let selling = if last_wish == 0 { Vec::new() } else { node.engine().run(WishBells).await?.0 };
+    let behind = behind.into_iter().map(|webhook| (webhook, News::Feed(end)));
+    Ok(behind.chain(selling.into_iter().map(|webhook| (webhook, News::Wishes(last_wish)))).collect())
+}
+
 fn is_ahead(at: Instant) -> bool {
     at > Instant::now()
 }
 
-fn new_bell() -> (String, String) {
-    let body = json!({ "type": "lent.changed", "timestamp": known_time(now()), "data": {} });
+fn new_bell(news: News) -> (String, String) {
+    let body = json!({ "type": news.kind(), "timestamp": known_time(now()), "data": {} });
     (format!("msg_{}", HEXLOWER.encode(&random::<16>())), body.to_string())
 }
 

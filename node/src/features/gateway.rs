@@ -16,6 +16,7 @@ mod metrics;
 mod people;
 mod rights;
 pub mod routes;
+mod selling;
 
 use self::routes::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
 use crate::cli::notes::Notes;

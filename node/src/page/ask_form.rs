@@ -25,7 +25,7 @@ const THINGS: [(&str, &[&str]); 6] = [
 ];
 
 /// Everything that can be asked for, each with its name in the form and its selectors. Computed answers come last.
-fn offered() -> Vec<(String, Vec<String>)> {
+pub fn offered() -> Vec<(String, Vec<String>)> {
     let things = THINGS.iter().map(|(name, fields)| ((*name).to_owned(), selectors(fields)));
     things.chain(ComputedAnswer::ALL.map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
 }

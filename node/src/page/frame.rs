@@ -32,6 +32,7 @@ pub enum Tab {
     /// On a company's page, this stands for Customers or Requests.
     Companies,
     Customers,
+    Offers,
     Requests,
     Settings,
 }
@@ -46,6 +47,7 @@ impl Tab {
     const OF_A_COMPANY: &[(Self, &str, &str)] = &[
         (Self::Today, "/", "page-place-today"),
         (Self::Customers, "/customers", "page-place-customers"),
+        (Self::Offers, "/shop/offers", "offers-place"),
         (Self::Requests, "/requests", "page-place-requests"),
         (Self::Data, "/data", "page-place-data"),
         (Self::Settings, "/settings", "page-place-settings"),

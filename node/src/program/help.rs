@@ -33,7 +33,7 @@ const HEADINGS: [(&str, &str); 10] = [
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
     ("help-group-watch", "access used downloads log watch breaches breach"),
     ("help-group-rights", "companies rights terms agreements receipt"),
-    ("help-group-trade", "intent offer"),
+    ("help-group-trade", "intent offer intents offers"),
     ("help-group-safe", "backup restore resume passphrase"),
     ("help-group-tools", "keys systems mirror agent mcp completions man"),
 ];

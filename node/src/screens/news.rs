@@ -12,7 +12,11 @@ use crate::{
 pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientError>>> {
     if reader.locale.for_company {
         // The other sources are about a person, and read all relationships.
-        return vec![features::customers::news::news(reader).boxed(), features::collect::page::news(reader).boxed()];
+        return vec![
+            features::customers::news::news(reader).boxed(),
+            features::collect::page::news(reader).boxed(),
+            features::offers::page::news::news(reader).boxed(),
+        ];
     }
     vec![
         features::rights::queue_page::news(reader).boxed(),

@@ -10,7 +10,7 @@ use crate::{
         collect,
         customers::{json::CustomerNewsJson, news},
         node::routes::StatusJson,
-        peers,
+        offers, peers,
     },
     page::{Locale, PageContext, Reader, Shown, Tab},
 };
@@ -22,8 +22,12 @@ pub async fn today(context: PageContext) -> Shown {
     let (locale, reader) = (&context.locale, Reader::of(&context));
     let status: StatusJson = context.get(&Url::new("/v1/status").with("brief", "true")).await?;
     let known: CustomerNewsJson = context.get(&Url::new("/v1/customers/news")).await?;
-    let waiting = futures::try_join!(news::items(&reader, &known), collect::page::news(&reader));
-    let (mut items, of_folders) = waiting.map_err(|error| context.trouble(&error))?;
+    let waiting = futures::try_join!(
+        news::items(&reader, &known),
+        collect::page::news(&reader),
+        offers::page::news::today(&reader)
+    );
+    let (mut items, of_folders, (wishes, selling)) = waiting.map_err(|error| context.trouble(&error))?;
     let (mut asks, mut doubted) = (Vec::<AskJson>::new(), Vec::new());
     for id in &known.asks {
         asks.push(context.get(&Url::new("/v1/asks").part(id)).await?);
@@ -32,10 +36,10 @@ pub async fn today(context: PageContext) -> Shown {
         doubted.push(context.peer(id).await?);
     }
     doubted.retain(|peer| !peer.doubts.is_empty());
-    items.extend(of_folders.into_iter().chain(ask_items(locale, &asks)));
+    items.extend(of_folders.into_iter().chain(ask_items(locale, &asks)).chain(wishes));
     items.sort_by_key(|item| item.rank);
     let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
-    let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0;
+    let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
     let (shown, rest) = items.split_at(items.len().min(NEEDS_SHOWN));
     let content = html! {
         div.top {
@@ -66,6 +70,7 @@ pub async fn today(context: PageContext) -> Shown {
                         @let all = locale.say("customers-requests-all", [("count", known.requests.into())]);
                         p { a href="/requests" { (all) } }
                     }
+                    @if let Some(selling) = &selling { (selling) }
                     section.part {
                         h2 { (locale.word("customers-deeds")) }
                         @if known.deeds.is_empty() { p { (locale.word("page-happened-nothing")) } }

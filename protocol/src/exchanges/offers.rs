@@ -14,12 +14,12 @@ mod quoting;
 
 pub(crate) use choosing::open_choice;
 pub use entries::{Chosen, Followed, Offered, Told, WishEnded, Wished, Withdrawn};
-pub use following::Following;
+pub use following::{CountFollowers, Followers, Following};
 pub(crate) use following::{catch_up, tell_followers};
 use own::{Audience, OwnOffer, Shop};
 pub use own::{Ending, STANDING_MAX, Target};
 pub use peer_wish::PeerWish;
-pub use posting::{ChoiceBoxes, PostAgain, Posted, Posting, Postings};
+pub use posting::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf};
 pub use quoting::{PeerWishView, PeerWishes, QuoteBoard, QuotePeer, QuotesFor, ShowPeerWish};
 
 use crate::{
@@ -52,6 +52,9 @@ pub struct OwnView {
     pub wish: Option<IntentId>,
     /// The customer whose wish that is.
     pub peer: Option<String>,
+    pub person: Option<RelationshipId>,
+    /// Whether that customer has acknowledged all that we sent her, and so this quote or its withdrawal.
+    pub is_delivered: bool,
     /// Why it can no longer be chosen.
     pub ended: Option<Ending>,
     /// The markets that it is for, each with whether it has the offer, or else its withdrawal.
@@ -84,11 +87,12 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> Result<OwnView, StoreFault> {
     let (wish, peer) = match own.audience {
         Audience::Everybody => (None, None),
         Audience::Stranger { wish } => (Some(wish), None),
-        Audience::Peer { relationship, shown, .. } => {
-            (Some(shown), Some(Relationship::load(tx, relationship)?.petname))
-        }
+        Audience::Peer { relationship, shown, .. } => (Some(shown), Relationship::find(tx, relationship)?),
     };
-    Ok(OwnView { id: own.id, ended: own.ending(tx.wall()), offer: own.offer, wish, peer, markets, chosen_by })
+    let is_delivered = peer.as_ref().map_or(Ok(false), |peer| following::has_all(tx, peer))?;
+    let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
+    let ended = own.ending(tx.wall());
+    Ok(OwnView { id: own.id, ended, offer: own.offer, wish, peer, person, is_delivered, markets, chosen_by })
 }
 
 /// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one with the same name.

@@ -56,15 +56,18 @@ pub enum Scope {
     Metrics,
     /// Reads what is lent for this purpose.
     Read(Purpose),
+    /// Reads wishes, and publishes and makes offers.
+    Offers,
 }
 
 impl Scope {
-    const WORDS: [(&str, Self); 6] = [
+    const WORDS: [(&str, Self); 7] = [
         ("connect", Self::Connect),
         ("ask", Self::Ask),
         ("feed", Self::Feed),
         ("give", Self::Give),
         ("rights", Self::Rights),
+        ("offers", Self::Offers),
         ("metrics", Self::Metrics),
     ];
 
@@ -157,6 +160,13 @@ pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> Result<(), StoreFault>
         tx.delete(place);
     }
     Ok(())
+}
+
+/// The systems that have a running key with this scope.
+pub(crate) fn systems_with(tx: &Tx<'_>, scope: &Scope) -> Result<Vec<String>, StoreFault> {
+    let keys = rows(tx)?.into_iter().map(|(_, key)| key);
+    let fitting = keys.filter(|key| key.scopes.contains(scope) && key.until.is_none_or(|until| tx.wall() < until));
+    Ok(fitting.filter_map(|key| key.system).collect())
 }
 
 /// Lists the keys by name, with those whose time is over.

@@ -414,6 +414,20 @@ impl Task for Bells {
     }
 }
 
+/// Returns the webhooks of the systems that have a key with the scope `offers`, and so hear of new wishes.
+#[derive(Debug)]
+pub struct WishBells;
+
+impl Task for WishBells {
+    type Output = Vec<Webhook>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Webhook>, StepError> {
+        let selling = api_keys::systems_with(tx, &Scope::Offers)?;
+        let systems = System::all(tx)?.into_iter().filter(|system| selling.contains(&system.name));
+        Ok(systems.filter_map(|system| system.webhook).collect())
+    }
+}
+
 /// Ends the webhook that has this [`Webhook::id`]. Its system stays, and purges still wait for it.
 #[derive(Debug)]
 pub struct EndWebhook(pub [u8; 32]);

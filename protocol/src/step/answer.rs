@@ -92,7 +92,9 @@ pub struct WatchEvent {
 }
 
 impl WatchEvent {
-    pub(crate) fn new(event: &'static str, at: Timestamp) -> Self {
+    /// An event that names nothing yet.
+    #[must_use]
+    pub fn new(event: &'static str, at: Timestamp) -> Self {
         Self { at, event, peer: None, grant: None, id: None, ask: None, selectors: Vec::new(), path: None }
     }
 }

@@ -10,6 +10,7 @@ mod moved;
 mod other_screens;
 mod register;
 mod rules;
+mod selling;
 mod shop;
 mod tables;
 mod terms;

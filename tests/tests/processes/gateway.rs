@@ -1,6 +1,7 @@
 //! A company's gateway, as its programs see it: keys, the feed, reading, giving and rights.
 
 mod port;
+mod selling;
 mod webhooks;
 mod wording;
 

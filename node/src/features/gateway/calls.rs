@@ -11,7 +11,7 @@ use axum::{
 use serde_json::json;
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
 
-use super::{caller::Caller, connect, feed, metrics, people, rights};
+use super::{caller::Caller, connect, feed, metrics, people, rights, selling};
 use crate::{
     api::{
         Api, ApiError, Routes, document,
@@ -36,7 +36,7 @@ macro_rules! scope {
     };
 }
 
-fn routes() -> [Routes; 8] {
+fn routes() -> [Routes; 10] {
     [
         scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
         scope!("connect", [codes::add_code, codes::codes, codes::remove_code]),
@@ -45,6 +45,8 @@ fn routes() -> [Routes; 8] {
         scope!("read", [people::read_person, people::used]),
         scope!("give", [people::give_record]),
         scope!("rights", [rights::list_rights, rights::put_part]),
+        scope!("offers", [selling::list_intents, selling::make_quote]),
+        scope!("offers", [selling::list_offers, selling::publish_offer, selling::show_offer, selling::withdraw_offer]),
         scope!("metrics", [metrics::metrics]),
     ]
 }

@@ -9,7 +9,7 @@ keys-bad-name = The name of a key has from 1 to { $most } bytes, on one line.
 keys-bad-scope = { $has-word ->
         [yes] "{ $word }" is not a scope.
        *[no] A key needs a scope.
-    } There are connect, ask, feed, give, rights, metrics and read:PURPOSE.
+    } There are connect, ask, feed, give, rights, offers, metrics and read:PURPOSE.
     .try = allod keys add crm --scope feed read:delivery
 keys-too-many = There are already { $most } keys, and there can't be more.
     .try = allod keys remove KEY
@@ -95,7 +95,7 @@ demo-customer-runs =
 help-keys = For a company: lists the keys with which its programs call the gateway
 help-keys-add = Makes a key, and shows its secret once
 help-keys-add-name = What you want to call the key
-help-keys-add-scope = What it may do: connect, ask, feed, give, rights, metrics, or read:PURPOSE; several can follow
+help-keys-add-scope = What it may do: connect, ask, feed, give, rights, offers, metrics, or read:PURPOSE; several can follow
 help-keys-add-system = The system that keeps what this key reads, by its name in allod systems
 help-keys-remove = Ends a key at once
 help-keys-remove-key = Its name, its id, or the first letters of its id

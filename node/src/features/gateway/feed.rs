@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_core::daemon::node::reached;
+use allod_core::{daemon::node::reached, failure::Failure};
 use allod_protocol::{
     model::id::RelationshipId,
     sharing::{
@@ -97,10 +97,7 @@ pub async fn list_people(api: Api, parameters: Parameters) -> Reply<Items<Listed
 pub async fn read_feed(api: Api, caller: Caller, parameters: Parameters) -> Reply<FeedJson> {
     let after = parameters.one("after")?.map(|text| text.parse::<Cursor>()).transpose()?;
     let limit = if parameters.all("limit").is_empty() { feed::PAGE_MAX } else { parameters.page()?.limit };
-    let wait = parameters.read("wait", "a number of seconds")?.unwrap_or(0);
-    if wait > WAIT_MAX_S {
-        return Err(bad_parameter("wait", &format!("is more than {WAIT_MAX_S} seconds")).into());
-    }
+    let wait = wait(&parameters)?;
     let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + Duration::from_secs(wait));
     loop {
         let (page, _) = api.run(ReadFeed { after, limit }).await?;
@@ -120,6 +117,12 @@ pub async fn read_feed(api: Api, caller: Caller, parameters: Parameters) -> Repl
         // The key may have ended while the call waited.
         api.run(UseKey(caller.hash)).await?;
     }
+}
+
+/// The seconds for which a call wants to wait for news.
+pub fn wait(parameters: &Parameters) -> Result<u64, Failure> {
+    let wait = parameters.read("wait", "a number of seconds")?.unwrap_or(0);
+    if wait > WAIT_MAX_S { Err(bad_parameter("wait", &format!("is more than {WAIT_MAX_S} seconds"))) } else { Ok(wait) }
 }
 
 /// Confirms that the key's system has made its copies equal, for everybody up to the cursor. Those who took something

@@ -28,7 +28,7 @@ pub fn routes() -> Routes {
 #[serde(deny_unknown_fields)]
 pub struct KeyRequest {
     name: String,
-    /// One or more of `connect`, `ask`, `feed`, `give`, `rights`, `metrics` and `read:PURPOSE`.
+    /// One or more of `connect`, `ask`, `feed`, `give`, `rights`, `offers`, `metrics` and `read:PURPOSE`.
     scopes: Vec<String>,
     /// The system that keeps what this key reads.
     system: Option<String>,

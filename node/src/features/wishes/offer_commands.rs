@@ -14,6 +14,7 @@ use super::{
 use crate::{
     cli::{CliError, Done, Page, Pages, Screen, Session, answers, forms},
     client::Url,
+    features::offers::commands::{self as selling, SellerCommand},
     messages::Facts,
 };
 
@@ -49,6 +50,8 @@ enum Action {
         domain: String,
     },
     Blocked(Page),
+    #[command(flatten)]
+    Sell(SellerCommand),
 }
 
 #[derive(Args, Debug)]
@@ -91,6 +94,7 @@ struct AcceptArgs {
 pub async fn offer(session: &Session, args: OfferArgs) -> Done {
     let (blocked, peer) = (Url::new("/v1/blocked"), |who: &str| Url::new("/v1/peers").part(who));
     match args.action {
+        Action::Sell(command) => selling::run(session, command).await,
         Action::List(args) => list(session, args).await,
         Action::Add(args) => add(session, args).await,
         Action::Accept(args) => accept(session, args).await,

@@ -3,7 +3,10 @@
 //! The company notes which offers each follower has, and sends the difference. So the job that tells all followers can
 //! begin again at any time, and one who was left out catches up when she next connects.
 
-use std::time::Duration;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +38,7 @@ use crate::{
         job::Job,
         store::StoreFault,
         table::{Key, Table},
+        task::Task,
         tx::{StepError, Tx},
     },
     wire::statement::Open,
@@ -164,6 +168,53 @@ pub(crate) fn tell_followers(
         }
     }
     Ok(last)
+}
+
+/// Whether a peer has acknowledged every entry of ours.
+pub(super) fn has_all(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    log::own(tx, peer).map(|own| own.acknowledged + 1 >= own.next)
+}
+
+/// Who follows a company's offers, in numbers.
+#[derive(Clone, Debug, Default)]
+pub struct Followers {
+    pub all: u64,
+    pub of: BTreeMap<Category, u64>,
+    /// The standing offers that some follower is known to have.
+    pub received: BTreeSet<OfferId>,
+    /// The standing offers that were sent to some follower, and whose withdrawal was not.
+    pub sent: BTreeSet<OfferId>,
+    /// The categories in which some follower may lack an entry.
+    pub behind: BTreeSet<Category>,
+}
+
+/// Counts up to 10,000 followers.
+#[derive(Debug)]
+pub struct CountFollowers;
+
+impl Task for CountFollowers {
+    type Output = Followers;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Followers, StepError> {
+        const COUNTED_MAX: usize = 10_000;
+        /// The followers whose logs are looked at. All further ones count as behind.
+        const CHECKED_MAX: u64 = 500;
+        let mut found = Followers::default();
+        for (_, row) in tx.scan::<Following>(&Following::prefix(Shelf::Open), None, COUNTED_MAX)? {
+            if row.is_ours || row.categories.is_empty() {
+                continue;
+            }
+            found.all += 1;
+            row.categories.iter().for_each(|category| *found.of.entry(*category).or_default() += 1);
+            found.sent.extend(row.has.iter().map(|(id, _)| id));
+            if found.all <= CHECKED_MAX && has_all(tx, &Relationship::load(tx, row.relationship)?)? {
+                found.received.extend(row.has.iter().map(|(id, _)| id));
+            } else {
+                found.behind.extend(row.categories);
+            }
+        }
+        Ok(found)
+    }
 }
 
 impl Case for Following {

@@ -143,21 +143,35 @@ impl Task for Postings {
         }
         let after = self.0.map(|id| Index::Unposted.key().and(id.as_bytes()));
         let page = OwnOffer::indexed(tx, &Index::Unposted.key(), after.as_ref(), OFFERS_AT_ONCE)?;
-        let mut postings = Vec::new();
-        for own in &page {
-            let Some(outgoing) = own.outgoing.as_ref().filter(|outgoing| tx.wall() < outgoing.until) else { continue };
-            // A quote goes to the markets that its wish names. A board of a market that was removed gets nothing more.
-            let may =
-                |place: &&Place| matches!(place.to, Target::Box(_)) || ours.iter().any(|one| one.url == place.market);
-            postings.extend(outgoing.places.iter().filter(|place| !place.is_posted).filter(may).map(|place| Posting {
-                offer: own.id,
-                market: markets::access(&ours, &place.market),
-                to: place.to.clone(),
-                post: outgoing.post.clone(),
-            }));
-        }
+        let postings = page.iter().flat_map(|own| postings(tx, own, &ours)).collect();
         Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
     }
+}
+
+/// Lists what is to be posted for one offer.
+#[derive(Debug)]
+pub struct PostingsOf(pub OfferId);
+
+impl Task for PostingsOf {
+    type Output = Vec<Posting>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Posting>, StepError> {
+        let ours = markets::ours(tx)?;
+        Ok(OwnOffer::find(tx, self.0)?.map(|own| postings(tx, &own, &ours)).unwrap_or_default())
+    }
+}
+
+fn postings(tx: &Tx<'_>, own: &OwnOffer, ours: &[Market]) -> Vec<Posting> {
+    let Some(outgoing) = own.outgoing.as_ref().filter(|outgoing| tx.wall() < outgoing.until) else { return Vec::new() };
+    // A quote goes to the markets that its wish names. A board of a market that was removed gets nothing more.
+    let may = |place: &&Place| matches!(place.to, Target::Box(_)) || ours.iter().any(|one| one.url == place.market);
+    let posting = |place: &Place| Posting {
+        offer: own.id,
+        market: markets::access(ours, &place.market),
+        to: place.to.clone(),
+        post: outgoing.post.clone(),
+    };
+    outgoing.places.iter().filter(|place| !place.is_posted).filter(may).map(posting).collect()
 }
 
 /// What a market answered to a posting. A report that comes too late changes nothing.

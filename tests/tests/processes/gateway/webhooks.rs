@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::{Shop, text};
 
 /// Takes the next request, checks its path and signature, and answers it. Returns its id and its body.
-fn bell(receiver: &TcpListener, secret: &str, status: &str) -> (String, Value) {
+pub(super) fn bell(receiver: &TcpListener, secret: &str, status: &str) -> (String, Value) {
     let (mut stream, _) = eventually("a bell", 60, || receiver.accept().ok());
     stream.set_nonblocking(false).unwrap();
     let mut reader = BufReader::new(&stream);

@@ -1,0 +1,63 @@
+//! A company's side of buying: the wishes that it can answer, its standing offers and quotes, and who chose them.
+//!
+//! The engine keeps the offers and the wishes of customers. This feature does all that concerns markets: it reads their
+//! boards (`following`), posts what the engine hands out (`posting`), and takes choices (`choices`).
+
+mod boards;
+mod choices;
+pub mod commands;
+mod following;
+pub mod intents;
+pub mod json;
+pub mod own;
+pub mod page;
+mod posting;
+pub mod routes;
+pub mod wording;
+
+use allod_core::{config::KindWord, daemon::node::reached};
+use futures::future::join_all;
+
+use self::json::{IntentJson, OwnOfferJson};
+use super::markets;
+use crate::{api::Api, cli::notes::Notes};
+
+super::commands! {
+    Intents(commands::IntentsArgs) => commands::intents, Notes::items::<IntentJson>();
+    Offers(crate::cli::Page) => commands::offers, Notes::items::<OwnOfferJson>();
+}
+
+/// Works at a company's markets until the node stops. All begins anew when they change, and rests while it is locked.
+pub async fn keep_selling(api: Api) {
+    if api.node().settings().kind != KindWord::Vendor {
+        return;
+    }
+    let mut changes = markets::changes(&api);
+    loop {
+        changes.mark_unchanged();
+        tokio::select! {
+            () = work(&api) => {}
+            _ = changes.changed() => {}
+            () = reached(api.stopping()) => return,
+        }
+    }
+}
+
+async fn work(api: &Api) {
+    api.kept::<posting::Outbox>().forget();
+    let mut ours = match markets::clients(api).await {
+        Ok(ours) => ours,
+        Err(_) => {
+            intents::forget(api).await;
+            api.kept::<following::Following>().follow(&[]);
+            // An unlock ends this pause. It passes by itself only if the engine was busy.
+            return tokio::time::sleep(posting::LOOK_EVERY).await;
+        }
+    };
+    ours.retain(|(market, _)| !market.sells.is_empty());
+    api.kept::<following::Following>().follow(&ours);
+    let at_markets = ours.iter().map(|(_, client)| async {
+        tokio::join!(following::keep_following(api, client), choices::keep_taking(api, client))
+    });
+    tokio::join!(join_all(at_markets), posting::keep_posting(api));
+}

@@ -1,0 +1,178 @@
+//! The commands `intents` and `offers`, and the actions of `offer` that are a company's.
+
+use std::{
+    fs::File,
+    io::Read as _,
+    path::{Path, PathBuf},
+};
+
+use allod_core::failure::Failure;
+use allod_formats::offer::{self, FILE_MAX_BYTES};
+use clap::{ArgGroup, Args, Subcommand};
+use serde_json::{Value, json};
+
+use super::{
+    json::{IntentJson, OwnOfferJson},
+    wording,
+};
+use crate::{
+    cli::{CliError, Done, Page, Pages, Row, Screen, Session, forms},
+    client::Url,
+    messages::Facts,
+};
+
+#[derive(Args, Debug)]
+pub struct IntentsArgs {
+    #[arg(value_name = "WISH", conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
+    intent: Option<String>,
+    #[arg(long, value_name = "CATEGORY")]
+    category: Option<String>,
+    #[arg(long, value_name = "AREA")]
+    area: Option<String>,
+    #[arg(long, value_name = "SOURCE", value_parser = ["customers", "markets"])]
+    from: Option<String>,
+    #[arg(long)]
+    offline: bool,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum SellerCommand {
+    Publish {
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+    },
+    Withdraw {
+        offer: String,
+    },
+    Make(MakeArgs),
+}
+
+#[derive(Args, Debug)]
+#[command(group(ArgGroup::new("cost").required(true)))]
+pub struct MakeArgs {
+    #[arg(value_name = "WISH")]
+    intent: String,
+    #[arg(long, value_name = "AMOUNT", group = "cost")]
+    price: Option<String>,
+    #[arg(long, value_name = "FILE", group = "cost")]
+    file: Option<PathBuf>,
+    #[arg(long, value_name = "NAME")]
+    name: Option<String>,
+    #[arg(long, value_name = "PATH")]
+    ask: Vec<String>,
+    #[arg(long, value_name = "TIME")]
+    valid: Option<String>,
+    #[arg(long)]
+    take_terms: bool,
+}
+
+pub async fn intents(session: &Session, args: IntentsArgs) -> Done {
+    let (screen, url) = (&session.screen, Url::new("/v1/intents"));
+    if let Some(intent) = &args.intent {
+        let wish = screen.json_or(&session.get(&url.part(intent)).await?)?;
+        return wish.map_or(Ok(()), |wish| one_wish(screen, &wish));
+    }
+    let url = url.with_some("category", args.category.as_deref()).with_some("area", args.area.as_deref());
+    let url = url.with_some("from", args.from.as_deref()).with_some("offline", args.offline.then_some("true"));
+    let mut pages = Pages::new(session, url, &args.page);
+    let Some(wishes) = pages.json_or::<IntentJson>().await? else { return Ok(()) };
+    screen.table(screen.tabulate(&wishes, wish_row))?;
+    match wishes.first() {
+        None => screen.say("offers-no-wishes", &Facts::none())?,
+        Some(first) => screen.remark("offers-wishes-how", &Facts::none().text("id", forms::short(&first.intent))),
+    }
+    for market in pages.about["behind"].as_array().into_iter().flatten().filter_map(Value::as_str) {
+        screen.remark("offers-behind", &Facts::none().text("market", market));
+    }
+    if pages.about["cut"] == true {
+        screen.remark("offers-cut", &Facts::none());
+    }
+    screen.note_more(pages.rest());
+    Ok(())
+}
+
+fn sender(screen: &Screen, wish: &IntentJson) -> String {
+    if wish.peer.is_some() { forms::text(&wish.peer) } else { screen.word("offers-stranger") }
+}
+
+fn told(screen: &Screen, wish: &IntentJson) -> String {
+    Vec::from_iter(wording::tells(screen.lang(), wish).into_iter().map(|(_, value)| value)).join("; ")
+}
+
+fn wish_row(screen: &Screen, wish: &IntentJson) -> Row {
+    let category = wording::category(screen.lang(), &wish.category);
+    vec![
+        ("offers-column-wish", forms::short(&wish.intent)),
+        ("column-from", sender(screen, wish)),
+        ("column-what", format!("{category}, {}", forms::text(&wish.area))),
+        ("offers-column-says", forms::cell(forms::text(&wish.says))),
+        ("offers-column-tells", told(screen, wish)),
+        ("column-until", screen.time(&wish.until)),
+        ("offers-column-quotes", wish.quotes.len().to_string()),
+    ]
+}
+
+fn one_wish(screen: &Screen, wish: &IntentJson) -> Done {
+    let mut lines = wish_row(screen, wish);
+    lines.iter_mut().filter(|(id, _)| *id == "offers-column-says").for_each(|line| line.1 = forms::text(&wish.says));
+    screen.properties(&lines)?;
+    let Some(accepts) = wish.accepts_terms else { return Ok(()) };
+    screen.say(if accepts { "offers-terms-accepted" } else { "offers-terms-open" }, &Facts::none())?;
+    let mut clauses = wish.clauses.iter().zip(1..);
+    clauses.try_for_each(|(clause, number)| screen.print(&format!("{number:>3}. {}", clause.said(screen.lang()))))
+}
+
+pub async fn offers(session: &Session, page: Page) -> Done {
+    let row = |screen: &Screen, one: &OwnOfferJson| {
+        let audience = match (&one.peer, &one.intent) {
+            (Some(peer), _) => forms::text(peer),
+            (None, Some(intent)) => forms::short(intent),
+            (None, None) => screen.word("offers-everybody"),
+        };
+        vec![
+            ("offers-column-offer", forms::short(&one.offer)),
+            ("offers-column-name", forms::text(&one.name)),
+            ("offers-column-for", audience),
+            ("offers-column-price", forms::cell(wording::price(screen.lang(), &one.file))),
+            ("column-state", wording::state(screen.lang(), one)),
+            ("column-until", screen.time(&one.until)),
+            ("offers-column-chosen", forms::cell(forms::texts(&one.chosen_by))),
+        ]
+    };
+    Pages::new(session, Url::new("/v1/offers"), &page).show(row, "offers-none").await
+}
+
+pub async fn run(session: &Session, command: SellerCommand) -> Done {
+    let (screen, offers) = (&session.screen, Url::new("/v1/offers"));
+    let (url, body, done) = match command {
+        SellerCommand::Publish { file } => (offers, read_file(&file)?, "offers-published"),
+        SellerCommand::Withdraw { offer } => (offers.part(&offer).word("withdraw"), json!({}), "offers-withdrawn"),
+        SellerCommand::Make(args) => {
+            let name = args.name.or_else(|| args.price.as_ref().map(|_| screen.word("offers-plain-name")));
+            let request = json!({
+                "price": args.price, "file": args.file.as_deref().map(read_file).transpose()?, "name": name,
+                "asks": Some(args.ask).filter(|asks| !asks.is_empty()), "valid": args.valid,
+                "takes_terms": args.take_terms,
+            });
+            (Url::new("/v1/intents").part(&args.intent).word("offers"), forms::without_nulls(request), "offers-made")
+        }
+    };
+    let Some(offer) = screen.json_or::<OwnOfferJson>(&session.post(&url, body).await?)? else { return Ok(()) };
+    let facts = Facts::none().text("name", offer.name.as_str()).text("id", forms::short(&offer.offer));
+    screen.say(done, &facts.text("price", wording::price(screen.lang(), &offer.file)))?;
+    wording::places(screen.lang(), &offer).iter().try_for_each(|line| screen.print(line))?;
+    if offer.ended.is_none() && offer.file["terms"] == json!([]) && offer.peer.is_none() {
+        screen.remark("offers-no-terms", &Facts::none());
+    }
+    Ok(())
+}
+
+/// Reads an offer's file as JSON. It is the route that checks its members.
+fn read_file(path: &Path) -> Done<Value> {
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|file| file.take(FILE_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
+    read.map_err(|error| CliError::file(path, &error))?;
+    Ok(offer::parse(&bytes).map_err(Failure::from)?)
+}

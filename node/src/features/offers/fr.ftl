@@ -1,0 +1,88 @@
+## Erreurs.
+
+node-offers-only-companies = Seule une entreprise répond aux souhaits et fait des offres. Cet Allod est celui d’une personne.
+    .try = allod intent list
+node-offers-wish-over = Le souhait { $id } n’est pas ouvert. Il a pris fin, ou aucun de vos marchés ne l’affiche.
+    .try = allod intents
+node-offers-other-category = Cette offre est dans la catégorie { $offer }, et le souhait dans la catégorie { $wish }.
+    .try = retirez "category" du fichier de l’offre, ou répondez à un autre souhait
+
+## Mots communs au terminal et à la page.
+
+offers-price-once = { $amount } en une fois
+offers-price-monthly = { $amount } par mois
+offers-price-kwh = { $amount } le kWh
+offers-price-rate = { $amount } le kWh à certaines heures
+offers-price-free = gratuit
+offers-plain-name = Notre offre
+offers-state-sent = envoyée
+offers-state-queued = en attente d’envoi
+offers-state-unsent = non remise
+offers-state-expired = expirée
+offers-state-withdrawn = retirée
+offers-state-replaced = remplacée
+offers-state-leaving = terminée ; certains l’ignorent peut-être encore
+offers-offer-sent = { $market } l’a reçue.
+offers-offer-queued = { $market } ne l’a pas encore. Allod continue d’essayer.
+offers-offer-unsent = Aucun marché ne la détient. Le souhait a pris fin, ou ses marchés ont refusé cette offre.
+offers-withdrawal-sent = { $market } ne l’affiche plus.
+offers-withdrawal-queued = { $market } l’affiche peut-être encore. Allod continue d’essayer de le prévenir.
+offers-withdrawal-unsent = La personne la voit peut-être encore, mais son choix serait refusé.
+offers-customer-offer-sent = { $peer } l’a reçue.
+offers-customer-offer-queued = { $peer } ne l’a peut-être pas encore. Elle partira à votre prochain contact.
+offers-customer-withdrawal-sent = { $peer } ne la voit plus.
+offers-customer-withdrawal-queued = { $peer } peut encore la voir jusqu’à votre prochain contact.
+offers-followers = { $count ->
+    [0] Aucun client ne suit encore vos offres de cette catégorie.
+    [one] Un client suit vos offres de cette catégorie, et la reçoit dès qu’il est en contact avec vous.
+   *[other] { $count } clients suivent vos offres de cette catégorie, et la reçoivent dès qu’ils sont en contact avec vous.
+ }
+offers-followers-later = Les clients qui l’ont reçue seront prévenus à votre prochain contact.
+offers-at-no-market = Elle n’est sur aucun marché. Il vous faut pour cela un site web prouvé, et un marché où vous vendez.
+offers-behind = Les souhaits de { $market } ne sont peut-être pas à jour. Ce marché n’a pas répondu, ou Allod est encore en train de les lire.
+offers-cut = Vos marchés ont plus de souhaits qu’Allod n’en garde : les plus anciens manquent. Vendez dans moins de zones ou de catégories pour les voir tous.
+
+## Affichage.
+
+offers-no-wishes = Aucun souhait ouvert n’a été trouvé. Vos clients vous envoient les leurs. Pour ceux des inconnus : allod market add URL --sell CATÉGORIE --area FR
+offers-wishes-how = Pour répondre : allod offer make { $id } --price "620.00 EUR"
+offers-none = Vous n’avez fait aucune offre. Pour en publier une : allod offer publish FICHIER
+offers-published = « { $name } » fait maintenant partie de vos offres ({ $id }) : { $price }.
+offers-made = Vous avez répondu par « { $name } » ({ $id }) : { $price }.
+offers-withdrawn = « { $name } » ({ $id }, { $price }) a pris fin. Ceux qui l’ont choisie restent vos clients.
+offers-no-terms = Elle ne cite aucunes conditions que vous acceptez : qui prête à ses propres conditions ne pourra pas la choisir telle quelle. Voir : allod terms accept --help
+offers-terms-accepted = Vous acceptez ces conditions du client :
+offers-terms-open = Vous n’acceptez pas encore ces conditions. Pour les signer si votre offre est choisie, ajoutez --take-terms à allod offer make :
+offers-stranger = une personne inconnue
+offers-everybody = tout le monde
+offers-column-wish = Souhait
+offers-column-says = Dit
+offers-column-tells = Indique (sans preuve)
+offers-column-quotes = Vos offres
+offers-column-offer = Offre
+offers-column-name = Nom
+offers-column-for = Pour
+offers-column-price = Prix
+offers-column-chosen = Choisie par
+
+## Aide.
+
+help-intents = Pour une entreprise : liste les souhaits ouverts de ses clients et de ses marchés
+help-intents-intent = Affiche ce seul souhait, avec les conditions du client : son identifiant, ou ses premières lettres
+help-intents-category = Seulement cette catégorie, par exemple energy
+help-intents-area = Seulement les souhaits de cette zone, par exemple FR ou FR-69
+help-intents-from = Seulement ceux des clients (customers), ou ceux des marchés (markets)
+help-intents-offline = N’interroge aucun marché, et liste ce qui a déjà été lu
+help-offers = Pour une entreprise : liste ses offres, et qui les a choisies
+help-offer-publish = Pour une entreprise : publie une offre pour ses abonnés et ses marchés ; le même nom la remplace
+help-offer-publish-file = L’offre, en JSON ; voir la page offer-file.md du guide
+help-offer-withdraw = Pour une entreprise : retire une offre
+help-offer-withdraw-offer = L’identifiant de l’offre, ou ses premières lettres
+help-offer-make = Pour une entreprise : répond à un souhait, trois fois au plus
+help-offer-make-intent = L’identifiant du souhait dans allod intents, ou ses premières lettres
+help-offer-make-price = Un paiement unique, taxes comprises, par exemple "620.00 EUR"
+help-offer-make-file = L’offre entière, en JSON
+help-offer-make-name = Le nom de l’offre
+help-offer-make-ask = Ce que la personne prête en la choisissant, comme contact/me/name ; peut se répéter
+help-offer-make-valid = Combien de temps on peut la choisir : une durée ou une date [par défaut : 30d]
+help-offer-make-take-terms = Signe les conditions de ce client si l’offre est choisie, même si vous ne les acceptez pas de tout le monde

@@ -1,0 +1,195 @@
+//! Publishes, makes, withdraws and lists a company's offers, and says truly who has each.
+
+use std::time::Duration;
+
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::{
+    offer::{self, Amount, Defaults},
+    time_text::now,
+};
+use allod_protocol::{
+    exchanges::offers::{
+        CountFollowers, Ending, Followers, List, OwnView, Publish, QuoteBoard, QuotePeer, Show, Standing, Withdraw,
+    },
+    peer::{domain::Ours, markets::Markets},
+    step::command::Page,
+};
+use serde_json::Value;
+use tokio::time::sleep;
+
+use super::{
+    following,
+    intents::{self, Open, only_companies},
+    json::{OfferPlaceJson, OwnChoiceJson, OwnOfferJson, QuoteRequest, SellingJson},
+    posting::{self, Outbox},
+};
+use crate::{
+    api::{Api, Items, bad_parameter, known_time},
+    features::customers::roster::{self, Roster},
+};
+
+/// The name of a quote that is only a price.
+const PLAIN_NAME: &str = "Offer";
+/// Followers are told by a job. Publishing looks this often whether one has the offer, with this pause.
+const FOLLOWER_LOOKS: usize = 10;
+const FOLLOWER_PAUSE: Duration = Duration::from_millis(100);
+
+/// Who reads an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Reader {
+    Owner,
+    /// A key of the gateway, which may have no right to a customer's name.
+    Program,
+}
+
+/// Publishes the offer of this file.
+pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOfferJson, Failure> {
+    only_companies(api)?;
+    let (view, _) = api.run(Publish(offer::from_value(file, now(), &Defaults::default())?)).await?;
+    posting::post_now(api, view.id).await;
+    let mut shown = show(api, &view.id.long(), reader).await?;
+    for _ in 0..FOLLOWER_LOOKS {
+        if shown.state == "sent" || shown.followers == Some(0) {
+            break;
+        }
+        sleep(FOLLOWER_PAUSE).await;
+        shown = show(api, &shown.offer, reader).await?;
+    }
+    Ok(shown)
+}
+
+/// Withdraws the offer or quote whose id begins like this.
+pub async fn withdraw(api: &Api, beginning: String, reader: Reader) -> Result<OwnOfferJson, Failure> {
+    only_companies(api)?;
+    let (view, _) = api.run(Withdraw(beginning)).await?;
+    posting::post_now(api, view.id).await;
+    show(api, &view.id.long(), reader).await
+}
+
+/// Answers the wish whose id begins like this.
+pub async fn quote(api: &Api, wish: &str, request: QuoteRequest, reader: Reader) -> Result<OwnOfferJson, Failure> {
+    let (open, takes_terms) = (intents::named(api, wish).await?, request.takes_terms);
+    let (category, areas) = (open.need().category, vec![open.need().area.clone()]);
+    let defaults = Defaults { category: Some(category), areas, ..Defaults::default() };
+    let offer = offer::from_value(&request.into_file()?, now(), &defaults)?;
+    if offer.category != category {
+        let [offer, wish] = [offer.category, category].map(|category| category.as_str().to_owned());
+        return Err(NodeRefusal::OtherCategory { offer, wish }.into());
+    }
+    let id = match open {
+        Open::Sent(wish) => api.run(QuotePeer { wish: wish.id.long(), offer, takes_terms }).await?.0.id,
+        Open::OnBoard(id, _) => {
+            let wish = following::whole(api, id).await?.ok_or(NodeRefusal::WishNotOpen { id: id.long() })?;
+            let id = api.run(QuoteBoard { wish, offer }).await?.0.id;
+            let refusal = posting::post_now(api, id).await;
+            let shown = show(api, &id.long(), reader).await?;
+            return refusal.filter(|_| shown.state == "unsent").map_or(Ok(shown), Err);
+        }
+    };
+    show(api, &id.long(), reader).await
+}
+
+impl QuoteRequest {
+    fn into_file(self) -> Result<Value, Failure> {
+        let mut file = match (self.price, self.file) {
+            (Some(text), None) => {
+                let bad = || NodeRefusal::BadAmount { text: text.chars().take(64).collect() };
+                offer::plain(PLAIN_NAME, &Amount::parse(&text).ok_or_else(bad)?)
+            }
+            (None, Some(file)) => file,
+            _ => return Err(bad_parameter("price", "or `file` is needed, and only one of them")),
+        };
+        let given = [("name", self.name.map(Value::from)), ("valid", self.valid.map(Value::from))];
+        for (name, value) in given.into_iter().chain([("asks", self.asks.map(Value::from))]) {
+            if let (Some(members), Some(value)) = (file.as_object_mut(), value) {
+                members.insert(name.to_owned(), value);
+            }
+        }
+        Ok(file)
+    }
+}
+
+/// The offer or quote whose id begins like this.
+pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOfferJson, Failure> {
+    only_companies(api)?;
+    let (view, _) = api.run(Show(beginning.to_owned())).await?;
+    let followers = if view.wish.is_none() { api.run(CountFollowers).await?.0 } else { Followers::default() };
+    Ok(describe(api, view, (&followers, &*roster::current(api).await?), reader))
+}
+
+/// A page of all offers and quotes, newest first.
+pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOfferJson>, Failure> {
+    only_companies(api)?;
+    let ((listing, _), (followers, _)) = (api.run(List(page)).await?, api.run(CountFollowers).await?);
+    let roster = roster::current(api).await?;
+    let items = listing.items.into_iter().map(|view| describe(api, view, (&followers, &roster), reader));
+    Ok(Items { items: items.collect(), next: listing.next })
+}
+
+/// What the company's screens begin with.
+pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
+    let (unanswered, on_boards) = intents::counts(api).await?;
+    let ((standing, _), (followers, _)) = (api.run(Standing).await?, api.run(CountFollowers).await?);
+    let ((markets, _), (domain, _)) = (api.run(Markets::List).await?, api.run(Ours::Show).await?);
+    let roster = roster::current(api).await?;
+    Ok(SellingJson {
+        standing: standing.into_iter().map(|view| describe(api, view, (&followers, &roster), Reader::Owner)).collect(),
+        followers: followers.all,
+        has_domain: domain.is_some(),
+        markets: markets.iter().filter(|one| !one.sells.is_empty()).map(|one| one.url.to_string()).collect(),
+        unanswered,
+        on_boards,
+    })
+}
+
+/// Whether a stranger has this quote or will get it, and may choose it.
+pub fn can_be_chosen(quote: &OwnView) -> bool {
+    quote.ended.is_none() && !quote.markets.is_empty()
+}
+
+/// Whether a market or a customer has the offer. Once it has ended, whether all have its withdrawal.
+fn state(view: &OwnView, followers: &Followers) -> &'static str {
+    let at_markets = || view.markets.iter().map(|(_, has)| *has);
+    let is_sent = match (view.wish, view.person, view.ended) {
+        (Some(_), Some(_), ended) => view.is_delivered || ended.is_none() && !view.chosen_by.is_empty(),
+        (Some(_), None, _) if !view.chosen_by.is_empty() => true,
+        (Some(_), None, _) if !can_be_chosen(view) => return "unsent",
+        (.., Some(Ending::Expired)) => true,
+        (.., Some(_)) => {
+            let may_be_held = followers.sent.contains(&view.id) || followers.behind.contains(&view.offer.category);
+            at_markets().all(|has| has) && !may_be_held
+        }
+        (.., None) => at_markets().any(|has| has) || followers.received.contains(&view.id),
+    };
+    if is_sent { "sent" } else { "queued" }
+}
+
+fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster), reader: Reader) -> OwnOfferJson {
+    let outbox = api.kept::<Outbox>();
+    let place = |(market, has): &(_, bool)| OfferPlaceJson {
+        problem: outbox.problem(view.id, market).filter(|_| !has).map(str::to_owned),
+        market: market.to_string(),
+        state: if *has { "sent" } else { "queued" }.to_owned(),
+    };
+    let ending = |ending| match ending {
+        Ending::Expired => "expired",
+        Ending::Withdrawn => "withdrawn",
+        Ending::Replaced => "replaced",
+    };
+    let (is_owner, is_standing) = (reader == Reader::Owner, view.wish.is_none() && view.ended.is_none());
+    let named = view.chosen_by.iter().filter(|_| is_owner);
+    OwnOfferJson {
+        offer: view.id.long(),
+        name: view.offer.name.clone(),
+        state: state(&view, followers).to_owned(),
+        ended: view.ended.map(ending).map(str::to_owned),
+        until: known_time(view.offer.until),
+        intent: view.wish.map(|id| id.long()),
+        peer: if is_owner { view.peer.clone() } else { view.person.map(|id| id.long()) },
+        markets: view.markets.iter().map(place).collect(),
+        followers: is_standing.then(|| followers.of.get(&view.offer.category).copied().unwrap_or(0)),
+        chosen_by: view.chosen_by.iter().map(|by| if is_owner { by.peer.clone() } else { by.person.long() }).collect(),
+        choices: named.map(|by| OwnChoiceJson { who: roster.who(by.person), at: known_time(by.at) }).collect(),
+        file: offer::write(&view.offer),
+    }
+}

@@ -1,0 +1,354 @@
+//! A company's screens for its offers: the list, one offer, writing, changing and withdrawing.
+
+mod draft;
+mod form;
+pub mod news;
+mod wishes;
+
+use allod_protocol::model::market::{Category, ComputedAnswer};
+use axum::{
+    Router,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use self::{
+    draft::{BadHours, Rest},
+    form::{Form, Wrong},
+};
+use super::{
+    json::{OwnOfferJson, SellingJson},
+    wording,
+};
+use crate::{
+    api::Items,
+    client::Url,
+    features::customers::wording::{labels, link, purpose_name},
+    messages::answers,
+    page::{
+        Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, frame::local, get, get_post,
+        go, nothing_there, post, things, time,
+    },
+};
+
+const OFFERS: &str = "/shop/offers";
+const WISHES: &str = "/shop/wishes";
+const ALL: &str = "/shop/all-offers";
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route(OFFERS, get(standing))
+        .route(ALL, get(all))
+        .route("/shop/offers/new", get_post(new, add))
+        .route("/shop/offers/{id}", get(one))
+        .route("/shop/offers/{id}/change", get_post(edit, change))
+        .route("/shop/offers/{id}/withdraw", get_post(ask_to_withdraw, withdraw))
+        .route(WISHES, get(wishes::list))
+        .route("/shop/wishes/{id}", get_post(wishes::one, wishes::answer))
+        .route("/shop/wishes/{id}/reuse", post(wishes::reuse))
+}
+
+fn places(locale: &Locale, here: &str) -> Markup {
+    let all = [(OFFERS, "offers-place-standing"), (WISHES, "offers-place-wishes"), (ALL, "offers-place-all")];
+    local(locale, "offers-place", here, &all)
+}
+
+fn path(offer: &str) -> String {
+    Url::new(OFFERS).part(offer).as_str().to_owned()
+}
+
+async fn selling(context: &PageContext) -> Result<SellingJson, Trouble> {
+    if context.is_company() { context.get(&Url::new("/v1/selling")).await } else { Err(go("/").into()) }
+}
+
+async fn fetch(context: &PageContext, id: &str) -> Result<OwnOfferJson, Trouble> {
+    context.get(&Url::new("/v1/offers").part(id)).await
+}
+
+fn category_of(offer: &OwnOfferJson) -> Category {
+    offer.file["category"].as_str().and_then(Category::parse).unwrap_or(Category::Other)
+}
+
+fn strings(list: &Value) -> Vec<String> {
+    list.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
+}
+
+async fn standing(context: PageContext) -> Shown {
+    let (selling, locale) = (selling(&context).await?, &context.locale);
+    let content = html! {
+        div.top {
+            h1 { (locale.say("offers-title", [("count", selling.standing.len().into())])) }
+            (places(locale, OFFERS))
+            p.lead { (locale.word("offers-lead")) }
+            div.actions { a.button href="/shop/offers/new" { (locale.word("offers-write")) } }
+        }
+        ul.ledger { @for offer in selling.standing.iter().rev() { (row(locale, offer)) } }
+        section.part {
+            h2 { (locale.word("offers-reach")) }
+            p { (locale.say("offers-reach-followers", [("count", selling.followers.into())])) }
+            (markets(locale, &selling))
+        }
+    };
+    Ok(context.screen(Tab::Offers, &locale.text("offers-place", []), &content))
+}
+
+/// Says at which markets the company sells, or what it needs for that.
+fn markets(locale: &Locale, selling: &SellingJson) -> Markup {
+    let names = Vec::from_iter(selling.markets.iter().map(|market| bdi(market)));
+    html! {
+        @if selling.has_domain && !names.is_empty() {
+            p { (locale.say("offers-reach-markets", [("markets", locale.list(&names).into())])) }
+        } @else {
+            p { (locale.word("offers-reach-needs")) }
+            ol.terms {
+                li { a href="/shop/domain" { (locale.word("offers-reach-domain")) } }
+                li { a href="/settings" { (locale.word("offers-reach-market")) } }
+            }
+        }
+    }
+}
+
+fn row(locale: &Locale, offer: &OwnOfferJson) -> Markup {
+    let lang = locale.lang();
+    html! {
+        li {
+            div.row {
+                h2.name { a href=(path(&offer.offer)) { (bdi(&offer.name)) } }
+                p.end.until {
+                    (wording::state(lang, offer)) @if offer.ended.is_none() { ", " (locale.until(time(&offer.until))) }
+                }
+            }
+            p { (wording::category(lang, category_of(offer).as_str())) " · " (wording::price(lang, &offer.file)) }
+            @match (&offer.peer, &offer.intent) {
+                (Some(peer), _) => p.soft { (locale.about("offers-for-customer", peer)) },
+                (None, Some(_)) => p.soft { (locale.word("offers-for-stranger")) },
+                (None, None) => {},
+            }
+            @if !offer.chosen_by.is_empty() {
+                p { span.best { (locale.say("offers-chosen-count", [("count", offer.chosen_by.len().into())])) } }
+            }
+        }
+    }
+}
+
+async fn all(context: PageContext, asked: Sent) -> Shown {
+    let url = Url::new("/v1/offers").with("limit", &LINES.to_string()).with_some("after", asked.some("after"));
+    let (page, locale): (Items<OwnOfferJson>, _) = (context.get(&url).await?, &context.locale);
+    let content = html! {
+        div.top {
+            h1 { (locale.word(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
+            (places(locale, ALL))
+            p.soft { (locale.word("offers-all-how")) }
+        }
+        ul.ledger { @for offer in &page.items { (row(locale, offer)) } }
+        @if let Some(next) = &page.next {
+            p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (locale.word("page-more")) } }
+        }
+    };
+    Ok(context.screen(Tab::Offers, &locale.text("offers-place-all", []), &content))
+}
+
+async fn one(context: PageContext, id: String) -> Shown {
+    let (offer, locale) = (fetch(&context, &id).await?, &context.locale);
+    let (here, is_standing) = (path(&offer.offer), offer.followers.is_some());
+    let is_untried = offer.markets.iter().any(|place| place.state == "queued" && place.problem.is_none());
+    let content = html! {
+        @if is_standing { (back(OFFERS, locale.word("offers-place-standing"))) }
+        @else { (back(ALL, locale.word("offers-place-all"))) }
+        div.top {
+            h1 { (bdi(&offer.name)) }
+            p.lead.sentence { (wording::state(locale.lang(), &offer)) }
+            // No event says that a market has taken it, so the screen looks again by itself meanwhile.
+            div.tight data-wait[is_untried] { @for line in wording::places(locale.lang(), &offer) { p { (line) } } }
+        }
+        @if !offer.choices.is_empty() {
+            section.part {
+                h2 { (locale.say("offers-chosen-count", [("count", offer.choices.len().into())])) }
+                ul.happened {
+                    @for choice in context.paged(&offer.choices) {
+                        li { (news::when(locale, &choice.at)) p { (link(locale, &choice.who)) } }
+                    }
+                }
+                (context.pager(offer.choices.len()))
+                p.small.soft { (locale.word("offers-chosen-how")) }
+            }
+        }
+        (content(locale, &offer))
+        @if offer.ended.is_none() {
+            div.actions {
+                @if is_standing { a.button href={ (here) "/change" } { (locale.word("offers-change")) } }
+                a href={ (here) "/withdraw" } { (locale.word("offers-withdraw")) }
+            }
+        }
+    };
+    Ok(context.screen(Tab::Offers, &offer.name, &content))
+}
+
+/// All that an offer says.
+fn content(locale: &Locale, offer: &OwnOfferJson) -> Markup {
+    let (file, lang) = (&offer.file, locale.lang());
+    let line = |id: &str, said: Markup| html! { div { dt { (locale.word(id)) } dd { (said) } } };
+    let (asks, terms) = (labels(locale, &strings(&file["asks"])), strings(&file["terms"]));
+    let kept = [
+        ("purpose", purpose_name(locale, file["purpose"].as_str().unwrap_or_default()).into()),
+        ("span", form::span(locale, file["keeps"].as_str().unwrap_or_default()).into()),
+    ];
+    let stated = allod_formats::offer::facts::of(category_of(offer)).iter();
+    let criteria = file["requires"].as_array().map(Vec::as_slice).unwrap_or_default();
+    html! {
+        dl.record {
+            (line("offers-column-price", html! { (wording::price(lang, file)) }))
+            (line("offers-form-areas", html! { (strings(&file["areas"]).join(", ")) }))
+            (line("offers-form-valid", html! { (locale.day(&offer.until)) }))
+            @for fact in stated.filter(|fact| !file["facts"][&fact.name].is_null()) {
+                div { dt { (fact.label(lang)) } dd { (bdi(&things::read(locale, &file["facts"][&fact.name]))) } }
+            }
+            (line("offers-who-may", html! {
+                @for one in criteria { p { (criterion(locale, one)) } }
+                @if criteria.is_empty() { (locale.word("offers-no-criteria")) }
+            }))
+            (line("offers-you-get", html! {
+                @if asks.is_empty() { (locale.word("offers-asks-nothing")) }
+                @else { p { (asks.join(", ")) } p.soft { (locale.say("offers-kept-for", kept)) } }
+            }))
+            (line("column-agreement", html! {
+                @if terms.is_empty() { a href="/shop/terms" { (locale.word("offers-terms-none")) } }
+                @else { (terms.join(", ")) }
+            }))
+        }
+    }
+}
+
+fn criterion(locale: &Locale, one: &Value) -> Markup {
+    let Some(answer) = one["answer"].as_str().and_then(ComputedAnswer::parse) else { return Markup::default() };
+    let bounds = ["min", "max", "is"].into_iter().filter(|bound| !one[bound].is_null()).map(|bound| {
+        let value = if bound == "is" { things::read(locale, &one[bound]) } else { things::money(locale, &one[bound]) };
+        locale.say(&format!("offers-bound-{bound}"), [("value", value.into())])
+    });
+    let label = answers::label(locale.lang(), answer);
+    locale.say("offers-criterion", [("label", label.into()), ("bounds", locale.list(&Vec::from_iter(bounds)).into())])
+}
+
+/// A new form, which begins with the currency and the areas of the newest standing offer.
+fn fresh(locale: &Locale, selling: &SellingJson, name: &str) -> Sent {
+    let last = selling.standing.last().map_or(&Value::Null, |offer| &offer.file);
+    form::empty(locale, name, last["price"]["currency"].as_str().unwrap_or("EUR"), &strings(&last["areas"]).join(", "))
+}
+
+/// Asks for the category first, since each has a form of its own.
+async fn new(context: PageContext, asked: Sent) -> Shown {
+    let (selling, locale) = (selling(&context).await?, &context.locale);
+    if let Some(category) = Category::parse(asked.one("category")) {
+        return Ok(writing(&context, None, category, &fresh(locale, &selling, ""), None));
+    }
+    let content = html! {
+        (back(OFFERS, locale.word("offers-place-standing")))
+        form.part action="/shop/offers/new" {
+            fieldset {
+                legend { h1 { (locale.word("offers-which-category")) } }
+                @for word in Category::ALL.map(Category::as_str) {
+                    (Choice::new("radio", "category", word, word).required(true)
+                        .label(html! { (wording::category(locale.lang(), word)) }))
+                }
+            }
+            div.actions { button { (locale.word("offers-go-on")) } }
+        }
+    };
+    Ok(context.question(Tab::Offers, &locale.text("offers-write", []), &content))
+}
+
+/// The form of a standing offer. `former` is the one that it changes.
+fn writing(
+    context: &PageContext,
+    former: Option<&OwnOfferJson>,
+    category: Category,
+    sent: &Sent,
+    wrong: Option<&Wrong>,
+) -> Response {
+    let locale = &context.locale;
+    let form = Form { locale, category, sent, rest: &rest_of(locale, former), wrong, is_quote: false };
+    let (title, action) = match former {
+        Some(former) => ("offers-change", format!("{}/change", path(&former.offer))),
+        None => ("offers-write", "/shop/offers/new".to_owned()),
+    };
+    let content = html! {
+        (back(OFFERS, locale.word("offers-place-standing")))
+        div.top { p.soft { (wording::category(locale.lang(), category.as_str())) } h1 { (locale.word(title)) } }
+        (form.alert())
+        form.stack method="post" action=(context.to(&action)) data-still {
+            input type="hidden" name="category" value=(category.as_str());
+            (form.controls())
+            div.part {
+                p { (locale.word(if former.is_some() { "offers-change-how" } else { "offers-publish-how" })) }
+                div.actions { button { (locale.word("offers-publish")) } }
+            }
+        }
+    };
+    let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
+    (status, context.question(Tab::Offers, &locale.text(title, []), &content)).into_response()
+}
+
+fn rest_of(locale: &Locale, former: Option<&OwnOfferJson>) -> Rest {
+    former.map(|former| draft::filled(locale, category_of(former), &former.file).1).unwrap_or_default()
+}
+
+async fn add(context: PageContext, sent: Sent) -> Shown {
+    let Some(category) = Category::parse(sent.one("category")) else { return Ok(nothing_there(context).await) };
+    publish(&context, None, category, &sent).await
+}
+
+async fn edit(context: PageContext, id: String) -> Shown {
+    let former = fetch(&context, &id).await?;
+    let (sent, _) = draft::filled(&context.locale, category_of(&former), &former.file);
+    Ok(writing(&context, Some(&former), category_of(&former), &sent, None))
+}
+
+async fn change(context: PageContext, id: String, sent: Sent) -> Shown {
+    let former = fetch(&context, &id).await?;
+    publish(&context, Some(&former), category_of(&former), &sent).await
+}
+
+async fn publish(context: &PageContext, former: Option<&OwnOfferJson>, category: Category, sent: &Sent) -> Shown {
+    let (locale, name) = (&context.locale, sent.one("name"));
+    let again = |wrong: Wrong| Ok(writing(context, former, category, sent, Some(&wrong)));
+    // The same name would replace another offer, which nobody expects of this form.
+    let is_renamed = former.is_none_or(|former| former.name != name);
+    if is_renamed && selling(context).await?.standing.iter().any(|other| other.name == name) {
+        return again(Wrong::at(locale, "name", "offers-wrong-taken"));
+    }
+    let file = match draft::file(locale, category, sent, &rest_of(locale, former)) {
+        Err(BadHours) => return again(Wrong::of(locale, "hours", "")),
+        Ok(file) if file["areas"].is_null() => return again(Wrong::of(locale, "areas", "")),
+        Ok(file) => file,
+    };
+    let offer: OwnOfferJson = match context.try_post_for(&Url::new("/v1/offers"), file).await {
+        Ok(offer) => offer,
+        Err(error) => return again(Wrong::refused(context, &error)?),
+    };
+    if let Some(former) = former.filter(|former| is_renamed && former.followers.is_some()) {
+        context.post(&Url::new("/v1/offers").part(&former.offer).word("withdraw"), json!({})).await?;
+    }
+    Ok(context.done(&path(&offer.offer), locale.word("offers-saved")))
+}
+
+async fn ask_to_withdraw(context: PageContext, id: String) -> Shown {
+    let (offer, locale) = (fetch(&context, &id).await?, &context.locale);
+    let here = path(&offer.offer);
+    let is_strangers = offer.intent.is_some() && offer.peer.is_none();
+    let content = html! {
+        (back(&here, bdi(&offer.name)))
+        div.top {
+            h1 { (locale.say("offers-withdraw-title", [("name", (&offer.name).into())])) }
+            p.lead { (locale.word(if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" })) }
+        }
+        (context.confirm(&format!("{here}/withdraw"), &[], locale.word("offers-withdraw"), &here, "offers-keep"))
+    };
+    Ok(context.question(Tab::Offers, &locale.text("offers-withdraw", []), &content))
+}
+
+async fn withdraw(context: PageContext, id: String) -> Shown {
+    context.post(&Url::new("/v1/offers").part(&id).word("withdraw"), json!({})).await?;
+    Ok(context.done(&path(&id), context.locale.word("offers-withdrawn-said")))
+}

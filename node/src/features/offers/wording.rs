@@ -1,0 +1,79 @@
+//! Words wishes and offers for a company, on the page and in the terminal alike. All is plain text.
+
+use allod_protocol::model::market::ComputedAnswer;
+use serde_json::Value;
+
+use super::json::{IntentJson, OfferPlaceJson, OwnOfferJson};
+use crate::messages::{Facts, Lang, Messages, answers, plain};
+
+/// The name of a category, such as "Energy".
+#[must_use]
+pub fn category(lang: Lang, word: &str) -> String {
+    let (messages, id) = (Messages::of(lang), format!("wishes-category-{word}"));
+    if messages.has(&id) { messages.word(&id) } else { plain(word) }
+}
+
+/// What a wish tells, each answer as its label and its value.
+pub fn tells(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
+    let known = wish.tells.iter().filter_map(|(path, value)| Some((ComputedAnswer::parse(path)?, value)));
+    known.map(|(answer, value)| (answers::label(lang, answer), answers::json_value(lang, answer, value))).collect()
+}
+
+/// The price of an offer's file, such as "15.00 EUR a month, 0.27 EUR a kWh".
+pub fn price(lang: Lang, file: &Value) -> String {
+    let price = &file["price"];
+    let said = |id: &str, amount: &Value| {
+        let number = amount.as_str()?.replace('.', if lang == Lang::French { "," } else { "." });
+        let facts = Facts::none().text("amount", format!("{number} {}", price["currency"].as_str()?));
+        Some(Messages::of(lang).text(id, &facts))
+    };
+    let is_due = |name: &&str| price[name].as_str().is_some_and(|amount| amount.contains(|digit| digit > '0'));
+    let fixed = ["once", "monthly"].into_iter().filter(is_due);
+    let fixed = fixed.filter_map(|name| said(&format!("offers-price-{name}"), &price[name]));
+    let rates =
+        price["rates"].as_array().into_iter().flatten().filter_map(|rate| said("offers-price-rate", &rate["kwh"]));
+    let mut parts = Vec::from_iter(fixed.chain(said("offers-price-kwh", &price["kwh"])).chain(rates));
+    parts.dedup();
+    if parts.is_empty() { Messages::of(lang).word("offers-price-free") } else { parts.join(", ") }
+}
+
+/// In a word or two, where an offer stands.
+pub fn state(lang: Lang, offer: &OwnOfferJson) -> String {
+    let word = match (offer.ended.as_deref(), offer.state.as_str()) {
+        (Some("withdrawn" | "replaced"), "queued") => "leaving",
+        (ended, state) => ended.unwrap_or(state),
+    };
+    Messages::of(lang).word(&format!("offers-state-{word}"))
+}
+
+/// Who has an offer and who lacks it, in sentences.
+pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
+    let messages = Messages::of(lang);
+    let what = if offer.ended.is_some() { "withdrawal" } else { "offer" };
+    let market = |place: &OfferPlaceJson| {
+        let facts = Facts::none().text("market", place.market.as_str());
+        let said = messages.text(&format!("offers-{what}-{}", place.state), &facts);
+        let why = place.problem.iter().filter(|id| messages.has(id)).map(|id| messages.two_lines(id, &facts).0);
+        Vec::from_iter(std::iter::once(said).chain(why)).join(" ")
+    };
+    let is_live = offer.ended.as_deref() != Some("expired");
+    let mut said = Vec::from_iter(offer.markets.iter().filter(|_| is_live).map(market));
+    match (&offer.peer, offer.followers) {
+        (Some(peer), _) if is_live => {
+            let facts = Facts::none().text("peer", peer.as_str());
+            said.push(messages.text(&format!("offers-customer-{what}-{}", offer.state), &facts));
+        }
+        (None, Some(count)) => {
+            said.push(messages.text("offers-followers", &Facts::none().number("count", count)));
+            said.extend(offer.markets.is_empty().then(|| messages.word("offers-at-no-market")));
+        }
+        (None, None) if is_live && offer.state == "unsent" => {
+            said.push(messages.word(&format!("offers-{what}-unsent")))
+        }
+        (None, None) if is_live && offer.state == "queued" && offer.markets.iter().all(|one| one.state == "sent") => {
+            said.push(messages.word("offers-followers-later"));
+        }
+        _ => {}
+    }
+    said
+}

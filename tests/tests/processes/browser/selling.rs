@@ -1,0 +1,101 @@
+//! A shop writes an offer on its page, changes it, answers a wish, and sees who chose.
+
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+    eventually, pair,
+};
+use serde_json::json;
+
+use super::BUTTON;
+
+#[test]
+fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
+    for habits in super::RUNS[..2].iter().copied() {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        (browser.audits, browser.habits.keyboard) = (true, false);
+        let said = |english: &'static str, french: &'static str| if browser.habits.french { french } else { english };
+        let mut shop = world.home("shop", "vendor");
+        shop.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        let (shop, ana) = (shop.started(), world.person("ana"));
+        pair(&shop, &ana);
+        ana.does("set contact/me/name=Ana contact/me/birthday=1984-03-17");
+        ana.does("offer follow shop --category energy");
+        browser.go(shop.does("open")["url"].as_str().unwrap());
+        browser.follow("nav.places a[href='/shop/offers']");
+        browser.look("offers-none");
+
+        browser.follow("a[href='/shop/offers/new']");
+        browser.click("#energy");
+        browser.look("offer-category");
+        browser.follow(BUTTON);
+        let (monthly, kwh) = (said("15.50", "15,50"), said("0.27", "0,27"));
+        for (id, text) in [("name", "<Night>"), ("areas", "fr"), ("price-monthly", "dear"), ("price-kwh", kwh)] {
+            browser.fill(&format!("#{id}"), text);
+        }
+        for (id, text) in [("price-rates", "0,120"), ("hours", "22:00-06:00"), ("price-zone", "Europe/Paris")] {
+            browser.fill(&format!("#{id}"), text);
+        }
+        browser.click("#asks-name");
+        browser.run("document.querySelectorAll('details').forEach(one => one.open = true)");
+        browser.fill("#facts-binding_months", "12");
+        browser.fill("#energy-yearly-min", "2000");
+        browser.follow(BUTTON);
+        browser.find("#price-monthly[aria-invalid]");
+        browser.look("offer-form");
+        browser.fill("#price-monthly", "99");
+        browser.follow(BUTTON);
+        browser.follow("a[href$='/change']");
+        browser.fill("#price-monthly", monthly);
+        browser.follow(BUTTON);
+        browser.awaits("main", said("One customer follows", "Un client suit"));
+        browser.look("offer");
+        let file = shop.items("offers").remove(0)["file"].take();
+        assert_eq!((&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]), (&json!("15.50"), &json!("0.120")));
+        assert_eq!((&file["facts"]["binding_months"], &file["requires"][0]["min"]), (&json!(12), &json!("2000")));
+        let standing = browser.run("return location.pathname");
+
+        let mine = ana.does("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["intent"].take();
+        let mine = mine.as_str().unwrap();
+        ana.does(&format!("intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"));
+        browser.go("/");
+        browser.follow(".needs a[href^='/shop/wishes']");
+        browser.awaits(".ledger", "<b>Green</b>");
+        browser.look("wishes");
+        browser.follow(".ledger a");
+        browser.awaits("main", said("nobody has proven", "personne ne les a prouvées"));
+        browser.look("wish");
+        browser.click("#reuse [type=radio]");
+        browser.follow("#reuse button");
+        browser.go("/shop/wishes");
+        browser.follow(".ledger a");
+        browser.fill("#price-once", "640");
+        browser.click("#asks-name");
+        browser.click("#terms");
+        browser.follow("#answer .actions button");
+        browser.awaits("main", said("ana has it", "ana l’a reçue"));
+
+        let offers = eventually("three offers", 30, || {
+            Some(ana.items(&format!("offer list {mine}"))).filter(|all| all.len() == 3)
+        });
+        assert_eq!((&offers[0]["price"], &offers[0]["takes_terms"]), (&json!("640.00 EUR"), &json!(true)));
+        ana.does(&format!("offer accept {} --yes", offers[0]["offer"].as_str().unwrap()));
+        shop.awaits("contact/me/name", "ana", "Ana");
+        browser.go("/");
+        browser.awaits("main", said("chose Our offer", "a choisi Notre offre"));
+        browser.look("today-chosen");
+        browser.follow(".happened a[href^='/shop/offers/']");
+        browser.look("offer-chosen-by");
+        browser.follow(".happened a[href^='/customers/']");
+
+        browser.go("/shop/offers");
+        browser.look("offers");
+        browser.go(&format!("{}/withdraw", standing.as_str().unwrap()));
+        browser.look("offer-withdraw");
+        browser.follow(BUTTON);
+        browser.go("/shop/all-offers");
+        browser.look("offers-all");
+        assert_eq!(shop.items("offers")[2]["ended"], "withdrawn");
+    }
+}
