@@ -36,7 +36,7 @@ use allod_core::{
         vault_file::{Key, VaultFile},
     },
     failure::{Failure, NodeRefusal},
-    market::clients::Clients,
+    market::{clients::Clients, courier::Couriers},
 };
 use allod_crypto::{ProtectionKind, Vault};
 use allod_gateway::listener::Listener;
@@ -198,10 +198,11 @@ impl Daemon {
         let listening = Listening::announcing(announce);
         let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
         let (under, markets) = (dir.clone(), Clients::default());
+        let couriers = Couriers::new(background.handle().clone(), markets.clone());
         let driver = Driver {
             gate: Arc::clone(&gate),
             store,
-            bridge: Bridge::new(network.clone(), listening.clone()),
+            bridge: Bridge::new(network.clone(), listening.clone(), couriers.clone()),
             network: events,
             event_buffer: Arc::clone(&event_buffer),
             clock,
@@ -225,6 +226,7 @@ impl Daemon {
             listening,
             network: network.clone(),
             markets,
+            couriers,
             engine,
             gate,
             event_buffer,
@@ -306,7 +308,7 @@ impl Daemon {
             },
             failed => failed,
         };
-        shut_down(&self.network).await;
+        tokio::join!(shut_down(&self.network), self.node.couriers.ended());
         self.node.stages.engine_stopped.send_replace(Some(ended.clone().map(|_| ())));
         self.node.stages.closing.send_replace(true);
         let _ = self.serving.await;

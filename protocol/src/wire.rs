@@ -5,6 +5,7 @@ pub mod counter;
 pub mod dismissal;
 pub mod doubt;
 pub mod extras;
+pub mod frame;
 pub mod header;
 pub mod hint;
 pub mod kind;

@@ -19,6 +19,8 @@ mod codec;
 mod counter;
 #[path = "vectors/extras.rs"]
 mod extras;
+#[path = "vectors/frames.rs"]
+mod frames;
 #[path = "vectors/heads.rs"]
 mod heads;
 #[path = "vectors/home.rs"]

@@ -21,6 +21,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("entry", wire::entry),
     ("body", wire::body),
     ("head", wire::head),
+    ("box_frame", wire::box_frame),
     ("hint", wire::hint),
     ("stored", wire::stored),
     ("path", wire::path),

@@ -17,6 +17,7 @@ import traceback
 
 sys.dont_write_bytecode = True
 
+import frames
 import pairing
 from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
                    SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
@@ -527,6 +528,14 @@ def _check_cells(check, file, case):
         made = sealed_with(fresh, record_key(key, record), "allod/cell/1", bound_to, encode(CELL_CONTENT, cell["content"]),
                            "none" if record else "padme")
         check.same(f"{case['name']}: cell {number}", made.hex() in case["payload_plain"], True)
+
+
+def protocol_frames(check, file, _):
+    for case in file["frames"]:
+        check.same(str(case["part"]), frames.write(case["head"], case["part"], un(case["body"])), case["bytes"])
+        check.same(str(case["part"]), frames.write(*frames.read(un(case["bytes"]))), case["bytes"])
+    for case in file["refused"]:
+        check.refused(case["name"], case["refused"], frames.read, un(case["bytes"]) + bytes(case["zeros"]))
 
 
 def protocol_heads(check, file, _):

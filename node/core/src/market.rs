@@ -2,4 +2,5 @@
 
 pub mod client;
 pub mod clients;
+pub mod courier;
 pub mod json;

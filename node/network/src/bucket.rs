@@ -4,7 +4,7 @@ use std::time::Instant;
 
 /// A token bucket. It has no timer, and refills whenever it is used.
 #[derive(Debug)]
-pub(super) struct Bucket {
+pub struct Bucket {
     burst: u32,
     per_second: u32,
     tokens: f64,
@@ -13,7 +13,9 @@ pub(super) struct Bucket {
 }
 
 impl Bucket {
-    pub(super) fn full(burst: u32, per_second: u32, now: Instant) -> Self {
+    /// A bucket with all its tokens.
+    #[must_use]
+    pub fn full(burst: u32, per_second: u32, now: Instant) -> Self {
         Self { burst, per_second, tokens: f64::from(burst), asked: now, overdrawn: 0 }
     }
 
@@ -27,7 +29,7 @@ impl Bucket {
     }
 
     /// Takes a token. If there is none, it counts the refusal.
-    pub(super) fn take(&mut self, now: Instant) -> bool {
+    pub fn take(&mut self, now: Instant) -> bool {
         self.refill(now);
         if self.tokens < 1.0 {
             self.overdrawn = self.overdrawn.saturating_add(1);

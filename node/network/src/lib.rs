@@ -56,6 +56,7 @@ pub use allod_protocol::{
     model::id::{Exchange, Link, Origin, OutboundId},
     step::effect::Channel,
 };
+pub use bucket::Bucket;
 pub use codec::Received;
 pub use reach::{any_public, only_here};
 

@@ -21,6 +21,7 @@ use allod_protocol::{
     step::job::Job,
     wire::{
         body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
+        frame::Frame,
         header::{Header, SignedHead, WireEntry},
         hint,
         pair::{PairAnswer, PairRequest},
@@ -117,6 +118,14 @@ pub fn head(bytes: &[u8]) {
     coded::<SignedHead>(bytes);
     if let Some(signed) = coded::<Sync>(bytes).and_then(|sync| sync.heads.first().cloned()) {
         assert!(signed.verified(&VerifyKey::from_bytes([7; 32])).is_none(), "nobody signed it");
+    }
+}
+
+/// The frames of a link through a market.
+pub fn box_frame(bytes: &[u8]) {
+    if let Ok(frame) = Frame::read(bytes) {
+        assert_eq!(frame.encode(), bytes, "two encodings mean the same");
+        assert!(frame.body.len() <= frame.part.body_max_bytes());
     }
 }
 

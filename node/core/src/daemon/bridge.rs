@@ -1,15 +1,20 @@
-//! Translates between the engine and the network.
+//! Translates between the engine and its two carriers: the network, and the courier for all that goes through markets.
 //!
 //! Each [`OutboundId`] is tagged with the number of the engine that created it, so a reply that arrives after `lock`
-//! never reaches the next engine. While no engine runs, new links are closed and requests are refused.
+//! never reaches the next engine. While no engine runs, new links are closed and requests are refused. A courier
+//! starts with an engine's first errand and ends with that engine, so a node without markets has none.
 
 use std::{collections::HashSet, time::Duration};
 
 use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
-use allod_protocol::step::event::Event;
+use allod_protocol::{
+    model::id::THROUGH_MARKET,
+    step::{effect::Errand, event::Event},
+};
 use tokio::sync::{mpsc, watch};
 
 use super::logging::Seldom;
+use crate::market::courier::{Courier, Couriers, Order};
 
 /// The low bits of an [`OutboundId`], which the engine chooses. The high bits hold the engine's number.
 const OUTBOUND_BITS: u32 = 48;
@@ -57,6 +62,8 @@ impl Listening {
 /// The engine thread's side of the network.
 pub struct Bridge {
     network: mpsc::Sender<NetworkCommand>,
+    couriers: Couriers,
+    courier: Option<Courier>,
     listening: Listening,
     links: HashSet<Link>,
     /// The number of the current engine within this process.
@@ -68,8 +75,9 @@ pub struct Bridge {
 impl Bridge {
     /// Creates a bridge that has no engine yet.
     #[must_use]
-    pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening) -> Self {
-        Self { network, listening, links: HashSet::new(), engine: 0, too_large: Seldom::default() }
+    pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening, couriers: Couriers) -> Self {
+        let (links, too_large) = (HashSet::new(), Seldom::default());
+        Self { network, couriers, courier: None, listening, links, engine: 0, too_large }
     }
 
     /// Notes that a new engine has started, so that replies to the previous one are dropped.
@@ -90,17 +98,21 @@ impl Bridge {
                 self.listening.bound.send_replace(addresses);
                 Event::Listening { addresses: self.listening.told() }
             }
-            NetworkEvent::Changed => Event::NetworkChanged,
+            NetworkEvent::Changed => {
+                self.tell_courier(Order::NetworkChanged);
+                Event::NetworkChanged
+            }
             NetworkEvent::LinkUp { link, dialled, origin } => {
                 if !engine_runs {
                     self.send(NetworkCommand::Close { link });
                     return None;
                 }
                 self.links.insert(link);
-                match origin {
-                    Some(origin) => Event::Called { link, origin },
-                    None => Event::LinkUp { link, outbound_id: dialled.and_then(|outbound_id| self.ours(outbound_id)) },
+                let outbound_id = dialled.and_then(|outbound_id| self.ours(outbound_id));
+                if let Some(outbound_id) = outbound_id {
+                    self.tell_courier(Order::Dialled { outbound_id, is_up: true });
                 }
+                origin.map_or(Event::LinkUp { link, outbound_id }, |origin| Event::Called { link, origin })
             }
             NetworkEvent::LinkDown { link } => {
                 self.links.remove(&link);
@@ -108,7 +120,11 @@ impl Bridge {
             }
             NetworkEvent::DialFailed { outbound_id, reason } => {
                 tracing::debug!(?reason, "a dial came to nothing");
-                Event::DialFailed { outbound_id: self.ours(outbound_id)? }
+                let outbound_id = self.ours(outbound_id)?;
+                if self.tell_courier(Order::Dialled { outbound_id, is_up: false }) {
+                    return None;
+                }
+                Event::DialFailed { outbound_id }
             }
             NetworkEvent::Request { link, exchange, channel, bytes } => {
                 if !engine_runs {
@@ -140,8 +156,37 @@ impl Bridge {
         engine_runs.then_some(event)
     }
 
+    /// Hands an errand to the courier, and the direct addresses of a dial to the network.
+    pub(crate) fn errand(&mut self, errand: Errand) {
+        if let Errand::Dial { outbound_id, addresses, .. } = &errand
+            && !addresses.is_empty()
+        {
+            self.send(NetworkCommand::Dial { outbound_id: *outbound_id, addresses: addresses.clone() });
+        }
+        self.courier.get_or_insert_with(|| self.couriers.start()).send(Order::Errand(errand));
+    }
+
+    /// The courier's next event, if one waits.
+    pub(crate) fn waiting_from_courier(&mut self) -> Option<Event> {
+        self.courier.as_mut()?.events.try_recv().ok()
+    }
+
+    /// Waits for the courier's next event. `None` if the courier has failed.
+    pub(crate) async fn next_from_courier(&mut self) -> Option<Event> {
+        match &mut self.courier {
+            Some(courier) => courier.events.recv().await,
+            None => std::future::pending().await,
+        }
+    }
+
+    /// Returns whether there is a courier to tell.
+    fn tell_courier(&self, order: Order) -> bool {
+        self.courier.as_ref().map(|courier| courier.send(order)).is_some()
+    }
+
     /// Closes all links and unsubscribes from hints, after the engine was dropped.
     pub(crate) fn close_all(&mut self) {
+        self.courier = None;
         for link in std::mem::take(&mut self.links) {
             self.send(NetworkCommand::Close { link });
         }
@@ -157,10 +202,26 @@ impl Bridge {
     /// is safe because the swarm never waits for us. Errors are ignored, since the event channel closes too when the
     /// swarm ends.
     pub fn send(&self, mut command: NetworkCommand) {
+        if is_through_market(&command) {
+            self.tell_courier(Order::Command(command));
+            return;
+        }
         if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
             *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
         }
         let _ = self.network.blocking_send(command);
+    }
+}
+
+fn is_through_market(command: &NetworkCommand) -> bool {
+    match command {
+        NetworkCommand::Request { link, .. } | NetworkCommand::Close { link } | NetworkCommand::Protect { link } => {
+            link.is_through_market()
+        }
+        NetworkCommand::Answer { exchange, .. } | NetworkCommand::Refuse { exchange } => {
+            exchange.0 & THROUGH_MARKET != 0
+        }
+        _ => false,
     }
 }
 
@@ -169,11 +230,13 @@ mod tests {
     use tracing_subscriber::filter::LevelFilter;
 
     use super::*;
-    use crate::daemon::logging::tests::said;
+    use crate::{daemon::logging::tests::said, market::clients::Clients};
 
     fn bridge() -> (Bridge, mpsc::Receiver<NetworkCommand>) {
         let (network, commands) = mpsc::channel(16);
-        (Bridge::new(network, Listening::default()), commands)
+        let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
+        let couriers = Couriers::new(runtime.handle().clone(), Clients::default());
+        (Bridge::new(network, Listening::default(), couriers), commands)
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //! ```text
 //! orders (API) ──┐
 //!                ├─▶ handle, handle, … ─▶ one commit ─▶ effects in order ─▶ API, network, watchers
-//! network ───────┘
+//! network, boxes ┘
 //! ```
 //!
 //! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are
@@ -140,7 +140,7 @@ impl Driver {
                 runtime,
                 tickets: HashMap::new(),
                 next_ticket: 0,
-                orders_first: true,
+                source: 0,
                 counted: Counted::SoFar,
                 stirred: Duration::ZERO,
                 rests: 0,
@@ -173,8 +173,8 @@ struct Running {
     runtime: Handle,
     tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,
-    /// Alternates between orders and network events, so that neither starves the other.
-    orders_first: bool,
+    /// Orders, the network and the courier take turns to come first, so that none starves another.
+    source: usize,
     /// Whether the store is still verifying itself after an unclean shutdown.
     counted: Counted,
     /// When the last input came, on the monotonic clock.
@@ -186,6 +186,7 @@ struct Running {
 enum Input {
     Order(Order),
     Network(NetworkEvent),
+    Courier(Event),
     Tick,
     Idle,
     NobodyLeft,
@@ -253,6 +254,7 @@ impl Running {
                     None
                 }
                 Input::Network(event) => self.driver.bridge.event(event, self.machine.is_some()),
+                Input::Courier(event) => Some(event),
                 Input::Tick => Some(Event::Tick),
                 Input::Idle => None,
                 Input::NobodyLeft => return Err(ThreadExit::Stopped),
@@ -374,7 +376,7 @@ impl Running {
             Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
             Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
             Effect::Subscribe { topics } => self.driver.bridge.send(NetworkCommand::Subscribe { topics }),
-            Effect::Market(_) => {}
+            Effect::Market(errand) => self.driver.bridge.errand(errand),
             Effect::ReplaceVault => {
                 self.replace_vault()?;
                 self.step_alone(Event::VaultReplaced)?;
@@ -469,10 +471,12 @@ impl Running {
 
     /// The next queued input, without blocking.
     fn waiting(&mut self) -> Option<Input> {
-        self.orders_first = !self.orders_first;
-        let order = |running: &mut Self| running.orders.try_recv().ok().map(Input::Order);
-        let event = |running: &mut Self| running.driver.network.try_recv().ok().map(Input::Network);
-        if self.orders_first { order(self).or_else(|| event(self)) } else { event(self).or_else(|| order(self)) }
+        self.source = (self.source + 1) % 3;
+        (self.source..self.source + 3).find_map(|source| match source % 3 {
+            0 => self.orders.try_recv().ok().map(Input::Order),
+            1 => self.driver.network.try_recv().ok().map(Input::Network),
+            _ => self.driver.bridge.waiting_from_courier().map(Input::Courier),
+        })
     }
 
     fn wait(&mut self) -> Input {
@@ -496,6 +500,7 @@ impl Running {
                 tokio::select! {
                     order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
                     event = driver.network.recv() => Some(event.map_or(Input::NetworkGone, Input::Network)),
+                    event = driver.bridge.next_from_courier() => Some(event.map_or(Input::NetworkGone, Input::Courier)),
                     () = tokio::time::sleep(sleep) => None,
                 }
             });

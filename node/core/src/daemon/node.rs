@@ -30,7 +30,7 @@ use super::{
 use crate::{
     config::{KindWord, Settings, port_of},
     failure::{Failure, NodeRefusal},
-    market::clients::Clients,
+    market::{clients::Clients, courier::Couriers},
 };
 
 /// A running node.
@@ -41,6 +41,7 @@ pub struct Node {
     pub listening: Listening,
     pub network: mpsc::Sender<NetworkCommand>,
     pub markets: Clients,
+    pub couriers: Couriers,
     pub engine: EngineHandle,
     pub gate: Arc<Gate>,
     pub event_buffer: Arc<EventBuffer>,
@@ -142,7 +143,8 @@ impl Node {
     pub async fn lock(&self) -> Result<(), Failure> {
         let _turn = self.turn.lock().await;
         let locked = self.engine.lock().await;
-        self.markets.retain(|_| false);
+        self.couriers.ended().await;
+        self.markets.shut_down();
         locked
     }
 

@@ -2,13 +2,14 @@
 
 use std::{
     io::Read as _,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::{Duration, Instant},
 };
 
 use allod_protocol::model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy};
 use data_encoding::{BASE64, HEXLOWER};
 use serde::de::{DeserializeOwned, IgnoredAny};
+use tokio::{sync::Semaphore, time::timeout};
 use ureq::{
     Agent,
     http::{Method, Request},
@@ -24,6 +25,10 @@ use crate::{
 const ANSWER_WITHIN: Duration = Duration::from_secs(15);
 /// Twice what an honest market sends at most.
 const ANSWER_MAX_BYTES: u64 = 8 << 20;
+/// Posts to boxes that are under way, each on a thread. Further ones wait for their turn.
+const POSTS_AT_ONCE: usize = 32;
+/// The slowest line that is waited for, which is 260 kbit/s.
+const BYTES_PER_MILLISECOND: u64 = 32;
 
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,43 +72,58 @@ impl MarketError {
 
 /// A client for one market. Its clones share their connections.
 #[derive(Clone)]
-pub struct Client {
-    url: MarketUrl,
+pub struct Client(Arc<Shared>);
+
+struct Shared {
+    access: MarketAccess,
     /// `None` if the market may not be contacted.
     agent: Option<Agent>,
+    /// Each waiting read has an agent to itself, since only a whole agent can be interrupted.
+    idle_readers: Mutex<Vec<Agent>>,
+    posts: Semaphore,
     /// When the last call ended, and whether a market answered it.
-    last: Arc<Mutex<Option<(Instant, bool)>>>,
+    last: Mutex<Option<(Instant, bool)>>,
+}
+
+/// Cuts an agent's connections when it is dropped with the agent still inside.
+struct Interrupter(Option<Agent>);
+
+impl Drop for Interrupter {
+    fn drop(&mut self) {
+        self.0.take().into_iter().for_each(Agent::shutdown);
+    }
 }
 
 impl Client {
     /// Contacts nobody yet.
     #[must_use]
     pub fn new(access: &MarketAccess) -> Self {
-        let is_plain = access.url.as_str().starts_with("http:");
-        let agent = match &access.named_by {
-            NamedBy::Others if is_plain => None,
-            NamedBy::Others => Some(http_client::agent(ANSWER_WITHIN, Reach::PublicOnly, true)),
-            NamedBy::Us { proxy: None } => Some(http_client::agent(ANSWER_WITHIN, Reach::Any, is_plain)),
-            NamedBy::Us { proxy: Some(proxy) } => http_client::agent_through(ANSWER_WITHIN, proxy),
-        };
-        Self { url: access.url.clone(), agent, last: Arc::default() }
+        let (idle_readers, last, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
+        Self(Arc::new(Shared { access: access.clone(), agent: agent(access), idle_readers, posts, last }))
+    }
+
+    /// Cuts its connections. Every later call of it and its clones fails.
+    pub(super) fn shut_down(&self) {
+        self.0.posts.close();
+        let readers = std::mem::take(&mut *lock(&self.0.idle_readers));
+        readers.into_iter().chain(self.0.agent.clone()).for_each(Agent::shutdown);
     }
 
     #[must_use]
     pub fn url(&self) -> &MarketUrl {
-        &self.url
+        &self.0.access.url
     }
 
     /// Whether the market answered the last call, if that ended within this time.
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
-        let last = *self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let last = *lock(&self.0.last);
         last.filter(|(at, _)| at.elapsed() <= time).map(|(_, answered)| answered)
     }
 
     /// Like [`Client::about`], but a market that takes longer than this counts as unreachable.
     pub async fn about_within(&self, time: Duration) -> Result<About, MarketError> {
-        let about = tokio::time::timeout(time, self.about()).await;
+        let about = timeout(time, self.about()).await;
         about.unwrap_or_else(|_| self.noted(Err(MarketError::Unreachable)))
     }
 
@@ -124,6 +144,8 @@ impl Client {
 
     /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a frame.
     pub async fn post(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
+        let turn = timeout(ANSWER_WITHIN, self.0.posts.acquire()).await;
+        let _turn = turn.ok().and_then(Result::ok).ok_or(MarketError::Unreachable)?;
         self.call(Method::POST, box_path(to), None, post, 0).await
     }
 
@@ -132,7 +154,8 @@ impl Client {
         self.call(Method::POST, format!("boards/{board}"), secret, post, 0).await
     }
 
-    /// Reads our boxes after their cursors, and waits this long if they have nothing new.
+    /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping the future
+    /// ends the wait at the market too.
     pub async fn read(&self, boxes: &[(BoxSecret, Option<String>)], wait: Duration) -> Result<Mail, MarketError> {
         let one = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
             secret: HEXLOWER.encode(secret.expose()),
@@ -161,13 +184,18 @@ impl Client {
         body: Vec<u8>,
         wait_s: u64,
     ) -> Result<T, MarketError> {
-        let agent = self.agent.clone().ok_or(MarketError::NotAllowed)?;
+        if self.0.posts.is_closed() {
+            return Err(MarketError::Unreachable);
+        }
+        let reader = || lock(&self.0.idle_readers).pop().or_else(|| agent(&self.0.access));
+        let agent = if wait_s > 0 { reader() } else { self.0.agent.clone() }.ok_or(MarketError::NotAllowed)?;
+        let mut interrupter = Interrupter((wait_s > 0).then(|| agent.clone()));
         let content = if path == "read" { "application/json" } else { "application/octet-stream" };
-        let mut request = Request::builder().method(&method).uri(format!("{}/v1/{path}", self.url));
+        let mut request = Request::builder().method(&method).uri(format!("{}/v1/{path}", self.url()));
         if let Some(secret) = secret {
             request = request.header("authorization", format!("Bearer {}", HEXLOWER.encode(secret.expose())));
         }
-        let within = ANSWER_WITHIN + Duration::from_secs(wait_s);
+        let within = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
         let (done, answer) = tokio::sync::oneshot::channel();
         let call = move || {
             let answer = match method {
@@ -179,14 +207,34 @@ impl Client {
         };
         std::thread::Builder::new().name("market".to_owned()).spawn(call).map_err(|_| MarketError::Unreachable)?;
         let answer = answer.await.unwrap_or(Err(MarketError::Unreachable));
+        lock(&self.0.idle_readers).extend(interrupter.0.take());
         self.noted(answer.and_then(|(status, bytes)| understood(status, &bytes)))
     }
 
     fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
-        *self.last.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), answered));
+        *lock(&self.0.last) = Some((Instant::now(), answered));
         outcome
     }
+}
+
+/// How long a slow line takes for this many bytes.
+pub(super) fn time_to_carry(bytes: usize) -> Duration {
+    Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
+}
+
+fn agent(access: &MarketAccess) -> Option<Agent> {
+    let is_plain = access.url.as_str().starts_with("http:");
+    match &access.named_by {
+        NamedBy::Others if is_plain => None,
+        NamedBy::Others => Some(http_client::agent(ANSWER_WITHIN, Reach::PublicOnly, true)),
+        NamedBy::Us { proxy: None } => Some(http_client::agent(ANSWER_WITHIN, Reach::Any, is_plain)),
+        NamedBy::Us { proxy: Some(proxy) } => http_client::agent_through(ANSWER_WITHIN, proxy),
+    }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn understood<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, MarketError> {

@@ -37,6 +37,12 @@ impl Clients {
         self.changed.send_replace(());
     }
 
+    /// Ends all contact: drops every client, and cuts the calls of those who still hold one.
+    pub fn shut_down(&self) {
+        self.cached.lock().unwrap_or_else(PoisonError::into_inner).drain().for_each(|(_, client)| client.shut_down());
+        self.changed.send_replace(());
+    }
+
     /// Wakes its holder when a market is added, changed or removed, and when the node is locked or unlocked.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<()> {

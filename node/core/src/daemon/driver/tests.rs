@@ -27,6 +27,7 @@ use crate::daemon::{
     disk_space::Space,
     fixtures::{LATEST, Script, opener, row_key},
 };
+use crate::market::{clients::Clients, courier::Couriers};
 
 /// A timeout far beyond what any of these tests needs.
 const HUNG: Duration = Duration::from_secs(60);
@@ -126,7 +127,11 @@ impl Rig {
         let driver = Driver {
             gate: Arc::default(),
             store: Box::new(store.clone()),
-            bridge: Bridge::new(commands_in, Listening::default()),
+            bridge: Bridge::new(
+                commands_in,
+                Listening::default(),
+                Couriers::new(Handle::current(), Clients::default()),
+            ),
             network,
             event_buffer: Arc::clone(&event_buffer),
             clock: Clock::start(),

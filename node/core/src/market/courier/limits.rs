@@ -1,0 +1,67 @@
+//! The limits of links through markets, each with its reason. Where libp2p has the same one, the value is the same.
+
+use std::time::Duration;
+
+/// How long direct addresses are tried alone.
+pub const HEAD_START: Duration = Duration::from_secs(2);
+/// How long boxes are tried after that. It covers four calls to a market through Tor.
+pub const DIAL_TIMEOUT: Duration = Duration::from_secs(10);
+/// The waits before calling again at a box that is not there. An inviter may still be opening it.
+pub const CALL_AGAIN_AFTER: [Duration; 3] =
+    [Duration::from_millis(250), Duration::from_millis(750), Duration::from_secs(2)];
+
+/// All links through markets.
+pub const LINKS_MAX: usize = 512;
+/// Links of callers that have proved nothing yet, at one market. So one market can't take all places.
+pub const STRANGERS_PER_MARKET: usize = 64;
+/// The same at the box of one peer or one invitation.
+pub const STRANGERS_PER_BOX: usize = 4;
+/// The same at a company's counter, whose box everybody knows.
+pub const STRANGERS_PER_COUNTER: usize = 32;
+/// The burst of frames at one box that belong to no link and are answered, and how many a second after it. Each answer
+/// counts against our own allowance at the market.
+pub const CALLS_RATE: (u32, u32) = (32, 2);
+/// The same for a stranger's requests, and for anybody's pings, on one link.
+pub const REQUESTS_RATE: (u32, u32) = (32, 8);
+/// The bytes of all strangers' requests that the engine has not answered yet.
+pub const STRANGER_BUDGET_BYTES: usize = 4 << 20;
+/// Unanswered requests on one link, in each direction.
+pub const WINDOW: usize = 16;
+/// Frames that wait to be posted on one link. Both windows fit twice, so only a peer that ignores them fills it.
+pub const QUEUED_MAX: usize = 4 * WINDOW;
+
+/// A link that carried nothing for this long is pinged by its caller. That costs less than 200 KiB of posts a day.
+pub const PING_AFTER: Duration = Duration::from_secs(45);
+/// The other side waits this much longer, so that usually only one of them pings.
+pub const PING_LATER: Duration = Duration::from_secs(10);
+/// A link is pinged at once if nothing comes for this long after a request.
+pub const DOUBT_AFTER: Duration = Duration::from_secs(3);
+/// A link ends if nothing comes for this long after a ping.
+pub const PING_TIMEOUT: Duration = Duration::from_secs(12);
+/// How long links may still use a box that the engine has closed, so that their last answers arrive.
+pub const CLOSING: Duration = Duration::from_secs(5);
+
+/// The burst of reads at one market, and how many a second after it. A market that always answers at once gets no more.
+pub const READS_RATE: (u32, u32) = (512, 50);
+/// The pause after a read that came back early with nothing, and the first one after a market was lost.
+pub const PAUSE_MIN: Duration = Duration::from_secs(1);
+/// The longest pause before a lost market is asked again.
+pub const PAUSE_MAX: Duration = Duration::from_secs(16);
+/// A waiting read is interrupted for new boxes at most this often, since each time costs a new connection.
+pub const INTERRUPT_EVERY: Duration = Duration::from_millis(250);
+/// Boxes that are being opened at one market.
+pub const OPENING_MAX: usize = 4;
+/// The same box is opened at most this often, whatever its market says.
+pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
+/// How long no box is opened at a market that refused one.
+pub const OPENING_REFUSED: Duration = Duration::from_secs(60);
+/// The longest cursor that is kept.
+pub const CURSOR_MAX_BYTES: usize = 128;
+/// How long failed dials are held back for the first read of a peer's box. The engine's first read of lent values waits
+/// as long for a peer.
+pub const FIRST_COLLECTION: Duration = Duration::from_secs(2);
+
+/// Events that the engine has not taken. While as many more wait here, no box is read.
+pub const EVENTS_WAITING: usize = 16;
+/// How long a courier may still post after its engine has ended.
+pub const GOODBYE: Duration = Duration::from_secs(1);

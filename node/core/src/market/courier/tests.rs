@@ -1,0 +1,213 @@
+//! Two offices and a market in memory, with a clock that the tests move.
+
+mod world;
+
+use std::time::Duration;
+
+use allod_network::NetworkCommand;
+use allod_protocol::{
+    model::id::{OutboundId, RelationshipId},
+    step::{
+        effect::{Channel, Errand, Serves},
+        event::Event,
+    },
+    wire::{
+        frame::{Frame, LinkEnd, Part},
+        post::Post,
+    },
+};
+
+use self::world::{ANA, BO, World, access, own_box, route};
+use super::{Order, limits::*};
+
+const DIAL: OutboundId = OutboundId(1);
+const PEER: Serves = Serves::Peer(RelationshipId::from_bytes([7; 16]));
+
+fn kept(number: u8) -> Vec<u8> {
+    Post::Kept { slot: [number; 16], sealed: vec![number] }.encode()
+}
+
+#[test]
+fn a_request_and_its_answer_cross_once_although_the_market_repeats_every_frame() {
+    let mut world = World::new();
+    world.repeats = true;
+    let (link, _) = world.connect();
+    world.request(ANA, link, 2);
+    let [Event::Request { exchange, .. }] = world.events(BO)[..] else { panic!() };
+    world.command(BO, NetworkCommand::Answer { exchange, bytes: b"yes".to_vec() });
+    assert!(
+        matches!(&world.events(ANA)[..], [Event::Answered { outbound_id: OutboundId(2), bytes }] if bytes == b"yes")
+    );
+}
+
+#[test]
+fn frames_that_are_read_again_after_a_restart_reach_no_engine_and_end_the_old_link() {
+    let mut world = World::new();
+    let (link, _) = world.connect();
+    world.restart(BO);
+    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    assert!(world.events(BO).is_empty());
+    assert!(matches!(world.events(ANA)[..], [Event::LinkDown { link: down }] if down == link));
+}
+
+#[test]
+fn a_frame_counts_only_in_the_box_of_its_link() {
+    let mut world = World::new();
+    world.connect();
+    world.errand(BO, Errand::Open(own_box("one", 9, PEER)));
+    let request = Frame { part: Part::SessionRequest(5), ..world.last_frame("one", BO) };
+    world.put("one", 9, Post::Frame(request.encode()).encode());
+    assert!(world.events(BO).is_empty());
+    world.put("one", BO, Post::Frame(request.encode()).encode());
+    assert!(matches!(world.events(BO)[..], [Event::Request { .. }]));
+}
+
+#[test]
+fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
+    for (is_up, fails_early) in [(true, false), (false, true), (false, false)] {
+        let mut world = World::new();
+        world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+        let (addresses, boxes) = (vec!["/ip4/192.0.2.1/tcp/1".to_owned()], vec![route("one")]);
+        world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses, boxes });
+        world.pass(HEAD_START / 2);
+        assert_eq!(world.calls[ANA], 0);
+        if is_up || fails_early {
+            world.order(ANA, Order::Dialled { outbound_id: DIAL, is_up });
+        }
+        if !fails_early {
+            world.pass(HEAD_START);
+        }
+        assert_eq!(matches!(world.events(ANA)[..], [Event::LinkUp { .. }]), !is_up);
+        assert_eq!(world.calls[ANA] == 0, is_up);
+    }
+}
+
+#[test]
+fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() {
+    let mut world = World::new();
+    world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
+    world.errand(BO, Errand::Open(own_box("one", BO, Serves::Counter)));
+    world.pass(CALL_AGAIN_AFTER[0]);
+    let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else { panic!() };
+    world.command(ANA, NetworkCommand::Close { link });
+    assert_eq!(world.boxes.len(), 1);
+}
+
+#[test]
+fn one_living_market_is_enough_and_its_end_is_the_end_of_the_link() {
+    let mut world = World::new();
+    world.kill("one");
+    world.errand(BO, Errand::Open(own_box("two", BO, PEER)));
+    let dial = || Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one"), route("two")] };
+    world.errand(ANA, dial());
+    assert!(matches!(world.events(ANA)[..], [Event::LinkUp { .. }]));
+    world.kill("two");
+    assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }]));
+    world.errand(ANA, dial());
+    assert!(matches!(world.events(ANA)[..], [Event::DialFailed { .. }]));
+}
+
+#[test]
+fn an_idle_link_is_cheap_and_a_peer_that_vanished_is_noticed() {
+    let mut world = World::new();
+    let (link, _) = world.connect();
+    world.posted_bytes = 0;
+    world.pass(Duration::from_secs(3_600));
+    assert!(world.events(ANA).is_empty() && world.events(BO).is_empty());
+    assert!(world.posted_bytes * 24 < 256 << 10, "{}", world.posted_bytes);
+    world.restart(BO);
+    world.request(ANA, link, 2);
+    world.pass(DOUBT_AFTER + PING_TIMEOUT);
+    assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }, Event::Failed { .. }]));
+}
+
+#[test]
+fn a_node_that_leaves_tells_its_peers_and_reads_no_more() {
+    let mut world = World::new();
+    world.connect();
+    world.offices[BO].leave();
+    world.settle();
+    assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }]));
+    let calls = world.calls[BO];
+    world.pass(Duration::from_secs(600));
+    assert_eq!((world.calls[BO], world.boxes.len()), (calls, 1));
+}
+
+#[test]
+fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
+    let mut world = World::new();
+    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    let reply = own_box("one", ANA, PEER).secret.name();
+    world.boxes.insert((access("one").url, reply), Vec::new());
+    for number in 1..=200 {
+        let open = Frame { to: LinkEnd::NONE, from: LinkEnd([number; 16]), reply, part: Part::Open, body: Vec::new() };
+        world.put("one", BO, Post::Frame(open.encode()).encode());
+        let opened = world.last_frame("one", ANA);
+        if (opened.part, opened.to) == (Part::Opened, open.from) {
+            world.put("one", BO, Post::Frame(Frame { to: opened.from, part: Part::Pong, ..open }.encode()).encode());
+        }
+    }
+    assert_eq!(world.events(BO).len(), STRANGERS_PER_BOX);
+    assert_eq!(world.boxes[&(access("one").url, reply)].len(), CALLS_RATE.0 as usize);
+    world.pass(allod_network::limits::STRANGER_IDLE);
+    assert_eq!(world.events(BO).iter().filter(|event| matches!(event, Event::LinkDown { .. })).count(), 4);
+}
+
+#[test]
+fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
+    let mut world = World::new();
+    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
+    let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else { panic!() };
+    let mut send = |number, bytes| {
+        let (outbound_id, channel) = (OutboundId(number), Channel::Session);
+        world.command(ANA, NetworkCommand::Request { outbound_id, link, channel, bytes: vec![0; bytes] });
+        world.events(BO).pop()
+    };
+    assert_eq!((0..5).filter_map(|number| send(number, 1 << 20)).count(), STRANGER_BUDGET_BYTES >> 20);
+    let last = (5..=REQUESTS_RATE.0.into()).map(|number| send(number, 1)).last();
+    assert!(matches!(last, Some(Some(Event::LinkDown { .. }))));
+}
+
+#[test]
+fn a_kept_post_comes_before_a_failed_dial_and_only_from_a_peers_box() {
+    let mut world = World::new();
+    for owner in [BO, 9] {
+        world.boxes.insert((access("one").url, own_box("one", owner, PEER).secret.name()), vec![kept(1)]);
+    }
+    world.offices[BO].order(Order::Errand(Errand::Open(own_box("one", 9, Serves::Counter))), world.now);
+    world.offices[BO].order(Order::Errand(Errand::Open(own_box("one", BO, PEER))), world.now);
+    world.order(BO, Order::Dialled { outbound_id: DIAL, is_up: false });
+    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }, Event::DialFailed { .. }]));
+}
+
+#[test]
+fn no_box_is_read_while_the_engine_is_behind() {
+    let mut world = World::new();
+    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    (0..100).for_each(|number| world.put("one", BO, kept(number)));
+    assert_eq!(world.events(BO).len(), EVENTS_WAITING);
+    world.settle();
+    assert_eq!(world.events(BO).len(), 100 - EVENTS_WAITING);
+}
+
+#[test]
+fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
+    let mut world = World::new();
+    world.errand(BO, Errand::Open(own_box("two", BO, PEER)));
+    let boxes = |markets: &[&str]| markets.iter().map(|market| (access(market), route(market).to)).collect();
+    world.errand(ANA, Errand::Keep { outbound_id: DIAL, boxes: boxes(&["one", "two"]), post: kept(1) });
+    world.errand(ANA, Errand::Keep { outbound_id: DIAL, boxes: boxes(&["one"]), post: kept(2) });
+    world.pass(Duration::from_secs(600));
+    assert!(matches!(world.events(ANA)[..], [Event::Stored { .. }, Event::Failed { .. }]));
+    assert_eq!(world.calls[ANA], 3);
+}
+
+#[test]
+fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
+    let mut world = World::new();
+    (10..40).for_each(|owner| world.errand(BO, Errand::Open(own_box("one", owner, PEER))));
+    world.boxes.clear();
+    world.pass(2 * REOPEN_AFTER);
+    assert_eq!((world.boxes.len(), world.waiting.len()), (30, 1));
+}

@@ -1,0 +1,209 @@
+//! The markets and the clock of the courier's tests.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::{Duration, Instant},
+};
+
+use allod_network::NetworkCommand;
+use allod_protocol::{
+    model::{
+        id::{Link, OutboundId},
+        market::{BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
+    },
+    step::{
+        effect::{Channel, Errand, OwnBox, Route, Serves},
+        event::Event,
+    },
+    wire::{frame::Frame, post::Post},
+};
+use data_encoding::{BASE64, HEXLOWER};
+
+use super::{DIAL, PEER};
+use crate::market::{
+    client::MarketError,
+    courier::{
+        office::Office,
+        work::{Call, Order, Outcome},
+    },
+    json::{BoxPage, Item, Mail, Opened, ProblemCode},
+};
+
+pub const ANA: usize = 0;
+pub const BO: usize = 1;
+
+pub fn access(market: &str) -> MarketAccess {
+    MarketAccess { url: MarketUrl::parse(&format!("{market}.example")).unwrap(), named_by: NamedBy::Others }
+}
+
+pub fn own_box(market: &str, owner: usize, serves: Serves) -> OwnBox {
+    OwnBox { market: access(market), secret: BoxSecret::from_bytes([owner.try_into().unwrap(); 32]), serves }
+}
+
+/// From Ana's box to Bo's.
+pub fn route(market: &str) -> Route {
+    let [reply, to] = [ANA, BO].map(|owner| own_box(market, owner, PEER).secret);
+    Route { market: access(market), to: to.name(), reply }
+}
+
+pub struct World {
+    pub now: Instant,
+    pub offices: [Office; 2],
+    pub boxes: BTreeMap<(MarketUrl, BoxName), Vec<Vec<u8>>>,
+    /// The reads that wait, each with its caller. They never time out.
+    pub waiting: Vec<(usize, MarketUrl, Call)>,
+    dead: BTreeSet<MarketUrl>,
+    /// Whether the markets store every post twice.
+    pub repeats: bool,
+    pub calls: [usize; 2],
+    pub posted_bytes: usize,
+}
+
+fn office() -> Office {
+    Office::new(Box::new(allod_platform::rng()))
+}
+
+impl World {
+    pub fn new() -> Self {
+        let (now, offices, boxes, dead) = (Instant::now(), [office(), office()], BTreeMap::new(), BTreeSet::new());
+        Self { now, offices, boxes, waiting: Vec::new(), dead, repeats: false, calls: [0; 2], posted_bytes: 0 }
+    }
+
+    /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
+    pub fn connect(&mut self) -> (Link, Link) {
+        self.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+        self.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
+        let [Event::LinkUp { link: hers, outbound_id: Some(DIAL) }] = self.events(ANA)[..] else { panic!() };
+        self.request(ANA, hers, 1);
+        let [Event::CalledAtBox { link: his, serves: PEER }, Event::Request { exchange, .. }] = self.events(BO)[..]
+        else {
+            panic!()
+        };
+        self.command(BO, NetworkCommand::Refuse { exchange });
+        assert!(hers.is_through_market() && matches!(self.events(ANA)[..], [Event::Failed { .. }]));
+        self.command(ANA, NetworkCommand::Protect { link: hers });
+        self.command(BO, NetworkCommand::Protect { link: his });
+        (hers, his)
+    }
+
+    pub fn order(&mut self, who: usize, order: Order) {
+        self.offices[who].order(order, self.now);
+        self.settle();
+    }
+
+    pub fn errand(&mut self, who: usize, errand: Errand) {
+        self.order(who, Order::Errand(errand));
+    }
+
+    pub fn command(&mut self, who: usize, command: NetworkCommand) {
+        self.order(who, Order::Command(command));
+    }
+
+    pub fn request(&mut self, who: usize, link: Link, id: u64) {
+        let (outbound_id, channel) = (OutboundId(id), Channel::Session);
+        self.command(who, NetworkCommand::Request { outbound_id, link, channel, bytes: b"hello".to_vec() });
+    }
+
+    pub fn events(&mut self, who: usize) -> Vec<Event> {
+        self.offices[who].out.events.drain(..).collect()
+    }
+
+    /// Replaces an office by an empty one, as a crash does.
+    pub fn restart(&mut self, who: usize) {
+        self.offices[who] = office();
+        self.waiting.retain(|(caller, ..)| *caller != who);
+    }
+
+    pub fn kill(&mut self, market: &str) {
+        self.dead.insert(access(market).url);
+        self.settle();
+    }
+
+    pub fn put(&mut self, market: &str, owner: usize, post: Vec<u8>) {
+        self.boxes.get_mut(&(access(market).url, own_box(market, owner, PEER).secret.name())).unwrap().push(post);
+        self.settle();
+    }
+
+    pub fn last_frame(&self, market: &str, owner: usize) -> Frame {
+        let posts = &self.boxes[&(access(market).url, own_box(market, owner, PEER).secret.name())];
+        let Ok(Post::Frame(bytes)) = Post::read(posts.last().unwrap()) else { panic!() };
+        Frame::read(&bytes).unwrap()
+    }
+
+    /// Lets time pass. The offices run only when they asked to be woken.
+    pub fn pass(&mut self, time: Duration) {
+        let end = self.now + time;
+        while let Some(wake) = Some(self.settle()).filter(|wake| *wake <= end) {
+            self.now = wake;
+        }
+        self.now = end;
+    }
+
+    /// Makes calls until only waiting reads are left, and returns when an office wants to be woken.
+    pub fn settle(&mut self) -> Instant {
+        loop {
+            let wake = self.offices.iter_mut().map(|office| office.advance(self.now)).min().unwrap();
+            for (who, office) in self.offices.iter_mut().enumerate() {
+                self.calls[who] += office.out.calls.len();
+                self.waiting.extend(office.out.calls.drain(..).map(|(access, call)| (who, access.url, call)));
+                let cancelled = std::mem::take(&mut office.out.cancelled);
+                let is_cancelled =
+                    |call: &Call| matches!(call, Call::Read { number, .. } if cancelled.contains(number));
+                self.waiting.retain(|(caller, _, call)| *caller != who || !is_cancelled(call));
+            }
+            let mut is_quiet = true;
+            for (who, market, call) in std::mem::take(&mut self.waiting) {
+                if let Some(outcome) = self.answer(&market, &call) {
+                    self.offices[who].outcome(&market, outcome, self.now);
+                    is_quiet = false;
+                } else {
+                    self.waiting.push((who, market, call));
+                }
+            }
+            if is_quiet {
+                return wake;
+            }
+        }
+    }
+
+    fn answer(&mut self, market: &MarketUrl, call: &Call) -> Option<Outcome> {
+        let alive = if self.dead.contains(market) { Err(MarketError::Unreachable) } else { Ok(()) };
+        Some(match call {
+            Call::Read { number, boxes, wait } => {
+                let mail = alive.map(|()| self.mail(market, boxes));
+                (wait.is_zero() || mail != Ok(Mail::default())).then_some(Outcome::Read { number: *number, mail })?
+            }
+            Call::Open(secret) => {
+                self.boxes.entry((market.clone(), secret.name())).or_default();
+                Outcome::Opened { name: secret.name(), opened: alive.map(|()| Opened { created: true }) }
+            }
+            Call::Close(secret) => {
+                self.boxes.remove(&(market.clone(), secret.name()));
+                Outcome::Closed
+            }
+            Call::Post { to, post, sender } => {
+                self.posted_bytes += post.len();
+                let missing = MarketError::Refused { code: ProblemCode::NotFound, limit: None };
+                let posts = alive.and(self.boxes.get_mut(&(market.clone(), *to)).ok_or(missing));
+                let posted = posts.map(|posts| posts.extend(vec![post.clone(); 1 + usize::from(self.repeats)]));
+                Outcome::Posted { sender: *sender, posted }
+            }
+        })
+    }
+
+    fn mail(&self, market: &MarketUrl, boxes: &[(BoxSecret, Option<String>)]) -> Mail {
+        let mut mail = Mail::default();
+        for (secret, after) in boxes {
+            let (name, after) = (HEXLOWER.encode(&secret.name().0), after.as_ref().map_or(0, |at| at.parse().unwrap()));
+            match self.boxes.get(&(market.clone(), secret.name())) {
+                None => mail.missing.push(name),
+                Some(posts) if posts.len() > after => {
+                    let items = posts[after..].iter().map(|post| Item { id: String::new(), body: BASE64.encode(post) });
+                    mail.boxes.push(BoxPage { name, items: items.collect(), next: posts.len().to_string() });
+                }
+                Some(_) => {}
+            }
+        }
+        mail
+    }
+}

@@ -1,0 +1,103 @@
+//! What goes into the courier's office, and what comes out.
+
+use std::{
+    collections::VecDeque,
+    time::{Duration, Instant},
+};
+
+use allod_network::NetworkCommand;
+use allod_protocol::{
+    model::{
+        id::{Link, OutboundId},
+        market::{BoxName, BoxSecret, MarketAccess},
+    },
+    step::{effect::Errand, event::Event},
+    wire::{
+        frame::{Frame, LinkEnd, Part},
+        post::Post,
+    },
+};
+
+use crate::market::{
+    client::MarketError,
+    json::{Mail, Opened},
+};
+
+/// What the engine's thread tells the courier.
+pub enum Order {
+    Errand(Errand),
+    /// A command about a link or an exchange that goes through a market.
+    Command(NetworkCommand),
+    /// The network's part of a dial has ended. The courier reports a failure, and the bridge a success.
+    Dialled {
+        outbound_id: OutboundId,
+        is_up: bool,
+    },
+    NetworkChanged,
+}
+
+/// One request to a market.
+pub enum Call {
+    Read { number: u64, boxes: Vec<(BoxSecret, Option<String>)>, wait: Duration },
+    Open(BoxSecret),
+    Close(BoxSecret),
+    Post { to: BoxName, post: Vec<u8>, sender: Sender },
+}
+
+/// Who waits for the outcome of a post.
+#[derive(Clone, Copy)]
+pub enum Sender {
+    Link(Link),
+    Dial(LinkEnd),
+    Keep(OutboundId),
+    Nobody,
+}
+
+/// How a [`Call`] ended.
+pub enum Outcome {
+    Read { number: u64, mail: Result<Mail, MarketError> },
+    Opened { name: BoxName, opened: Result<Opened, MarketError> },
+    Closed,
+    Posted { sender: Sender, posted: Result<(), MarketError> },
+}
+
+/// Two boxes at one market.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Way {
+    pub market: MarketAccess,
+    pub own: BoxName,
+    pub theirs: BoxName,
+}
+
+/// What the office wants done.
+#[derive(Default)]
+pub struct Output {
+    pub calls: Vec<(MarketAccess, Call)>,
+    /// The numbers of reads to interrupt.
+    pub cancelled: Vec<u64>,
+    pub events: VecDeque<Event>,
+    /// The earliest time at which something is due.
+    pub wake: Option<Instant>,
+    last_number: u64,
+}
+
+impl Output {
+    /// A number that this courier has not used for a link, an exchange or a read.
+    pub fn number(&mut self) -> u64 {
+        self.last_number += 1;
+        self.last_number
+    }
+
+    /// Whether this time has come. If not, the office is woken then.
+    pub fn is_due(&mut self, at: Instant, now: Instant) -> bool {
+        if at > now {
+            self.wake = Some(self.wake.map_or(at, |wake| wake.min(at)));
+        }
+        at <= now
+    }
+
+    pub fn post(&mut self, way: &Way, [from, to]: [LinkEnd; 2], part: Part, body: Vec<u8>, sender: Sender) {
+        let post = Post::Frame(Frame { to, from, reply: way.own, part, body }.encode()).encode();
+        self.calls.push((way.market.clone(), Call::Post { to: way.theirs, post, sender }));
+    }
+}

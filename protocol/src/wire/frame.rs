@@ -1,0 +1,102 @@
+//! The frames by which two boxes at one market carry a link (`docs/PROTOCOL.md` §28).
+//!
+//! ```text
+//! frame = version:u16 = 1 ‖ to:[16] ‖ from:[16] ‖ reply:[16] ‖ part ‖ body
+//! ```
+//!
+//! A frame proves nothing: the market can read, forge and repeat it. Only the pairing and session messages in its body
+//! are believed, as on any other wire.
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::{
+    codec::{self, DecodeError},
+    limits::MESSAGE_MAX_BYTES,
+    market::BoxName,
+};
+
+const VERSION: u16 = 1;
+/// The longest body of a pairing request, as over libp2p.
+pub const PAIR_BODY_MAX_BYTES: usize = 16 * 1_024;
+/// The longest body of a session request or of an answer: a whole message, and its sealing.
+pub const BODY_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 4_096;
+
+/// One side's random name for a link. Each side draws its own, so no frame of an earlier link fits a later one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LinkEnd(pub [u8; 16]);
+
+impl LinkEnd {
+    /// Stands for an end that does not exist yet.
+    pub const NONE: Self = Self([0; 16]);
+}
+
+/// What a frame does. Each side numbers its own requests on a link from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Part {
+    /// Asks for a link. It alone goes to [`LinkEnd::NONE`].
+    Open,
+    Opened,
+    PairRequest(u64),
+    SessionRequest(u64),
+    Answer(u64),
+    Refuse(u64),
+    /// Ends a link, or says that there is no such link. It is never answered.
+    Close,
+    Ping,
+    Pong,
+}
+
+/// The content of a `Post::Frame`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Frame {
+    pub to: LinkEnd,
+    pub from: LinkEnd,
+    /// The sender's box at the same market.
+    pub reply: BoxName,
+    pub part: Part,
+    /// Empty, except in requests and answers.
+    pub body: Vec<u8>,
+}
+
+impl Frame {
+    /// Its bytes. They read back only if its body is within its limit.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        let mut bytes = VERSION.to_le_bytes().to_vec();
+        codec::append(&(self.to, self.from, self.reply, self.part), &mut bytes);
+        bytes.extend_from_slice(&self.body);
+        bytes
+    }
+
+    /// Reads canonical bytes.
+    ///
+    /// # Errors
+    /// [`DecodeError::TooLarge`] if the body is longer than its part allows.
+    pub fn read(bytes: &[u8]) -> Result<Self, DecodeError> {
+        let (version, mut body) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
+        match u16::from_le_bytes(*version) {
+            VERSION => {}
+            0 => return Err(DecodeError::Malformed),
+            newer => return Err(DecodeError::Newer(newer)),
+        }
+        let (to, from, reply, part): (LinkEnd, LinkEnd, BoxName, Part) = codec::take(&mut body)?;
+        if body.len() > part.body_max_bytes() {
+            return Err(DecodeError::TooLarge);
+        }
+        if (to == LinkEnd::NONE) != (part == Part::Open) || from == LinkEnd::NONE && part != Part::Close {
+            return Err(DecodeError::Malformed);
+        }
+        Ok(Self { to, from, reply, part, body: body.to_vec() })
+    }
+}
+
+impl Part {
+    #[must_use]
+    pub const fn body_max_bytes(self) -> usize {
+        match self {
+            Self::PairRequest(_) => PAIR_BODY_MAX_BYTES,
+            Self::SessionRequest(_) | Self::Answer(_) => BODY_MAX_BYTES,
+            Self::Open | Self::Opened | Self::Refuse(_) | Self::Close | Self::Ping | Self::Pong => 0,
+        }
+    }
+}
