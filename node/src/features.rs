@@ -116,7 +116,7 @@ features! {
     peers + page,
     relationships,
     domain + page,
-    markets,
+    markets + page,
     asks + page,
     grants + page,
     gifts + page,

@@ -25,6 +25,7 @@ pub mod limits;
 pub mod logging;
 pub mod node;
 pub mod passphrase;
+pub mod reach;
 pub mod restore;
 pub mod vault_file;
 

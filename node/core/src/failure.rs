@@ -128,6 +128,13 @@ allod_protocol::refusals! {
     SellerUnproven { } = "node-markets-needs-domain", Declined;
     /// The market calls itself `own`, and takes no message that names it otherwise.
     MarketElsewhere { market: Text, own: Text } = "node-markets-elsewhere", Conflict;
+    /// An invitation names these markets, which are not ours, and the caller has not agreed to them.
+    MarketsNotAgreed { markets: Text } = "node-markets-not-agreed", Declined;
+    /// An inviter answered neither at its addresses nor at these markets.
+    SilentAtMarkets { markets: Text } = "node-markets-inviter-silent", Unreachable;
+    /// With this and the next, nobody answered, and the code names neither a public address nor a market.
+    InviterNeedsMarket { } = "node-markets-inviter-needs", Unreachable;
+    CodeNeedsMarket { } = "node-markets-code-needs", Unreachable;
     MarketNotAllowed { market: Text } = "node-markets-not-allowed", Declined;
     MarketUnreachable { market: Text } = "node-markets-unreachable", Unreachable;
     NotAMarket { market: Text } = "node-markets-not-one", Unreachable;

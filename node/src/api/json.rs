@@ -267,6 +267,17 @@ pub struct PeerJson {
     pub domain: Option<DomainJson>,
     pub since: String,
     pub online: bool,
+    /// `direct` or `market`: the way that its connection takes. It is null while there is none.
+    pub via: Option<String>,
+    /// The markets at which both sides have a box.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub markets: Vec<String>,
+    /// Its other markets, which this node does not contact.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_markets: Vec<String>,
+    /// It is offline, and has neither a public address nor a market in common with this node.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_market: bool,
     /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
     /// once.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -42,7 +42,7 @@ impl<T> Items<T> {
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ToldJson {
     pub peer: String,
-    /// `delivered` or `queued`.
+    /// `delivered`, `queued` or `kept`: a market says that it has it for the peer, who has not received it yet.
     pub state: String,
     /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The
     /// last three never go out.

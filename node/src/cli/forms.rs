@@ -111,11 +111,12 @@ pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
     };
     let named = |told: &ToldJson| text(&told.peer);
     those("told-delivered", told.iter().filter(delivered).map(named).collect())?;
+    those("markets-told-kept", told.iter().filter(|told| told.state == "kept").map(named).collect())?;
+    let queued = || told.iter().filter(|told| !delivered(told) && told.state != "kept");
     for (reason, id) in [("unanswered", "told-unanswered"), ("offline", "told-offline")] {
-        let waits = told.iter().filter(|told| !delivered(told) && because(told) == reason);
-        those(id, waits.map(named).collect())?;
+        those(id, queued().filter(|told| because(told) == reason).map(named).collect())?;
     }
-    for told in told.iter().filter(|told| !delivered(told)) {
+    for told in queued() {
         let id = format!("told-{}", because(told).replace('_', "-"));
         if WITHHELD.contains(&&*id) {
             say_with_try(screen, &id, &Facts::none().text("peer", named(told)))?;

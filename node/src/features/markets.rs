@@ -1,6 +1,7 @@
 //! The markets that a person or a company chose, and the clients through which other features call them.
 
 pub mod commands;
+pub mod page;
 pub mod routes;
 
 use std::time::Duration;

@@ -4,6 +4,7 @@ pub mod commands;
 pub mod page;
 pub mod pictures;
 pub mod routes;
+mod through_markets;
 
 use self::routes::InvitationJson;
 use crate::cli::notes::Notes;

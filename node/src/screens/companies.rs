@@ -209,6 +209,7 @@ async fn one(context: PageContext, name: String) -> Shown {
                 (locale.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
                 " " (crate::features::domain::page::identity(locale, &peer))
             }
+            (crate::features::markets::page::way(locale, &peer))
             (crate::features::peers::page::notes(&context, &peer))
             @if is_company { (register::same::namesakes(&context, &entry)) }
             @if let Some(note) = untold::note(locale, &peer) { (note) }

@@ -143,6 +143,7 @@ async fn one(mut context: PageContext, id: String) -> Shown {
             }
             (peers::page::notes(&context, &peer))
             (standing(&context, &peer))
+            @if peer.via.as_deref() == Some("market") { (crate::features::markets::page::way(&context.locale, &peer)) }
             @if peer.state == "paired" {
                 div.actions {
                     a.button.second href=(below(&peer, "ask")) { (locale.word("page-serve-ask")) }

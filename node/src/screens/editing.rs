@@ -41,11 +41,12 @@ fn saved(locale: &Locale, answer: &WrittenJson) -> Markup {
     let told = |state: &str| -> Vec<&str> {
         answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()).collect()
     };
-    let (have, wait) = (told("delivered"), told("queued"));
+    let (have, wait, kept) = (told("delivered"), told("queued"), told("kept"));
     html! {
         span.best { (locale.word("page-saved")) }
         @if !have.is_empty() { " " (locale.about_all("page-saved-have", &have)) }
         @if !wait.is_empty() { " " (locale.about_all("page-saved-wait", &wait)) }
+        @if !kept.is_empty() { " " (locale.about_all("markets-told-kept", &kept)) }
     }
 }
 

@@ -50,6 +50,7 @@ async fn settings(context: PageContext) -> Shown {
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old = days.is_none_or(|days| days >= COPY_OLD_DAYS);
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
+    let is_reached = status.is_reached();
     let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
     let problem = status
         .last_problem
@@ -90,7 +91,7 @@ async fn settings(context: PageContext) -> Shown {
                         span { (locale.word("page-settings-companies")) }
                         span.end {
                             @if context.is_company() {
-                                (locale.word(if status.reachable { "page-yes" } else { "page-no" }))
+                                (locale.word(if is_reached { "page-yes" } else { "page-no" }))
                             } @else {
                                 @let counts = [("online", online.into()), ("count", paired.into())];
                                 (locale.say("page-settings-online", counts))
@@ -123,6 +124,7 @@ async fn settings(context: PageContext) -> Shown {
                 }
             }
         }
+        (crate::features::markets::page::setting(locale, &status.reach))
         section.part {
             h2 { (locale.word("page-settings-in")) }
             ul.ledger {

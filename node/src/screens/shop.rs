@@ -52,7 +52,12 @@ pub async fn today(context: PageContext) -> Shown {
                 h1 { (locale.say("customers-today", [("count", count.into())])) }
             }
         }
-        @if !status.reachable { p.note { (locale.word("customers-unreachable")) } }
+        @if status.reach == "none" {
+            p.note {
+                @if !status.reachable { (locale.word("customers-unreachable")) " " }
+                (crate::features::markets::page::suggestion(locale))
+            }
+        }
         @if is_new {
             (ways(locale))
         } @else {

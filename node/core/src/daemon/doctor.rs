@@ -12,14 +12,24 @@ use allod_platform::{
     process, rng,
 };
 use allod_protocol::{
-    model::refusal::{Code, Fact},
+    model::{
+        market::MarketUrl,
+        refusal::{Code, Fact},
+    },
     step::{
         command::{self, Concern, PeerState, PeerView},
         store::StoreFault,
     },
 };
 
-use super::{disk_reserve::Reserve, disk_space::Space, limits::RELEASED_MIN_BYTES, node::Node, vault_file};
+use super::{
+    disk_reserve::Reserve,
+    disk_space::Space,
+    limits::RELEASED_MIN_BYTES,
+    node::Node,
+    reach::{self, Reach},
+    vault_file,
+};
 use crate::config::{self, KindWord, port_of};
 
 /// A clock that is this far behind the home's files was set back or has stopped.
@@ -66,7 +76,11 @@ pub async fn examine(node: &Node) -> Vec<Check> {
     let told = known.iter().flat_map(|peer| &peer.told_addresses);
     let port = port_of(&bound).or_else(|| port_of(&node.settings().listen)).or_else(|| port_of(told));
     let port = port.unwrap_or_else(|| ports::free(&mut rng()));
-    let reachability = listening(&bound, node.announced(), kind, port);
+    let (reach, silent) = node.reach().await;
+    let reachability = match reach {
+        Reach::Market => Check::ok("reachability", "doctor-listen-market"),
+        Reach::Direct | Reach::None => listening(&bound, node.announced(), kind, port),
+    };
     let left = left_behind(known, &[&bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
     let reachability = (!reachability.ok || left.is_none()).then_some(reachability).into_iter().chain(left);
     let checks = [
@@ -77,7 +91,11 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         logs(node).await,
         clock(node.home()),
     ];
-    let checks = checks.into_iter().chain(reachability).chain([reached(peers.as_deref()), memory()]);
+    let checks = checks
+        .into_iter()
+        .chain(reachability)
+        .chain(markets(&silent, known, reach))
+        .chain([reached(peers.as_deref()), memory()]);
     checks.flat_map(|check| with_concerns(check, known)).collect()
 }
 
@@ -250,9 +268,24 @@ fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
         (!peer.told_addresses.iter().filter(matters).any(|told| present.contains(told))).then(|| first.clone())
     };
     let away = peers.iter().filter(|peer| peer.state == PeerState::Paired && !peer.online);
+    // Those who share a market with us need no address.
+    let away = away.filter(|peer| peer.markets.is_empty());
     let old: Vec<String> = away.filter_map(old_address).collect();
     let check = Check::bad("reachability", "doctor-moved").text("address", old.first()?);
     Some(check.number("count", old.len() as u64))
+}
+
+/// Reports our markets that do not answer, and the first peer that only a market could reach.
+fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: Reach) -> Vec<Check> {
+    const NAME: &str = "markets";
+    let silent = silent.iter().map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()));
+    // With a public address of ours, the peer calls us.
+    let lacking = peers.iter().find(|peer| reach != Reach::Direct && reach::needs_market(peer)).map(|peer| {
+        let theirs = peer.other_markets.first().map(MarketUrl::as_str);
+        let check = Check::bad(NAME, if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" });
+        check.text("peer", &peer.peer).text("market", theirs.unwrap_or_default())
+    });
+    silent.chain(lacking).collect()
 }
 
 fn reached(peers: Option<&[PeerView]>) -> Check {

@@ -84,7 +84,7 @@ fn picture(locale: &Locale, code: &CodeJson) -> Markup {
 fn warning(locale: &Locale, code: &CodeJson) -> Markup {
     let said = locale.word(&format!("page-code-reach-{}", code.reach));
     match code.reach.as_str() {
-        "internet" => html! { p.soft { (said) } },
+        "internet" | "market" => html! { p.soft { (said) } },
         reach => html! { div.note.bad[reach != "network"] { p { (said) } } },
     }
 }

@@ -1,6 +1,7 @@
 //! Routes under `/v1/codes`, which make, list and withdraw counter codes.
 
 use allod_network::{any_public, only_here};
+use allod_protocol::model::address::any_is_open_to_all;
 use allod_protocol::{
     peer::pairing::code::RemoveCode,
     step::command::{self, CodeView},
@@ -35,8 +36,11 @@ pub struct CodeJson {
     pub made: String,
     /// Where its scanner calls.
     pub addresses: Vec<String>,
-    /// `internet`, `network` (the local one), `computer` or `nowhere`: from where those of its addresses that are still
-    /// ours can be called, by their form. Nothing was tried.
+    /// The markets that it names and that are still ours.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub markets: Vec<String>,
+    /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of its addresses and markets
+    /// that are still ours can be called, by their form. Nothing was tried.
     pub reach: String,
     /// Its `terms` are the code of a standard set, or `own`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -46,6 +50,7 @@ pub struct CodeJson {
 impl From<CodeView> for CodeJson {
     fn from(code: CodeView) -> Self {
         let reach = match &code.still_ours[..] {
+            ours if !code.markets.is_empty() && !any_is_open_to_all(ours) => "market",
             [] => "nowhere",
             ours if any_public(ours) => "internet",
             ours if only_here(ours) => "computer",
@@ -56,6 +61,7 @@ impl From<CodeView> for CodeJson {
             code: code.text,
             made: known_time(code.made),
             addresses: code.addresses,
+            markets: code.markets.iter().map(ToString::to_string).collect(),
             reach: reach.to_owned(),
             ask: code.ask.map(PlannedAskJson::from),
         }

@@ -370,6 +370,7 @@ pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJso
             screen.say("revoke-purge-confirmed", &facts)
         }
         ("delivered", _) => screen.say("revoke-heard", &facts),
+        ("kept", _) => screen.say("revoke-kept", &facts),
         (_, Some("older_copy")) => forms::say_with_try(screen, "revoke-untold", &facts),
         (_, Some("contested")) => forms::say_with_try(screen, "told-contested", &facts),
         (_, Some("unanswered")) => screen.say("revoke-unanswered", &facts),

@@ -120,6 +120,10 @@ revoke-away = { $peer } is offline. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] It hears of this when it is back.
  }
+revoke-kept = { $peer } has not received this yet. A market has it for when they are back. { $has-until ->
+    [yes] Until then they can read their copy, until { $until } at the latest.
+   *[no] You can switch your computer off.
+ }
 revoke-unanswered = { $peer } is online, but has not confirmed this yet. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] {""}

@@ -120,6 +120,10 @@ revoke-away = { $peer } est hors ligne{ $has-until ->
     [yes] {" "}et peut lire sa copie jusqu’au { $until } au plus tard.
    *[no] , et le saura à son retour.
  }
+revoke-kept = { $peer } ne l’a pas encore reçu. Un marché le garde jusqu’à son retour. { $has-until ->
+    [yes] D’ici là, sa copie reste lisible, jusqu’au { $until } au plus tard.
+   *[no] Vous pouvez éteindre votre ordinateur.
+ }
 revoke-unanswered = { $peer } est en ligne, mais n’a pas encore répondu{ $has-until ->
     [yes] {" "}; sa copie reste lisible jusqu’au { $until } au plus tard.
    *[no] .

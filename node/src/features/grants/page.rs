@@ -100,6 +100,7 @@ async fn take_back(context: PageContext, sent: Sent) -> Shown {
     let url = Url::new("/v1/peers").part(peer).word("revoke");
     let answer: RevokedJson = context.post_for(&url, json!({ "selectors": what })).await?;
     let mut url = Url::new("/taken-back").with("from", peer).with_some("until", answer.lease_until.as_deref());
+    url = url.with_some("kept", answer.told.iter().any(|told| told.state == "kept").then_some("yes"));
     for revoked in &answer.revoked {
         url = url.with("grant", &revoked.grant).with("at", &revoked.at);
         url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
@@ -128,6 +129,7 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
         (true, locale.word("page-taken-you"), locale.say("page-taken-you-at", [("at", at.into())])),
         match heard {
             true => (true, say("page-taken-heard"), html! {}),
+            false if asked.some("kept").is_some() => (false, say("page-markets-taken"), say("page-markets-taken-how")),
             false => (false, say("page-taken-unheard"), say("page-taken-away")),
         },
         (dropped, say(if dropped { "page-taken-dropped" } else { "page-taken-waiting" }), why),

@@ -18,6 +18,14 @@ node-markets-needs-domain = Only a company whose web site confirms it can sell a
     .try = allod domain prove --help
 node-markets-elsewhere = The market at { $market } says that its address is { $own }.
     .try = allod market add { $own }
+node-markets-not-agreed = This invitation goes through { $markets }, which Allod contacts only if you agree.
+    .try = allod accept asks you; a program lists it under "markets" in its request
+node-markets-inviter-silent = Nobody answered, neither directly nor through { $markets }.
+    .try = check that their Allod is open and their code still valid, and that this computer is online
+node-markets-inviter-needs = Nobody answered at the addresses in this invitation. They work only within one network, so between two homes you need a market.
+    .try = check that allod invite is still running there; if they are elsewhere, they type allod market add URL and invite again
+node-markets-code-needs = Nobody answered at the address in this code. It works only on the company’s own network, so from elsewhere the company needs a market.
+    .try = use the company's Wi-Fi, or tell the company
 node-markets-not-allowed = Allod does not contact { $market }, since somebody else named it and it is not at a public address.
     .try = if you trust it: allod market add { $market }
 node-markets-unreachable = The market { $market } did not answer.
@@ -56,6 +64,66 @@ markets-column-state = Now
 markets-column-sells = You sell
 markets-column-areas = Where
 markets-column-proxy = Proxy
+markets-online = online, through a market
+markets-column-shared = Markets in common
+markets-accept-names = This invitation goes through { $count ->
+    [one] the market { $markets }, if they can't be reached directly. It sees
+   *[other] the markets { $markets }, if they can't be reached directly. They see
+ } your internet address and when you two talk, but not what you lend.
+markets-accept-ask = Go on?
+markets-told-kept = { $count ->
+    [one] { $peers } has not received it yet. A market has it, sealed, for when they are back.
+   *[other] { $peers } have not received it yet. A market has it, sealed, for when they are back.
+ }
+markets-reach-direct = You have a public address, so others can call you directly unless a firewall stops them.
+markets-reach-market = Others reach you through a market when they can’t reach you directly.
+markets-reach-none = Nobody outside your own network can call you. You can still call companies. To connect with another home, you need a market that answers.
+markets-reach-none-shop = Customers outside your own network can’t call you. For that you need a public address, or a market that answers.
+markets-category-energy = Energy
+markets-category-phone = Phone and internet
+markets-category-insurance = Insurance
+markets-category-bank = Banking
+markets-category-home = Home
+markets-category-moving = Moving
+markets-category-vehicles = Vehicles
+markets-category-travel = Travel
+markets-category-shopping = Shopping
+markets-category-other = Other
+
+## The page.
+
+page-markets-title = Markets
+page-markets-link = See your markets
+page-markets-lead = A market is optional. It passes on sealed messages when two computers can’t reach each other, as between two homes, and it carries wishes and offers. You can use up to three.
+page-markets-none = You use no market.
+page-markets-answers = It answers.
+page-markets-silent = It does not answer now.
+page-markets-sells = You sell here: { $things }. Where: { $areas }.
+page-markets-through = Contacted only through { $proxy }
+page-markets-remove = Stop using it
+page-markets-add = Add a market
+page-markets-address = Its address <span class="hint">From an association or a friend. For a market that you already use, this form replaces its settings.</span>
+page-markets-what = What do you sell there? <span class="hint">Tick nothing if customers should only reach you. Selling needs a proven web site.</span>
+page-markets-where = Where do you sell? <span class="hint">A country such as FR, or parts of it such as FR-69, FR-38</span>
+page-markets-proxy = Go through a proxy, such as Tor
+page-markets-proxy-address = The proxy’s address <span class="hint">For Tor, socks5://127.0.0.1:9050. The market then sees its address in place of yours.</span>
+page-markets-proxy-again = Type the proxy’s address again too.
+page-markets-sees = <b>The market sees your internet address,</b> when you are online and which addresses you talk to. It can’t read what you lend.
+page-markets-do = Contact and use this market
+page-markets-needed = To connect with somebody in another home, you need a market.
+page-markets-needed-shop = Customers outside your own network can reach you through a market.
+page-markets-via-direct = Connected directly.
+page-markets-via-market = Connected through a market, which can’t read what is lent.
+page-markets-between = They have no public address. If they are in another network and can’t call you either, you both need the same market.
+page-markets-theirs = They can be reached at the market { $market }, which you don’t use.
+page-markets-accept-title = { $count ->
+    [one] This code goes through a market
+   *[other] This code goes through markets
+ }
+page-markets-accept-lead = The other side chose this. If they can’t be reached directly, Allod calls them there, now and later, and uses it for nothing else. Nothing has been contacted yet.
+page-markets-accept-do = Agree and connect
+page-markets-taken = A market has it for { $peer }
+page-markets-taken-how = { $peer } has not received it yet, and can fetch it there even while your computer is off.
 
 ## Help.
 

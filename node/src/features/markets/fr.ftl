@@ -18,6 +18,14 @@ node-markets-needs-domain = Seule une entreprise confirmée par son site web peu
     .try = allod domain prove --help
 node-markets-elsewhere = Le marché situé à { $market } dit que son adresse est { $own }.
     .try = allod market add { $own }
+node-markets-not-agreed = Cette invitation passe par { $markets }, qu’Allod ne contacte qu’avec votre accord.
+    .try = allod accept vous le demande ; un programme l’indique sous "markets" dans sa requête
+node-markets-inviter-silent = Personne n’a répondu, ni directement ni par { $markets }.
+    .try = vérifier que l’Allod d’en face est ouvert et son code encore valable, et que cet ordinateur est en ligne
+node-markets-inviter-needs = Personne n’a répondu aux adresses de cette invitation. Elles ne valent que dans un même réseau : entre deux domiciles, il faut un marché.
+    .try = vérifier que allod invite tourne encore en face ; si la personne est ailleurs, elle tape allod market add URL et vous invite de nouveau
+node-markets-code-needs = Personne n’a répondu à l’adresse de ce code. Elle ne vaut que sur le réseau de l’entreprise : depuis ailleurs, il lui faut un marché.
+    .try = utiliser le Wi-Fi de l’entreprise, ou la prévenir
 node-markets-not-allowed = Allod ne contacte pas { $market } : c’est quelqu’un d’autre qui l’a indiqué, et son adresse n’est pas publique.
     .try = si vous lui faites confiance : allod market add { $market }
 node-markets-unreachable = Le marché { $market } n’a pas répondu.
@@ -56,6 +64,66 @@ markets-column-state = En ce moment
 markets-column-sells = Vous vendez
 markets-column-areas = Où
 markets-column-proxy = Proxy
+markets-online = en ligne, par un marché
+markets-column-shared = Marchés en commun
+markets-accept-names = À défaut de liaison directe, cette invitation passe par { $count ->
+    [one] le marché { $markets }. Il voit
+   *[other] les marchés { $markets }. Ils voient
+ } votre adresse internet et les moments où vous échangez, mais pas ce que vous prêtez.
+markets-accept-ask = Continuer ?
+markets-told-kept = { $count ->
+    [one] { $peers } ne l’a pas encore reçu. Un marché le garde, scellé, jusqu’à son retour.
+   *[other] { $peers } ne l’ont pas encore reçu. Un marché le garde, scellé, jusqu’à leur retour.
+ }
+markets-reach-direct = Vous avez une adresse publique : on peut vous appeler directement, sauf si un pare-feu l’empêche.
+markets-reach-market = On vous joint par un marché quand on ne le peut pas directement.
+markets-reach-none = Personne ne peut vous appeler hors de votre réseau. Vous pouvez tout de même appeler les entreprises. Pour vous relier à un autre domicile, il faut un marché qui répond.
+markets-reach-none-shop = Vos clients ne peuvent pas vous appeler hors de votre réseau. Il faut pour cela une adresse publique, ou un marché qui répond.
+markets-category-energy = Énergie
+markets-category-phone = Téléphone et internet
+markets-category-insurance = Assurance
+markets-category-bank = Banque
+markets-category-home = Logement
+markets-category-moving = Déménagement
+markets-category-vehicles = Véhicules
+markets-category-travel = Voyages
+markets-category-shopping = Achats
+markets-category-other = Autre
+
+## La page.
+
+page-markets-title = Marchés
+page-markets-link = Voir vos marchés
+page-markets-lead = Un marché est facultatif. Il transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre, par exemple entre deux domiciles, et il fait circuler souhaits et offres. Vous pouvez en utiliser trois.
+page-markets-none = Vous n’utilisez aucun marché.
+page-markets-answers = Il répond.
+page-markets-silent = Il ne répond pas en ce moment.
+page-markets-sells = Vous vendez ici : { $things }. Où : { $areas }.
+page-markets-through = Contacté uniquement par { $proxy }
+page-markets-remove = Ne plus l’utiliser
+page-markets-add = Ajouter un marché
+page-markets-address = Son adresse <span class="hint">Donnée par une association ou un proche. Pour un marché que vous utilisez déjà, ce formulaire remplace ses réglages.</span>
+page-markets-what = Qu’y vendez-vous ? <span class="hint">Ne cochez rien s’il sert seulement à vous joindre. Pour vendre, il faut un site web prouvé.</span>
+page-markets-where = Où vendez-vous ? <span class="hint">Un pays, comme FR, ou des départements, comme FR-69, FR-38</span>
+page-markets-proxy = Passer par un proxy, comme Tor
+page-markets-proxy-address = L’adresse du proxy <span class="hint">Pour Tor, socks5://127.0.0.1:9050. Le marché voit alors son adresse au lieu de la vôtre.</span>
+page-markets-proxy-again = Saisissez aussi de nouveau l’adresse du proxy.
+page-markets-sees = <b>Le marché voit votre adresse internet,</b> quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
+page-markets-do = Contacter et utiliser ce marché
+page-markets-needed = Pour vous relier à quelqu’un dans un autre domicile, il faut un marché.
+page-markets-needed-shop = Hors de votre réseau, vos clients peuvent vous joindre par un marché.
+page-markets-via-direct = Liaison directe.
+page-markets-via-market = Liaison par un marché, qui ne peut pas lire ce qui est prêté.
+page-markets-between = Cette relation n’a pas d’adresse publique. Si elle est sur un autre réseau et ne peut pas non plus vous appeler, il vous faut un marché en commun.
+page-markets-theirs = Cette relation est joignable par le marché { $market }, que vous n’utilisez pas.
+page-markets-accept-title = { $count ->
+    [one] Ce code passe par un marché
+   *[other] Ce code passe par des marchés
+ }
+page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y appelle, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
+page-markets-accept-do = Accepter et me relier
+page-markets-taken = Un marché le garde pour { $peer }
+page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y retirer même si votre ordinateur est éteint.
 
 ## Aide.
 

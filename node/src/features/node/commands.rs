@@ -175,6 +175,7 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
     screen.properties(&[
         ("column-addresses", forms::texts(&status.listen)),
         ("status-announced", forms::texts(&status.announce)),
+        ("status-reach", screen.term("status-reach", &status.reach)),
         ("gateway-label", forms::text(&status.gateway)),
         ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
         ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),

@@ -51,6 +51,9 @@ pub struct StatusJson {
     pub announce: Vec<String>,
     /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
     pub reachable: bool,
+    /// `direct`, `market` or `none`: how it can be called from another network. The first needs a public address, which
+    /// nobody has tried, and the second a market that answered within half a minute.
+    pub reach: String,
     /// Absent while the vault is sealed, as all counts are.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub peers: Option<PeerCounts>,
@@ -84,6 +87,14 @@ pub struct StatusJson {
     /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for
     /// where there are few.
     pub last_problem: Option<ProblemJson>,
+}
+
+impl StatusJson {
+    /// Whether a new invitation would work from some other computer.
+    #[must_use]
+    pub fn is_reached(&self) -> bool {
+        self.reachable || self.reach == "market"
+    }
 }
 
 /// How many peers.
@@ -137,6 +148,7 @@ async fn status(api: Api, parameters: Parameters) -> Reply<StatusJson> {
         listen: node.listening(),
         announce: node.announced().to_vec(),
         reachable: node.is_reachable(),
+        reach: node.reach().await.0.as_str().into(),
         peers: counts.as_ref().map(|c| PeerCounts { paired: c.peers_paired, online: c.peers_online }),
         records: count(|c| c.records),
         fields: count(|c| c.fields),

@@ -22,6 +22,7 @@ use tokio::{fs::File, io::AsyncReadExt};
 use super::{
     pictures::Pictures,
     routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson},
+    through_markets,
 };
 use crate::{
     api::json::PeerJson,
@@ -94,7 +95,9 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
         "account": args.account, "customer": args.customer, "ask": args.request.json()?, "expires_s": expires_s,
     }));
     let consent = asking::consent(args.yes).required_by_node(session).await?;
-    let mut for_here = is_for_here(session, consent).await?;
+    let status = status_for_invitation(session, consent).await?;
+    let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
+    let reach = status.map(|status| status.reach).unwrap_or_default();
     if for_here && consent == Consent::Asked {
         if choose_way(session).await? == Way::Accept {
             let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
@@ -107,18 +110,18 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let id = forms::text(&answer.id);
     give_up_on_interrupt(session, &id);
     let unseen = |_| CliError::failed(Code::Failed, "invite-unseen", Facts::none());
-    let shown = show_invitation(session, &args, &answer, for_here);
+    let shown = show_invitation(session, &args, &answer, for_here, &reach);
     or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
     let view = await_stage(session, &id, "open", None).await?;
     compare(session, &id, view, consent).await
 }
 
-/// Whether an invitation would be unusable from another computer. This is not checked with `--yes --json`.
-async fn is_for_here(session: &Session, consent: Consent) -> Done<bool> {
+/// The status, which tells from where an invitation can be used. It is not fetched with `--yes --json`.
+async fn status_for_invitation(session: &Session, consent: Consent) -> Done<Option<StatusJson>> {
     if consent == Consent::Given && session.screen.is_json() {
-        return Ok(false);
+        return Ok(None);
     }
-    Ok(!session.fetch::<StatusJson>(&Url::new("/v1/status")).await?.reachable)
+    session.fetch(&Url::new("/v1/status")).await.map(Some)
 }
 
 /// How to pair when this computer can't be reached.
@@ -132,7 +135,7 @@ enum Way {
 
 async fn choose_way(session: &Session) -> Done<Way> {
     let screen = &session.screen;
-    screen.note(&format!("{}\n{}", screen.word("invite-here"), screen.word("invite-ways")));
+    screen.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| screen.word(id)).join("\n"));
     loop {
         match asking::line(screen.word("ask-way")).await?.trim() {
             "1" => return Ok(Way::Invite),
@@ -156,7 +159,7 @@ async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
     done
 }
 
-fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool) -> Done {
+fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool, reach: &str) -> Done {
     let screen = &session.screen;
     let text = forms::text(&answer.invitation);
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
@@ -165,8 +168,9 @@ fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, f
     }
     let how = screen.text("invite-how", &Facts::none().text("expires", screen.time(&answer.expires)));
     let mut said = format!("{text}\n\n{how}\n");
-    if for_here {
-        said.push_str(&screen.word("invite-here"));
+    let way = Some(format!("invite-reach-{reach}")).filter(|_| matches!(reach, "none" | "market"));
+    for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
+        said.push_str(&screen.word(id));
         said.push('\n');
     }
     pictures.show(screen, said, "invite-too-small")
@@ -202,7 +206,8 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
         return find_moved(session, peer, &text, consent).await;
     }
     let consent = consent.required_by_node(session).await?;
-    let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name }));
+    let markets = agree_to_markets(session, &text, consent).await?;
+    let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name, "markets": markets }));
     let view: PairingJson = answers::read(&session.post(&Url::new("/v1/accept"), request).await?)?;
     session.screen.remark("accept-calling", &Facts::none());
     let id = forms::text(&view.id);
@@ -212,6 +217,20 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
         recall_missed(session).await;
     }
     compare(session, &id, view, consent).await
+}
+
+/// Names the markets of an invitation, if it has any, and asks before they are contacted.
+async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Done<Option<Vec<String>>> {
+    let markets = read_invitation(text).map(|scanned| through_markets::named(&scanned)).unwrap_or_default();
+    if markets.is_empty() {
+        return Ok(None);
+    }
+    let facts = Facts::none().text("markets", markets.join(", ")).number("count", markets.len() as u64);
+    if consent == Consent::Asked || !session.screen.is_json() {
+        session.screen.note(&session.screen.text("markets-accept-names", &facts));
+    }
+    asking::confirm_or_end(session, consent, "markets-accept-ask", &Facts::none()).await?;
+    Ok(Some(markets))
 }
 
 /// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's choice of name
@@ -235,7 +254,8 @@ async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent)
         screen.note(&screen.text("moved-how", &facts));
     }
     asking::confirm_or_end(session, consent, "moved-ask", &facts).await?;
-    let body = Body::Json(json!({ "text": text }));
+    let markets = agree_to_markets(session, text, consent).await?;
+    let body = Body::Json(forms::without_nulls(json!({ "text": text, "markets": markets })));
     let answer = session.call(hyper::Method::POST, &url.word("moved"), body, MOVED_DEADLINE).await?;
     let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
     screen.say("moved-done", &facts)?;

@@ -71,6 +71,8 @@ invite-unseen = The invitation could not be shown, because the output is closed.
     .try = allod invite, with its output on the screen or in a file
 invite-too-small = This window is too small for the QR code: allod invite --png FILE
 invite-here = Nobody outside this computer can use this code.
+invite-reach-none = For somebody in another home, you need a market that answers: allod market add URL
+invite-reach-market = Your code names your market, so it works from any network.
 invite-ways = Do you want to
       1  let other computers reach this one from now on, and show them the code
       2  type in the code of the company instead

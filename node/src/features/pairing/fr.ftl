@@ -71,6 +71,8 @@ invite-unseen = L’invitation n’a pas pu s’afficher : la sortie est fermée
     .try = allod invite, avec sa sortie à l’écran ou dans un fichier
 invite-too-small = Cette fenêtre est trop petite pour le code QR : allod invite --png FICHIER
 invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
+invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un marché qui répond : allod market add URL
+invite-reach-market = Votre code indique votre marché : il marche donc depuis n’importe quel réseau.
 invite-ways = Voulez-vous
       1  laisser désormais les autres ordinateurs joindre celui-ci, et leur montrer le code
       2  taper plutôt le code de l’entreprise

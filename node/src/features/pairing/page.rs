@@ -13,7 +13,10 @@ use axum::{
 use maud::{Markup, PreEscaped, html};
 use serde_json::json;
 
-use super::routes::{InvitedJson, MOVED_DEADLINE, PairingJson};
+use super::{
+    routes::{InvitedJson, MOVED_DEADLINE, PairingJson},
+    through_markets::NOT_AGREED,
+};
 use crate::{
     api::json::{PeerJson, Text},
     client::{self, Body, ClientError, Url},
@@ -116,11 +119,15 @@ async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Optio
 }
 
 /// Looks for a known company at the addresses of a code.
-async fn find_moved(context: &PageContext, peer: &str, typed: &str) -> Shown {
-    let (url, body) = (Url::new("/v1/peers").part(peer).word("moved"), Body::Json(json!({ "text": typed })));
+async fn find_moved(context: &PageContext, peer: &str, typed: &str, markets: &[&str]) -> Shown {
+    let url = Url::new("/v1/peers").part(peer).word("moved");
+    let body = Body::Json(json!({ "text": typed, "markets": markets }));
     let locale = &context.locale;
     match context.page.client().call(hyper::Method::POST, &url, body, MOVED_DEADLINE).await {
         Ok(_) => Ok(context.done(&company_path(peer), locale.about("page-relocated-done", peer))),
+        Err(ClientError::Answered(error)) if error.id == NOT_AGREED => {
+            Ok(markets_question(context, typed, Some(peer), error.fact("markets")))
+        }
         Err(ClientError::Answered(error)) if error.code != "locked" => {
             let why = match error.code.as_str() {
                 "usage" | "invalid" => locale.text("page-connect-not-a-code", []),
@@ -138,7 +145,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     }
     // A company has too many customers to list those that it can't reach.
     let missed = if context.is_company() { Markup::default() } else { missed(context, typed).await? };
-    let is_reachable = context.get::<StatusJson>(&Url::new("/v1/status").with("brief", "true")).await?.reachable;
+    let status: StatusJson = context.get(&Url::new("/v1/status").with("brief", "true")).await?;
     let locale = &context.locale;
     let content = html! {
         div.top {
@@ -164,7 +171,9 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
                 h2 { (locale.word("page-connect-ours")) }
                 p { (locale.word("page-connect-ours-how")) }
                 form.part method="post" action=(context.to("/connect/show")) {
-                    @if !is_reachable {
+                    @if status.reach == "none" { p { (crate::features::markets::page::suggestion(locale)) } }
+                    @if status.reach == "market" { p.soft { (locale.word("invite-reach-market")) } }
+                    @if !status.is_reached() {
                         (Choice::new("checkbox", "reach", "reach", "yes")
                             .required(true)
                             .titled(locale.word("page-connect-reach"), locale.word("page-connect-reach-how")))
@@ -182,10 +191,10 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
 async fn read(context: PageContext, form: Multipart) -> Shown {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
-        return accept(&context, sent.exact("text"), sent.some("moved")).await;
+        return accept(&context, sent.exact("text"), sent.some("moved"), &sent.all("market")).await;
     };
     let why = match scan(picture).await {
-        Ok(Some(found)) => return accept(&context, &found, sent.some("moved")).await,
+        Ok(Some(found)) => return accept(&context, &found, sent.some("moved"), &[]).await,
         Ok(None) => context.locale.text("page-connect-no-code", []),
         Err(why) => context.locale.stopped(&name, why).0,
     };
@@ -197,12 +206,36 @@ async fn scan(picture: Bytes) -> Result<Option<String>, Stopped> {
     scanned.map(Result::ok)
 }
 
-async fn accept(context: &PageContext, typed: &str, moved: Option<&str>) -> Shown {
+/// Names the markets of a code that are not ours, and asks before they are contacted.
+fn markets_question(context: &PageContext, typed: &str, moved: Option<&str>, named: &str) -> Response {
+    let (locale, markets) = (&context.locale, Vec::from_iter(named.split(", ")));
+    let title = locale.text("page-markets-accept-title", [("count", markets.len().into())]);
+    let content = html! {
+        (back("/connect", locale.word("page-connect-title")))
+        div.top { h1 { (title) } p.lead { (locale.word("page-markets-accept-lead")) } }
+        ul.terms { @for market in &markets { li { b { (market) } } } }
+        div.note { p { (locale.word("page-markets-sees")) } }
+        form.actions method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
+            input type="hidden" name="text" value=(typed);
+            @if let Some(peer) = moved { input type="hidden" name="moved" value=(peer); }
+            @for market in &markets { input type="hidden" name="market" value=(market); }
+            button { (locale.word("page-markets-accept-do")) } a href="/connect" { (locale.word("page-stop")) }
+        }
+    };
+    context.question(Tab::Companies, &title, &content)
+}
+
+/// `markets` are those to which the person has agreed.
+async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets: &[&str]) -> Shown {
     if let Some(peer) = moved {
-        return find_moved(context, peer, typed).await;
+        return find_moved(context, peer, typed, markets).await;
     }
-    match context.try_post_for::<PairingJson>(&Url::new("/v1/accept"), json!({ "text": typed })).await {
+    let request = json!({ "text": typed, "markets": markets });
+    match context.try_post_for::<PairingJson>(&Url::new("/v1/accept"), request).await {
         Ok(view) => Ok(go(&format!("/connect/{}", view.id))),
+        Err(ClientError::Answered(error)) if error.id == NOT_AGREED => {
+            Ok(markets_question(context, typed, None, error.fact("markets")))
+        }
         Err(ClientError::Answered(error)) if error.id == "connected-already" => {
             let peer = error.facts.get("peer").and_then(serde_json::Value::as_str).unwrap_or_default();
             Ok(context.tell(&company_path(peer), bdi(&context.reason(&error))))
@@ -212,7 +245,9 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>) -> Show
                 "usage" | "invalid" if error.id != "invitation-newer" => {
                     context.locale.text("page-connect-not-a-code", [])
                 }
-                "unreachable" => context.locale.text("page-connect-no-answer", []),
+                "unreachable" if !error.id.starts_with("node-markets-") => {
+                    context.locale.text("page-connect-no-answer", [])
+                }
                 _ => context.reason(&error),
             };
             choose_page(context, typed, None, Some(why)).await

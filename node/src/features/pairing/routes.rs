@@ -26,6 +26,7 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::through_markets::{check_consent, explained};
 use crate::api::{
     Api, Body, Items, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
     errors::{ErrorBody, ErrorJson},
@@ -150,6 +151,10 @@ pub struct AcceptRequest {
     text: String,
     /// What the peer is to be called here.
     name: Option<String>,
+    /// The markets that may be contacted for it. If it names one that is neither here nor ours, the request is refused
+    /// with the id `node-markets-not-agreed`, whose fact `markets` lists them, and nobody is contacted.
+    #[serde(default)]
+    markets: Vec<String>,
 }
 
 /// What `POST /v1/pairings/{id}/confirm` takes.
@@ -324,11 +329,16 @@ async fn cancel(api: Api) -> Reply<Items<InvitationJson>> {
 #[utoipa::path(post, path = "/v1/accept", request_body = AcceptRequest, responses((status = 200, body = PairingJson)))]
 async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJson> {
     // The engine refuses a text that is no invitation.
-    if let Ok(scanned) = read_invitation(&request.text) {
+    let scanned = read_invitation(&request.text).ok();
+    if let Some(scanned) = &scanned {
+        check_consent(&api, scanned, &request.markets).await?;
         api.node().expect(scanned.addresses()).await;
     }
-    let command = command::Accept { text: request.text, petname: request.name };
-    view(&api, api.run(command).await?)
+    let explain = |failure| scanned.iter().fold(failure, explained);
+    let answer = api.run(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
+    let ended = answer.0.ended.clone().map(|refusal| ErrorJson::of(&explain(refusal.into())).error);
+    let Json(view) = view(&api, answer)?;
+    Ok(Json(PairingJson { error: ended.and_then(|error| serde_json::to_value(error).ok()), ..view }))
 }
 
 /// What `POST /v1/peers/{name}/moved` takes.
@@ -337,6 +347,9 @@ async fn accept(api: Api, Body(request): Body<AcceptRequest>) -> Reply<PairingJs
 pub struct MovedRequest {
     /// An invitation that is said to be this peer's. It may be used or expired.
     text: String,
+    /// The markets that may be contacted for it, as for `POST /v1/accept`.
+    #[serde(default)]
+    markets: Vec<String>,
 }
 
 /// A peer that was found again.
@@ -354,7 +367,9 @@ pub struct MovedJson {
 #[utoipa::path(post, path = "/v1/peers/{name}/moved", request_body = MovedRequest,
     responses((status = 200, body = MovedJson)))]
 async fn moved(api: Api, PathPart(name): PathPart, Body(request): Body<MovedRequest>) -> Reply<MovedJson> {
-    api.node().expect(read_invitation(&request.text)?.addresses()).await;
+    let scanned = read_invitation(&request.text)?;
+    check_consent(&api, &scanned, &request.markets).await?;
+    api.node().expect(scanned.addresses()).await;
     let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: name }).await?;
     Ok(Json(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() }))
 }

@@ -79,6 +79,7 @@ pub async fn peers(session: &Session, args: PeersArgs) -> Done {
 
 fn online(screen: &Screen, peer: &PeerJson) -> String {
     match (peer.online, screen.time(&peer.last_seen)) {
+        (true, _) if peer.via.as_deref() == Some("market") => screen.word("markets-online"),
         (true, _) => screen.word("online"),
         (_, seen) if seen.is_empty() => screen.word("never-seen"),
         (_, seen) => seen,
@@ -140,8 +141,15 @@ async fn show(session: &Session, name: &str) -> Done {
         ("column-log-mine", peer.mine.seq.to_string()),
         ("column-log-theirs", peer.theirs.seq.to_string()),
         ("column-addresses", forms::texts(&peer.addresses)),
+        ("markets-column-shared", forms::texts(&peer.markets)),
         ("column-last-problem", shown::last_problem(screen, peer.last_problem.as_ref())),
     ])?;
+    if peer.needs_market {
+        let theirs = peer.other_markets.first().cloned();
+        let id = if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" };
+        let facts = Facts::none().text("peer", &peer.peer).text("market", theirs.unwrap_or_default());
+        forms::say_with_try(screen, id, &facts)?;
+    }
     if peer.by_code {
         screen.say("peer-by-code", &Facts::none().text("words", peer.words.join(" ")))?;
     }

@@ -46,6 +46,7 @@ impl PeerJson {
 
 impl From<PeerView> for PeerJson {
     fn from(peer: PeerView) -> Self {
+        let needs_market = allod_core::daemon::reach::needs_market(&peer);
         let concerns = peer.concerns.iter().map(|concern| concern.line());
         Self {
             id: peer.id.long(),
@@ -60,6 +61,10 @@ impl From<PeerView> for PeerJson {
             domain: peer.domain.map(Into::into),
             since: known_time(peer.since),
             online: peer.online,
+            via: peer.via.map(|via| via.as_str().into()),
+            markets: peer.markets.iter().map(ToString::to_string).collect(),
+            other_markets: peer.other_markets.iter().map(ToString::to_string).collect(),
+            needs_market,
             next_visit: peer.next_visit.and_then(time),
             last_seen: peer.last_seen.and_then(time),
             lease_until: peer.lease_until.and_then(time),

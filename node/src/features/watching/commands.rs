@@ -43,9 +43,9 @@ pub async fn breach(session: &Session, args: BreachArgs) -> Done {
     let answer = report(args.dry_run).await?;
     let Some(BreachToldJson { told, untold }) = screen.json_or(&answer)? else { return Ok(()) };
     screen.say("watching-touched", &Facts::none().number("count", (told.len() + untold.len()) as u64))?;
-    let names = |state: &str| told.iter().filter(|one| one.state == state).map(|one| one.peer.clone()).collect();
-    let groups =
-        [("watching-told", names("delivered")), ("watching-queued", names("queued")), ("watching-untold", untold)];
+    let names =
+        |has_it| told.iter().filter(|one| (one.state == "delivered") == has_it).map(|one| one.peer.clone()).collect();
+    let groups = [("watching-told", names(true)), ("watching-queued", names(false)), ("watching-untold", untold)];
     for (id, peers) in groups.iter().filter(|(_, peers): &&(_, Vec<String>)| !peers.is_empty()) {
         screen.say(id, &Facts::none().text("peers", forms::texts(peers)))?;
     }

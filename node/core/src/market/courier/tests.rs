@@ -162,11 +162,12 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
     let mut send = |number, bytes| {
         let (outbound_id, channel) = (OutboundId(number), Channel::Session);
         world.command(ANA, NetworkCommand::Request { outbound_id, link, channel, bytes: vec![0; bytes] });
+        world.events(ANA);
         world.events(BO).pop()
     };
     assert_eq!((0..5).filter_map(|number| send(number, 1 << 20)).count(), STRANGER_BUDGET_BYTES >> 20);
-    let last = (5..=REQUESTS_RATE.0.into()).map(|number| send(number, 1)).last();
-    assert!(matches!(last, Some(Some(Event::LinkDown { .. }))));
+    let last = (5..=REQUESTS_RATE.0.into()).fold(None, |_, number| send(number, 1));
+    assert!(matches!(last, Some(Event::LinkDown { .. })));
 }
 
 #[test]

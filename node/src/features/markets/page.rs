@@ -1,0 +1,143 @@
+//! The screen under Settings that lists, adds and removes markets, and what other screens say about them.
+
+use allod_protocol::model::market::{Category, MarketUrl};
+use axum::Router;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::routes::MarketJson;
+use crate::{
+    api::json::PeerJson,
+    client::Url,
+    page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, back, get_post, late, post},
+};
+
+const HERE: &str = "/settings/markets";
+
+pub fn routes() -> Router<Page> {
+    Router::new().route(HERE, get_post(list, add)).route("/settings/markets/remove", post(remove))
+}
+
+/// The entry on the Settings screen. `reach` is the word of `status`.
+pub fn setting(locale: &Locale, reach: &str) -> Markup {
+    html! {
+        section.part {
+            h2 { (locale.word("page-markets-title")) }
+            p { (locale.word(&format!("markets-reach-{reach}"))) }
+            p { a href=(HERE) { (locale.word("page-markets-link")) } }
+        }
+    }
+}
+
+/// Tells somebody whom others can't reach that a market would help.
+pub fn suggestion(locale: &Locale) -> Markup {
+    html! { (locale.word("page-markets-needed")) " " a href=(HERE) { (locale.word("page-markets-link")) } }
+}
+
+/// Says which way a connection takes, or what it lacks.
+pub fn way(locale: &Locale, peer: &PeerJson) -> Markup {
+    html! {
+        @if let Some(via) = &peer.via {
+            p.soft { (locale.word(&format!("page-markets-via-{via}"))) }
+        } @else if let Some(market) = peer.other_markets.first().filter(|_| peer.needs_market) {
+            p.soft {
+                (locale.say("page-markets-theirs", [("market", market.into())]))
+                " " a href=(Url::new(HERE).with("market", market).as_str()) { (locale.word("page-markets-link")) }
+            }
+        } @else if peer.needs_market {
+            p.soft { (locale.word("page-markets-between")) " " a href=(HERE) { (locale.word("page-markets-link")) } }
+        }
+    }
+}
+
+/// The query's `market` only fills the form.
+async fn list(context: PageContext, given: Sent) -> Shown {
+    let (markets, locale) = (context.items::<MarketJson>(&Url::new("/v1/markets")).await?, &context.locale);
+    let content = html! {
+        (back("/settings", locale.word("page-place-settings")))
+        div.top { h1 { (locale.word("page-markets-title")) } p.lead { (locale.word("page-markets-lead")) } }
+        @if markets.is_empty() {
+            p { (locale.word("page-markets-none")) }
+            @for market in super::shipped() { p { (locale.say("markets-suggested", [("market", market.as_str().into())])) } }
+        } @else {
+            ul.ledger { @for market in &markets { (row(&context, market)) } }
+        }
+        (form(&context, &given))
+    };
+    Ok(context.screen(Tab::Settings, &locale.text("page-markets-title", []), &content))
+}
+
+fn row(context: &PageContext, one: &MarketJson) -> Markup {
+    let locale = &context.locale;
+    let sells: Vec<_> = one.sells.iter().map(|word| locale.word(&format!("markets-category-{word}"))).collect();
+    let parts = [("things", locale.list(&sells).into()), ("areas", html! { (one.areas.join(", ")) }.into())];
+    html! {
+        li {
+            div.row {
+                h3 { (one.market) }
+                form.end method="post" action=(context.to("/settings/markets/remove")) {
+                    button.plain name="market" value=(one.market) {
+                        (locale.word("page-markets-remove")) span.unseen { " " (one.market) }
+                    }
+                }
+            }
+            @if one.online {
+                p { (locale.word("page-markets-answers")) }
+            } @else {
+                p.late { (locale.word("page-markets-silent")) }
+            }
+            @if !sells.is_empty() { p { (locale.say("page-markets-sells", parts)) } }
+            @if let Some(proxy) = &one.proxy { p.soft { (locale.say("page-markets-through", [("proxy", proxy.into())])) } }
+        }
+    }
+}
+
+/// The proxy is never filled in again, since it may hold a password.
+fn form(context: &PageContext, given: &Sent) -> Markup {
+    let (locale, sells) = (&context.locale, given.all("sells"));
+    html! {
+        form.part method="post" action=(context.to(HERE)) data-still {
+            h2 { (locale.word("page-markets-add")) }
+            (Field::text("market", locale.word("page-markets-address"), given.one("market")))
+            @if context.is_company() {
+                fieldset {
+                    legend { (locale.word("page-markets-what")) }
+                    div.choices {
+                        @for word in Category::ALL.map(Category::as_str) {
+                            (Choice::new("checkbox", "sells", &format!("sells-{word}"), word)
+                                .checked(sells.contains(&word))
+                                .label(locale.word(&format!("markets-category-{word}"))))
+                        }
+                    }
+                }
+                (Field::text("areas", locale.word("page-markets-where"), given.one("areas")))
+            }
+            details {
+                summary { (locale.word("page-markets-proxy")) }
+                div.opened { (Field::text("proxy", locale.word("page-markets-proxy-address"), "")) }
+            }
+            div.note { p { (locale.word("page-markets-sees")) } }
+            div.actions { button { (locale.word("page-markets-do")) } }
+        }
+    }
+}
+
+async fn add(mut context: PageContext, sent: Sent) -> Shown {
+    let areas: Vec<_> = sent.one("areas").split([',', ' ']).filter(|area| !area.is_empty()).collect();
+    let (market, sells, proxy) = (sent.one("market"), sent.all("sells"), sent.some("proxy"));
+    let request = json!({ "market": market, "sells": sells, "areas": areas, "proxy": proxy });
+    if let Err(error) = context.try_post(&Url::new("/v1/markets"), request).await {
+        let lost_proxy = proxy.map(|_| context.locale.word("page-markets-proxy-again")).unwrap_or_default();
+        context.said = Some(late(html! { (context.refusal(&error)?) " " (lost_proxy) }));
+        return list(context, sent).await;
+    }
+    let market = MarketUrl::parse(market).map(|url| url.to_string()).unwrap_or_default();
+    Ok(context.done(HERE, context.locale.say("markets-added", [("market", (&market).into())])))
+}
+
+async fn remove(context: PageContext, sent: Sent) -> Shown {
+    let market = sent.one("market");
+    let removed = context.try_post(&Url::new("/v1/markets/remove"), json!({ "market": market })).await;
+    removed.map_err(|error| context.refused(HERE, &error))?;
+    Ok(context.tell(HERE, context.locale.say("markets-removed", [("market", market.into())])))
+}
