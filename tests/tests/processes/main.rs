@@ -43,6 +43,7 @@ mod readers;
 mod records;
 mod register;
 mod roads;
+mod routers;
 mod rules;
 mod secrecy;
 mod shop;

@@ -1,0 +1,181 @@
+"""Stories of nodes behind routers that meet through markets: `ALLOD_BIN=target/debug/allod reach.py [STORY…]`."""
+
+import contextlib
+import http.client
+import json
+import shutil
+import socket
+import subprocess
+import time
+
+from lab import run
+from nodes import eventually, pair
+
+CITY = "contact/me/city"
+
+
+def reads(holder, owner, value):
+    eventually(lambda: holder.get(CITY, owner) == value, seconds=45, every=0.3, what=f"reading {value}")
+
+
+def lost(holder, owner):
+    eventually(
+        lambda: holder.raw("get", CITY, "--from", owner).returncode == 5, seconds=45, every=0.3, what="the refusal"
+    )
+
+
+def purged(owner):
+    eventually(
+        lambda: owner.do("grants", "--given")[0]["purge"] == "confirmed", seconds=45, every=0.3, what="the purge"
+    )
+
+
+def lend(owner, holder, h, o):
+    owner.do("set", f"{CITY}=Villeurbanne")
+    eventually(lambda: owner.do("grant", h, CITY, "--purpose", "CustomerCare", "--yes"), what="the grant")
+    reads(holder, o, "Villeurbanne")
+
+
+def change_and_take_back(owner, holder, h, o):
+    owner.do("set", f"{CITY}=Carcassonne")
+    reads(holder, o, "Carcassonne")
+    owner.do("revoke", h, "--yes")
+    lost(holder, o)
+    purged(owner)
+
+
+def friends(lab, hers, his, routers=("ordinary", "ordinary")):
+    ana, bo = lab.person("anastasia", *hers, router=routers[0]), lab.person("bonaventure", *his, router=routers[1])
+    b, a, _ = pair(ana, bo)
+    lend(ana, bo, b, a)
+    return ana, bo, b, a
+
+
+@contextlib.contextmanager
+def invitation(inviter):
+    with subprocess.Popen(inviter.argv("invite", "--yes", "--json"), stdout=subprocess.PIPE) as waiting:
+        try:
+            yield json.loads(waiting.stdout.readline())["invitation"]
+        finally:
+            waiting.kill()
+
+
+def post(node, route, body):
+    """The answer of the control API."""
+    with contextlib.closing(http.client.HTTPConnection("allod")) as line:
+        line.sock = socket.socket(socket.AF_UNIX)
+        line.sock.connect(str(node.home / "control.sock"))
+        line.request("POST", route, json.dumps(body))
+        return json.load(line.getresponse())
+
+
+def findings(node):
+    return {check["id"] for check in json.loads(node.raw("doctor", "--json").stdout)["checks"]}
+
+
+def no_market(lab):
+    "Without a market two homes can't pair, and are told that they need one. This also shows that the routers work."
+    ana, bo = lab.person("ana", listen="0.0.0.0"), lab.person("bo", listen="0.0.0.0")
+    with invitation(ana) as text:
+        refusal = bo.refused("accept", text, "--yes")
+    assert refusal.exit == 8 and "need a market" in refusal.error["message"], refusal
+
+
+def hard_routers(lab):
+    "They pair, lend both ways and take back where no hole can be punched. The inviter's market reads nothing."
+    ana, bo, b, a = friends(lab, [lab.market()], [], ("strict", "office"))
+    assert ana.do("peers")[0]["via"] == bo.do("peers")[0]["via"] == "market"
+    lend(bo, ana, a, b)
+    change_and_take_back(ana, bo, b, a)
+    assert ana.do("log", b, "--verify")["ok"]
+    lab.markets_never_saw("Villeurbanne", "Carcassonne", CITY, ana.name, bo.name)
+
+
+def counter_code(lab):
+    "A small shop's counter code works through its market, which the customer contacts only after she has agreed."
+    m, shop, ana = lab.market(), lab.node("bakery", "vendor", "ordinary", "0.0.0.0"), lab.person("ana")
+    assert "doctor-listen-private" in findings(shop)
+    shop.do("market", "add", m.url, "--yes")
+    code = shop.do("code", "add", "--ask", CITY, "--purpose", "CustomerCare")
+    assert code["reach"] == "market" and "doctor-listen-market" in findings(shop)
+    refusal = post(ana, "/v1/accept", {"text": code["code"]})["error"]
+    assert refusal["facts"] == {"markets": m.url} and not lab.visited(ana), refusal
+    ana.do("set", f"{CITY}=Villeurbanne")
+    s = ana.do("accept", code["code"], "--yes")["peer"]
+    ana.do("answer", eventually(lambda: ana.do("asks")[0]["ask"], what="the ask"), "--yes")
+    a = shop.do("peers")[0]["id"]
+    reads(shop, a, "Villeurbanne")
+    shop.stop()
+    shop.start()
+    change_and_take_back(ana, shop, s, a)
+    lab.markets_never_saw("Villeurbanne", shop.name)
+
+
+def asleep(lab):
+    "A change and a taking back arrive although the two are never online together and the market is killed."
+    m = lab.market()
+    ana, bo, b, a = friends(lab, [m], [m])
+    bo.stop()
+    ana.do("set", f"{CITY}=Carcassonne")
+    time.sleep(10)
+    ana.stop()
+    bo.start()
+    reads(bo, a, "Carcassonne")
+    bo.stop()
+    ana.start()
+    assert ana.do("revoke", b, "--yes")["told"][0]["state"] != "delivered"
+    time.sleep(10)
+    ana.stop()
+    m.kill()
+    m.start()
+    bo.start()
+    lost(bo, a)
+    time.sleep(10)
+    bo.stop()
+    ana.start()
+    purged(ana)
+    lab.markets_never_saw("Carcassonne", CITY)
+
+
+def both_move(lab):
+    "Both start again in other networks, and the market has lost its disk."
+    m = lab.market()
+    ana, bo, b, a = friends(lab, [m], [m])
+    ana.stop()
+    bo.stop()
+    m.stop()
+    shutil.rmtree(m.home)
+    m.start()
+    ana.behind("office").start()
+    bo.behind("strict").start()
+    change_and_take_back(ana, bo, b, a)
+
+
+def market_dies(lab):
+    "Either of two markets is enough."
+    one, two = both = lab.market(), lab.market("second")
+    ana, bo, b, a = friends(lab, both, both)
+    one.kill()
+    ana.do("set", f"{CITY}=Montpellier")
+    reads(bo, a, "Montpellier")
+    one.start()
+    two.kill()
+    change_and_take_back(ana, bo, b, a)
+
+
+def says_how(lab):
+    "Status says truly how a node is reached, and a public company is still dialled directly."
+    ana, volt = lab.person("ana", listen="0.0.0.0"), lab.company("volt")
+    reach = lambda node: node.do("status").get("reach")
+    assert (reach(ana), reach(volt)) == ("none", "direct"), f"status names no true reach: {reach(ana)}, {reach(volt)}"
+    m = lab.market()
+    ana.do("market", "add", m.url, "--yes")
+    eventually(lambda: reach(ana) == "market", what="reach by the market")
+    pair(volt, ana)
+    eventually(lambda: ana.do("peers")[0]["via"] == "direct", what="a direct link")
+    m.kill()
+    eventually(lambda: not ana.do("markets")[0]["online"] and reach(ana) == "none", seconds=45, what="no reach")
+
+
+if __name__ == "__main__":
+    run([no_market, hard_routers, counter_code, asleep, both_move, market_dies, says_how])

@@ -1,0 +1,54 @@
+//! Runs the stories of `tests/lab/reach.py`, in which nodes behind real routers meet through markets.
+
+use std::process::Command;
+
+use allod_tests::process::{Outcome, binary, has_tool, root};
+
+fn holds(story: &str) {
+    if !["unshare", "ip", "nft", "openssl", "python3"].into_iter().all(has_tool) {
+        return;
+    }
+    if Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit != 0 {
+        println!("skipped: network namespaces need root");
+        return;
+    }
+    let mut lab = Command::new("python3");
+    let ended = lab.arg("-B").arg(root().join("tests/lab/reach.py")).arg(story).env("ALLOD_BIN", binary()).output();
+    let ended = ended.unwrap();
+    assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
+}
+
+#[test]
+fn two_homes_without_a_market_are_told_that_they_need_one() {
+    holds("no_market");
+}
+
+#[test]
+fn two_homes_behind_the_hardest_routers_pair_lend_and_take_back() {
+    holds("hard_routers");
+}
+
+#[test]
+fn a_small_shops_counter_code_works_through_a_market_that_the_customer_agreed_to() {
+    holds("counter_code");
+}
+
+#[test]
+fn a_change_and_a_taking_back_arrive_although_the_two_are_never_online_together() {
+    holds("asleep");
+}
+
+#[test]
+fn both_move_and_meet_again_at_a_market_that_lost_its_disk() {
+    holds("both_move");
+}
+
+#[test]
+fn either_of_two_markets_is_enough() {
+    holds("market_dies");
+}
+
+#[test]
+fn status_says_how_a_node_is_reached_and_a_public_company_is_dialled_directly() {
+    holds("says_how");
+}
