@@ -56,7 +56,7 @@ page-serve-refused = They refused any more of this.
 page-serve-stop = Stop
 
 page-serve-who = Who this is
-page-serve-by-code = { $peer } came by your counter code, which anybody can scan. These six words also stand on their own page, under your company’s name.
+page-serve-by-code = { $peer } came by your counter code or by choosing an offer, which anybody can do. These six words also stand on their own page, under your company’s name.
 page-serve-shared = { $count ->
         [one] One other customer has this number too.
        *[other] { $count } other customers have this number too.

@@ -56,7 +56,7 @@ page-serve-refused = Ce client n’en veut plus.
 page-serve-stop = Arrêter
 
 page-serve-who = Qui est-ce ?
-page-serve-by-code = { $peer } a utilisé le code de votre comptoir, que tout le monde peut scanner. Ces six mots figurent aussi sur sa page, sous le nom de votre entreprise.
+page-serve-by-code = { $peer } a utilisé le code de votre comptoir ou choisi une offre, ce que tout le monde peut faire. Ces six mots figurent aussi sur sa page, sous le nom de votre entreprise.
 page-serve-shared = { $count ->
         [one] Un autre client a aussi ce numéro.
        *[other] { $count } autres clients ont aussi ce numéro.

@@ -31,6 +31,8 @@ mod independent;
 mod log;
 #[path = "vectors/pairing.rs"]
 mod pairing;
+#[path = "vectors/posts.rs"]
+mod posts;
 #[path = "vectors/rekey.rs"]
 mod rekey;
 #[path = "vectors/rights.rs"]

@@ -23,6 +23,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("head", wire::head),
     ("box_frame", wire::box_frame),
     ("hint", wire::hint),
+    ("post", wire::post),
     ("stored", wire::stored),
     ("path", wire::path),
     ("control", files::control),

@@ -19,6 +19,7 @@ sys.dont_write_bytecode = True
 
 import frames
 import pairing
+import posts
 from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
                    SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
@@ -734,6 +735,32 @@ def protocol_counter(check, file, _):
 
     for case in file["answers"]:
         check.refused(case["name"], case["outcome"], fetched, un(case["frame"]))
+
+
+def protocol_posts(check, file, _):
+    seeds = {name: un(file[f"{name}_seed"]) for name in ("domain", "person", "shop")}
+    taken = {}
+
+    def outcome(data):
+        case, parts = posts.read_post(data)
+        if case == "Quote":
+            parts = posts.open_quote(parts, seeds["person"])
+        if case == "Choice":
+            parts = posts.open_choice(parts, seeds["shop"])
+        taken[case] = parts, posts.post_hash(data)
+        return "taken"
+
+    for case in file["vectors"]:
+        data = un(case["bytes"]).ljust(case["size"], b"\0")
+        check.same(case["name"], posts.post_hash(data)[:16], case["id"])
+        check.refused(case["name"], case["outcome"], outcome, data)
+    for case, owner in (("Wish", "person"), ("Offer", "shop")):
+        inbox = taken[case][0]["inbox"]
+        check.same("the inbox's key", xwing_expand(seeds[owner])[0], inbox["receiver"].hex())
+        check.same("its box", posts.box_name(seeds[owner], inbox["boxes"][0]["market"]), inbox["boxes"][0]["name"].hex())
+    check.same("the domain's key", verify_key(seeds["domain"]), taken["Offer"][0]["seller"]["key"].hex())
+    check.same("the quoted wish", taken["Wish"][1], taken["Quote"][0]["wish"].hex())
+    check.same("the chosen offer", taken["Offer"][1], taken["Choice"][0]["offer"].hex())
 
 
 def protocol_rekey(check, file, _):

@@ -5,6 +5,7 @@ A type knows how to write a JSON value of a vector, and how to read one back. Wh
 
 import collections
 import datetime
+import re
 import unicodedata
 
 from primitives import Refused
@@ -324,6 +325,18 @@ CAPS = {"PairRequest": (PAIR_REQUEST, 16_384), "PairAnswer": (PAIR_ANSWER, 16_38
 TERMS_TEXT = Struct(salt=ID, clauses=Many(Struct(machine=STRING, sentences=Many(Tuple(STRING, STRING)))))
 TERMS_STEP = Struct(verb=Enum(Proffer=None, Counter=None, Accept=None, Decline=None), at=U64, signature=OPEN,
                     domain=Maybe(Struct(domain=STRING, key=HASH, signature=OPEN)))
+CATEGORY = Enum(Energy=None, Phone=None, Insurance=None, Bank=None, Home=None, Moving=None, Vehicles=None, Travel=None, Shopping=None,
+                Other=None)
+AREA = Text(lambda text: re.fullmatch("[A-Z]{2}(-[A-Z0-9]{2})?", text))
+DECIMAL = SCALAR.cases["Decimal"]
+RATE = Struct(hours=Enum(Between=Struct(from_minute=U16, to_minute=U16), Meter=None), days=U8, kwh=DECIMAL)
+OFFER = Struct(name=STRING, category=CATEGORY, areas=Many(AREA), issued=U64, until=U64,
+               price=Struct(currency=STRING, once=DECIMAL, monthly=DECIMAL, kwh=Maybe(DECIMAL), zone=STRING, rates=Many(RATE)),
+               requires=Many(Struct(answer=STRING, min=Maybe(DECIMAL), max=Maybe(DECIMAL), **{"is": Maybe(SCALAR)})),
+               facts=Many(Tuple(STRING, SCALAR)), asks=Many(Struct(record=RECORD, field=NAME)), purpose=STRING, keeps_s=U64,
+               terms=Many(STRING))
+ANSWER = Enum(Over18=None, AgeBand=None, HomeArea=None, EnergyYearly=None, NightShare=None, SpendMonthly=None, IncomeMonthly=None)
+CAPS["Told"] = (Struct(tells=Many(Tuple(ANSWER, SCALAR)), says=STRING), 2048)
 BODIES = {
     1: Struct(profile=PROFILE),
     2: PROFILE,
@@ -357,6 +370,12 @@ BODIES = {
     25: Struct(request=ID, part=U32),
     26: Struct(request=ID, part=U32, gone=Bool()),
     24: Enum(Lifted=None, Rival=None, Paused=Struct(until=U64), Contested=None),
+    28: Struct(wish=ID, category=CATEGORY, area=AREA, last_day=U16, terms=TERMS_TEXT.parts["clauses"]),
+    29: Struct(wish=ID),
+    30: Struct(categories=Many(CATEGORY)),
+    31: Struct(id=ID, wish=Maybe(ID), takes_wish_terms=Bool(), offer=OFFER),
+    32: Struct(offer=ID),
+    33: Struct(offer=ID, stands=Bool()),
 }
 
 
@@ -409,6 +428,49 @@ def _is_selection(selectors):
     return 1 <= len(texts) <= 256 and len(set(texts)) == len(texts)
 
 
+def has_control(text):
+    return any(unicodedata.category(c) == "Cc" for c in text)
+
+
+def _is_label(text):
+    return text and _fits(text, 64) and not has_control(text)
+
+
+def _is_amount(decimal):
+    scale = decimal["scale"]
+    return scale <= 6 and _is_canonical_scalar({"Decimal": decimal}) and 0 <= decimal["coefficient"] < 10 ** (9 + scale)
+
+
+def _is_short(scalar):
+    (case, value), = scalar.items()
+    if case == "Text":
+        return _fits(value, 128) and not has_control(value)
+    return case in ("Boolean", "Integer", "Decimal") and _is_canonical_scalar(scalar)
+
+
+def _is_price(price):
+    def is_rate(rate):
+        return (rate["hours"] == "Meter" or max(rate["hours"]["Between"].values()) < 1440) and 1 <= rate["days"] <= 127 and _is_amount(rate["kwh"])
+    rates = price["rates"]
+    return (re.fullmatch("[A-Z]{3}", price["currency"]) and all(map(_is_amount, filter(None, (price["once"], price["monthly"], price["kwh"]))))
+            and (_is_label(price["zone"]) and price["kwh"] if rates else not price["zone"]) and len(rates) <= 32 and all(map(is_rate, rates)))
+
+
+def _is_criterion(one):
+    return (_is_label(one["answer"]) and (one["min"] or one["max"] or one["is"]) and all(map(_is_amount, filter(None, (one["min"], one["max"]))))
+            and (not one["is"] or _is_short(one["is"])))
+
+
+def is_offer(offer):
+    asks = [str(path) for path in offer["asks"]]
+    return (_is_label(offer["name"]) and all(len(offer[part]) <= 32 for part in ("areas", "requires", "facts", "asks", "terms"))
+            and 0 < offer["until"] - offer["issued"] <= 366 * 86_400_000 and _is_price(offer["price"])
+            and all(map(_is_criterion, offer["requires"])) and _ascends([name.encode() for name, _ in offer["facts"]])
+            and all(_is_label(name) and _is_short(value) for name, value in offer["facts"]) and len(set(asks)) == len(asks)
+            and _is_purpose(offer["purpose"]) and 1 <= offer["keeps_s"] <= 3653 * 86_400 and all(map(_is_label, offer["terms"]))
+            and len(encode(OFFER, offer)) <= 4096)
+
+
 def _within_limits(kind, body):
     if kind == 1:
         return _is_profile(body["profile"])
@@ -449,6 +511,12 @@ def _within_limits(kind, body):
         return _is_statement(body["open"])
     if kind == 22:
         return _is_speaks(body)
+    if kind == 28:
+        return _is_signable({"clauses": body["terms"]})
+    if kind == 30:
+        return _ascends([list(CATEGORY.cases).index(one) for one in body["categories"]])
+    if kind == 31:
+        return is_offer(body["offer"]) and (body["wish"] is not None or not body["takes_wish_terms"])
     return True
 
 
@@ -471,11 +539,15 @@ def _is_text(text):
     return 1 <= len(text["clauses"]) <= 64 and all(map(_is_clause, text["clauses"]))
 
 
-def _is_negotiation(body):
+def _is_signable(text):
     def size(clause):
         return 8 + len(clause["machine"].encode()) + sum(8 + len((tag + said).encode()) for tag, said in clause["sentences"])
+    return _is_text(text) and 20 + sum(map(size, text["clauses"])) <= 32768
+
+
+def _is_negotiation(body):
     texts, steps = filter(None, (body["first"], body["counter"])), body["steps"]
-    return (all(_is_text(text) and 20 + sum(map(size, text["clauses"])) <= 32768 for text in texts) and 1 <= len(steps) <= 4
+    return (all(map(_is_signable, texts)) and 1 <= len(steps) <= 4
             and max(body["until"] or 0, *(step["at"] for step in steps)) < 253_370_764_800_000
             and all(len(step["signature"]) == 64 and (not step["domain"] or _is_domain_proof(step["domain"])) for step in steps))
 

@@ -257,7 +257,7 @@ pub struct PeerJson {
     /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub self_named: bool,
-    /// It began with a counter code, so nobody compared the words then.
+    /// It began with a counter code or a chosen offer, so nobody compared the words then.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_code: bool,
     /// With `by_code`: the six words that both sides keep, to compare before the company links an account.

@@ -13,7 +13,7 @@ mod sending;
 use std::time::Duration;
 
 pub use compared::{AddOffer, Blocked, OfferView, Offers, Origin, RemoveOffer, TermsFor, takes_terms};
-pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, tend};
+pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, restored, tend};
 pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
 use row::WishRow;
 pub use row::{Amount, DealState, Failure};

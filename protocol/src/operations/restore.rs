@@ -135,6 +135,7 @@ pub fn begin(
         // An invitation that was used after the backup must not be open again.
         tx.delete_all(&Key::table(Table::Invitations))?;
         crate::operations::listing::restored(&mut tx)?;
+        crate::exchanges::wishes::restored(&mut tx)?;
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;
     let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };

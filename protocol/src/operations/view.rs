@@ -99,10 +99,11 @@ pub fn peer(
     let given: Vec<Grant> = grants.iter().filter(|grant| grant.direction == Direction::Given).cloned().collect();
     let confirmed = relationship.state != PeerState::Pending;
     let chosen = crate::peer::chosen::Chosen::of(tx, relationship.id)?;
-    let by_code = crate::peer::arrival::Arrival::of(tx, relationship.id)?.by_code;
+    let arrival = crate::peer::arrival::Arrival::of(tx, relationship.id)?;
+    let uncompared = arrival.by_code.map(|by_code| by_code.words).or(arrival.by_offer);
     Ok(PeerView {
-        by_code: by_code.is_some(),
-        words: by_code.map(|by_code| by_code.words).unwrap_or_default(),
+        by_code: uncompared.is_some(),
+        words: uncompared.unwrap_or_default(),
         self_named: about::is_companys(tx)? && chosen.words().all(|word| word != relationship.petname),
         account: chosen.account,
         customer: chosen.customer,

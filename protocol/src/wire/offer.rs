@@ -109,6 +109,7 @@ impl WithinLimits for Offer {
             && self.facts.is_sorted_by(|one, next| one.0 < next.0)
             && self.facts.iter().all(|(name, value)| is_name(name) && is_short(value))
             && self.asks.iter().enumerate().all(|(index, path)| !self.asks[..index].contains(path))
+            && self.purpose.is_well_formed()
             && (1..=KEEPS_MAX.as_secs()).contains(&self.keeps_s)
             && self.terms.iter().all(|code| is_name(code))
             && self.encoded_bytes() <= Self::MAX_BYTES

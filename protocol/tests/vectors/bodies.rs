@@ -2,15 +2,16 @@
 
 use allod_protocol::{
     dispatch::kinds::Body,
-    exchanges::rights,
+    exchanges::{offers, rights},
     model::{
         codec::Coded,
         id::{AskId, GrantId, LogId, Pseudonym, RouteId},
         limits::EPOCH_MAX,
+        market::{Category, ComputedAnswer},
         path::Selector,
         purpose::Purpose,
         time::Timestamp,
-        value::Value,
+        value::{Scalar, Value},
     },
     sharing::terms::{Verb, receipt::LoanSigned},
     step::command::{Mode, NodeKind},
@@ -28,7 +29,7 @@ use allod_protocol::{
 };
 use serde_json::{Value as Json, json};
 
-use crate::{bytes16, bytes32, check, hex, shown, terms::negotiation};
+use crate::{bytes16, bytes32, check, hex, posts, shown, terms::negotiation};
 
 pub fn at(millis: u64) -> Timestamp {
     Timestamp::from_millis(millis)
@@ -188,6 +189,12 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             },
             Body::Resumed,
         ),
+        one("Wished", wished(), Body::Wished),
+        one("WishEnded", offers::WishEnded { wish: bytes16("wish").into() }, Body::WishEnded),
+        one("Followed", offers::Followed { categories: vec![Category::Energy, Category::Other] }, Body::Followed),
+        one("Offered", offered(), Body::Offered),
+        one("Withdrawn", offers::Withdrawn { offer: bytes16("offer").into() }, Body::Withdrawn),
+        one("Chosen", offers::Chosen { offer: bytes16("offer").into(), stands: true }, Body::Chosen),
     ]
 }
 
@@ -216,6 +223,10 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
         part("CellsPayload", &CellsPayload { cells: vec![vec![1; 300].into(), Vec::new().into(), vec![2; 9].into()] }),
         part("ServedPayload", &ServedPayload { key: bytes32("key 0"), cell: vec![3; 12] }),
         part("CellContent", &CellContent { at_s: 1_795_000_000, value: Value::text("Paris") }),
+        part(
+            "Told",
+            &offers::Told { tells: vec![(ComputedAnswer::AgeBand, Scalar::Integer(35))], says: "green".into() },
+        ),
     ];
 
     let mut refused = Vec::new();
@@ -243,6 +254,16 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
     let mut resumed = Resumed::of_grants(Vec::new(), held);
     resumed.open.extend(vec![Open { case: 2, id: bytes16("ask"), mine: true, state: Vec::new() }; asks]);
     resumed.encode()
+}
+
+fn wished() -> offers::Wished {
+    let (terms, area) = (negotiation(&[], false).first.clauses, posts::area("FR-69"));
+    offers::Wished { wish: bytes16("wish").into(), category: Category::Energy, area, last_day: 20_790, terms }
+}
+
+fn offered() -> offers::Offered {
+    let (id, wish) = (bytes16("offer").into(), Some(bytes16("wish").into()));
+    offers::Offered { id, wish, takes_wish_terms: true, offer: posts::offer() }
 }
 
 fn right_requested(path: &str) -> rights::Requested {
@@ -273,6 +294,9 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
     // The purpose's first letter becomes a space; the text stays UTF-8.
     let place = unknown_purpose.windows(15).position(|bytes| bytes == b"DeliveryOfGoods").unwrap();
     unknown_purpose[place] = b' ';
+    let mut odd_offer = offered().encode();
+    let place = odd_offer.windows(12).position(|bytes| bytes == b"CustomerCare").unwrap();
+    odd_offer[place] = b' ';
     vec![
         ("a name of 65 bytes", 2, with(|profile| profile.name = "x".repeat(65))),
         ("nine addresses", 2, with(|profile| profile.addresses = vec!["/ip4/192.0.2.7/tcp/1".into(); 9])),
@@ -330,6 +354,10 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         ("16,385 selectors that go on", 21, resumed(65, 253, 0, 0)),
         ("an epoch above 2^31", 21, resumed(1, 1, EPOCH_MAX + 1, 0)),
         ("1,025 asks that go on", 21, resumed(0, 0, 0, 1_025)),
+        ("a wish without terms", 28, offers::Wished { terms: Vec::new(), ..wished() }.encode()),
+        ("a category twice", 30, offers::Followed { categories: vec![Category::Bank; 2] }.encode()),
+        ("a standing offer that takes a wish's terms", 31, offers::Offered { wish: None, ..offered() }.encode()),
+        ("an offer whose purpose has a space", 31, odd_offer),
         ("something after the end", 20, vec![1, 0, 0]),
         ("a body of version 0", 20, vec![0, 0]),
     ]

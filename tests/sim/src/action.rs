@@ -11,6 +11,7 @@ mod systems;
 mod telling;
 mod terms;
 mod told;
+mod trading;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -122,6 +123,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("counter", 16, counter::act),
     ("systems", 6, systems::act),
     ("downloading", 12, downloading::act),
+    ("trading", 6, trading::act),
 ];
 
 /// The context in which actions run.

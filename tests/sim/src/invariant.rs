@@ -118,6 +118,7 @@ impl Heights {
 /// If one of them does not hold.
 pub fn check_commits(world: &mut World, model: &mut Model) {
     let Some(seen) = world.seen.as_mut().map(std::mem::take) else { return };
+    model.look_at_choices(world);
     for (at_us, node, what) in seen {
         match what {
             Seen::Own { log, next } => {

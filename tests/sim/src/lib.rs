@@ -46,6 +46,7 @@ pub mod node;
 pub mod rng;
 pub mod story;
 pub mod trace;
+pub mod trade;
 pub mod whose;
 pub mod world;
 

@@ -99,6 +99,8 @@ pub struct Backup {
 /// Everything that should hold.
 #[derive(Default)]
 pub struct Model {
+    /// The people who have chosen an offer, and when their homes were last searched for the grants that follow.
+    pub choosers: BTreeMap<NodeId, u64>,
     fields: BTreeMap<(NodeId, FieldPath), Field>,
     pub grants: BTreeMap<GrantId, GrantFacts>,
     pub heights: Heights,
@@ -337,6 +339,17 @@ impl Model {
             for version in field.versions.iter_mut().filter(|version| version.removed_us.is_none()) {
                 version.removed_us = Some(world.now_us);
             }
+        }
+    }
+
+    /// Learns of the grants that choices made by themselves, once the seller had signed.
+    pub fn look_at_choices(&mut self, world: &World) {
+        for (person, begun_us) in self.choosers.clone() {
+            let is_new = |row: &allod_protocol::sharing::grant::Grant| !self.grants.contains_key(&row.id);
+            if !self.is_tampered(person) && world.stored_grants(person, Direction::Given).iter().any(is_new) {
+                self.look_at_grants(world, person, Span { begun_us, done_us: world.now_us });
+            }
+            self.choosers.insert(person, world.now_us);
         }
     }
 

@@ -8,6 +8,7 @@ mod scenarios {
     mod asking_everybody;
     mod assistants;
     mod calling;
+    mod choosing;
     mod clocks;
     mod companies;
     mod copied;
@@ -46,4 +47,5 @@ mod scenarios {
     mod terms;
     mod versions;
     mod visits;
+    mod wishes;
 }

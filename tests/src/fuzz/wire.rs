@@ -6,6 +6,7 @@ use allod_protocol::{
     model::{
         codec::Coded,
         id::LogId,
+        limits::{CHOICE_BYTES, QUOTE_BYTES, WISH_BYTES},
         path::{FieldPath, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -25,6 +26,7 @@ use allod_protocol::{
         header::{Header, SignedHead, WireEntry},
         hint,
         pair::{PairAnswer, PairRequest},
+        post::Post,
         session::{Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
@@ -63,6 +65,17 @@ pub fn counter_code(bytes: &[u8]) {
     if let Ok(read) = read_invitation(&String::from_utf8_lossy(bytes)) {
         let again = read_invitation(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.to_text(), read.to_text());
+    }
+}
+
+/// A message at a market. It is also tried with zeros up to each fixed size, which a fuzzer would not find.
+pub fn post(bytes: &[u8]) {
+    for size in [0, WISH_BYTES, CHOICE_BYTES, QUOTE_BYTES] {
+        let mut padded = bytes.to_vec();
+        padded.resize(size.max(bytes.len()), 0);
+        if let Ok(read) = Post::read(&padded) {
+            assert_eq!(read.encode(), padded);
+        }
     }
 }
 

@@ -94,4 +94,4 @@ page-code-withdraw-how = Whoever scans it afterwards is told that it was withdra
 page-code-keep = Keep it
 page-code-withdrawn = The code is withdrawn.
 page-code-words = Your six words
-page-code-words-how = You connected by a counter code. Before { $peer } links you to your account there, it compares these words with you. If it sees other words, you are connected with somebody else.
+page-code-words-how = You connected by a counter code or by choosing an offer. Before { $peer } links you to your account there, it compares these words with you. If it sees other words, you are connected with somebody else.

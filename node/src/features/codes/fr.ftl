@@ -94,4 +94,4 @@ page-code-withdraw-how = Qui le scannera ensuite apprendra qu’il est retiré, 
 page-code-keep = Le garder
 page-code-withdrawn = Le code est retiré.
 page-code-words = Vos six mots
-page-code-words-how = Cette relation est née d’un code de comptoir. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si elle en voit d’autres, vous êtes en relation avec quelqu’un d’autre.
+page-code-words-how = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si elle en voit d’autres, vous êtes en relation avec quelqu’un d’autre.

@@ -95,7 +95,7 @@ peer-customer-set = { $has-number ->
     [yes] { $peer } now has the customer number { $number }.
    *[no] { $peer } has no customer number now.
  }
-peer-customer-words = { $peer } came by your counter code, which anybody can scan. Does the customer whom you mean see these six words: { $words }?
+peer-customer-words = { $peer } came by your counter code or by choosing an offer, which anybody can do. Does the customer whom you mean see these six words: { $words }?
 help-peers-customer = For a company: links a customer to one of your customer numbers, which they never see
 help-peers-customer-peer = The customer’s id or name
 help-peers-customer-number = The number, as your files and systems write it
@@ -142,7 +142,7 @@ concern-false-claim = { $peer } claimed that your data here is an older copy, an
     .try = ask { $peer } why; if you no longer trust it, allod forget { $peer }
 concern-old-keys = The keys that you share with { $peer } are { $count } days old. They should change every month.
     .try = allod sync { $peer }; if the keys stay old, ask it to update its program
-peer-by-code = You are connected by a counter code. Before the company links an account, both sides compare these six words: { $words }
+peer-by-code = You are connected by a counter code or a chosen offer. Before the company links an account, both sides compare these six words: { $words }
 concern-over-quota = The disk is nearly full, and { $peer } has used up its share. What it sends now has to wait.
     .try = make room on this disk
 concern-older = { $peer } uses an older Allod that cannot read something you sent. It will be read after an update.

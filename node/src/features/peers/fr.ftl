@@ -95,7 +95,7 @@ peer-customer-set = { $has-number ->
     [yes] { $peer } a désormais le numéro de client { $number }.
    *[no] { $peer } n’a plus de numéro de client.
  }
-peer-customer-words = { $peer } a utilisé le code de votre comptoir, que tout le monde peut scanner. Le client auquel vous pensez voit-il ces six mots : { $words } ?
+peer-customer-words = { $peer } a utilisé le code de votre comptoir ou choisi une offre, ce que tout le monde peut faire. Le client auquel vous pensez voit-il ces six mots : { $words } ?
 help-peers-customer = Pour une entreprise : rattache un client à l’un de vos numéros de client, qu’il ne voit jamais
 help-peers-customer-peer = L’identifiant ou le nom du client
 help-peers-customer-number = Le numéro, tel que vos fichiers et vos logiciels l’écrivent
@@ -142,7 +142,7 @@ concern-false-claim = { $peer } a affirmé sans preuve que vos données ici sont
     .try = demandez une explication à { $peer } ; si vous n’avez plus confiance, allod forget { $peer }
 concern-old-keys = Les clés que vous partagez avec { $peer } datent de { $count } jours. Elles devraient changer chaque mois.
     .try = allod sync { $peer } ; si les clés ne changent pas, demandez-lui de mettre son programme à jour
-peer-by-code = Cette relation est née d’un code de comptoir. Avant que l’entreprise y rattache un compte, les deux côtés comparent ces six mots : { $words }
+peer-by-code = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant que l’entreprise y rattache un compte, les deux côtés comparent ces six mots : { $words }
 concern-over-quota = Le disque est presque plein et { $peer } a épuisé sa part. Ses prochains envois devront attendre.
     .try = libérez de la place sur ce disque
 concern-older = { $peer } utilise un Allod trop ancien pour lire un de vos messages. Il sera lu après une mise à jour.

@@ -52,7 +52,7 @@ impl EntryHandler for Chosen {
         Ok(chosen(tx, self)?.filter(is_hers).map(drop))
     }
 
-    /// A choice that crossed the offer's end is noted too, since her loan may follow it. But no terms are signed for it.
+    /// A choice that crossed the offer's end is noted too, since her loan may follow. But no terms are signed for it.
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let Some(own) = chosen(tx, said.body())? else { return Ok(()) };
         let key = own.choosers_key().and(peer.id.as_bytes());

@@ -8,7 +8,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{RelationshipId, some_of},
-        limits::STEP_WRITES_MAX,
+        limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
         market::{Area, BoxName, Category, IntentId, MarketUrl, OfferId},
         refusal::Refusal,
         time::Timestamp,
@@ -139,7 +139,9 @@ impl Shop {
     pub(super) fn issue(tx: &mut Tx<'_>) -> Result<Timestamp, StoreFault> {
         let now = tx.wall();
         Self::change(tx, |shop| {
-            shop.last_issued = now.max(shop.last_issued.after(Duration::from_millis(1)));
+            // A clock that once ran far ahead must not date all later offers.
+            let next = shop.last_issued.after(Duration::from_millis(1));
+            shop.last_issued = if next.since(now) > CLOCK_AHEAD_MAX { now } else { now.max(next) };
             shop.last_issued
         })
     }

@@ -23,7 +23,6 @@ use crate::{
         watch_event,
     },
     step::{
-        command::PeerState,
         job::Job,
         store::StoreFault,
         tx::{Misbehaviour, StepError, Tx},
@@ -78,18 +77,12 @@ impl PeerWish {
             let (peer, verb) = (peer.petname.clone(), "intent list".to_owned());
             return Err(Refusal::TooManyCases { peer, most: OPEN_MAX as u64, verb }.into());
         }
-        let mut wish = Self::new(peer, IntentId::random(&mut *tx.rng), tx.wall(), need, terms);
-        wish.append(tx, peer)?;
-        wish.begin(tx)?;
-        Ok(wish.id)
-    }
-
-    fn append(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
-        let Need { category, area, last_day, tells, says } = self.need.clone();
-        let body = Wished { wish: self.id, category, area, last_day, terms: self.terms.clone() };
+        let (id, Need { category, area, last_day, tells, says }) = (IntentId::random(&mut *tx.rng), need.clone());
+        let body = Wished { wish: id, category, area, last_day, terms: terms.clone() };
         let sequence = log::append(tx, peer, &body, Some(&Told { tells, says }.encode()))?;
-        self.entry = Some((log::own(tx, peer)?.log, sequence));
-        Ok(())
+        let entry = Some((log::own(tx, peer)?.log, sequence));
+        Self { entry, ..Self::new(peer, id, tx.wall(), need, terms) }.begin(tx)?;
+        Ok(id)
     }
 
     /// Those of these wishes that are still open.
@@ -166,10 +159,10 @@ impl Case for PeerWish {
         Vec::new()
     }
 
-    /// The company's quotes replace those that she has. A wish that only she knows is sent again, unless hers is the
-    /// restored side: she may have closed it since the backup.
+    /// The company's quotes replace those that she has. A wish that only one side knows ends: she may have closed it
+    /// since her backup, and a restored company gets nothing of hers for some days.
     fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        if theirs.is_none() && !(self.is_ours() && peer.gets_values()) || peer.state == PeerState::Closed {
+        if theirs.is_none() {
             return Ok(self.remove(tx)?);
         }
         if !self.is_ours() {
@@ -177,9 +170,6 @@ impl Case for PeerWish {
         }
         self.drop_payload(tx);
         self.quotes.clear();
-        if theirs.is_none() && unless_too_old(self.append(tx, peer))?.is_none() {
-            return Ok(self.remove(tx)?);
-        }
         self.save(tx);
         Ok(())
     }

@@ -10,6 +10,7 @@
 
 use std::time::Duration;
 
+use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -313,9 +314,9 @@ pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Resu
 pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Result<(), StepError> {
     let Some(mut wish) = WishRow::find(tx, id)? else { return Ok(()) };
     if wish.is_waiting() {
-        let before = wish.encode();
+        let before = Zeroizing::new(wish.encode());
         match tx.attempt(|tx| advance(tx, means, &mut wish)) {
-            Ok(()) if wish.encode() == before => {}
+            Ok(()) if Zeroizing::new(wish.encode()) == before => {}
             Ok(()) => {
                 Waiting::note(tx, &wish)?;
                 wish.save(tx);
@@ -376,6 +377,18 @@ pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), St
 pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
     crate::exchanges::offers::closed(tx, peer)?;
     heard_from(tx, peer.id)
+}
+
+/// Cancels the choices that waited when the backup was made, since she may have cancelled them later.
+pub(crate) fn restored(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    for mut wish in WishRow::all(tx)? {
+        if let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) {
+            (deal.state, deal.invited) = (DealState::Failed(Failure::Cancelled), None);
+            Waiting::note(tx, &wish)?;
+            wish.save(tx);
+        }
+    }
+    Ok(())
 }
 
 /// Tells a seller again what became of her choices, since a restore may have lost those entries.

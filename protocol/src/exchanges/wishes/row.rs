@@ -153,6 +153,7 @@ impl DealState {
 /// Why a choice came to nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Failure {
+    /// She closed the wish, or her home was restored from a backup.
     Cancelled,
     OfferEnded,
     TermsDeclined,

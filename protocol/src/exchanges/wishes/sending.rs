@@ -60,6 +60,7 @@ impl Task for Draft {
 }
 
 /// Sends a wish to a connected company, in her name and with her terms. Sending the same again changes nothing.
+/// The view is from before it left, and the answer's delivery status says whether it has arrived.
 #[derive(Debug)]
 pub struct SendTo {
     pub wish: String,

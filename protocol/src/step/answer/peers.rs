@@ -179,9 +179,9 @@ pub struct PeerView {
     pub customer: Option<String>,
     /// This is a company's node, and the company is not known to have chosen the petname.
     pub self_named: bool,
-    /// It began with a counter code, so nobody compared the words then.
+    /// It began with a counter code or a chosen offer, so nobody compared the words then.
     pub by_code: bool,
-    /// The six words of a pairing by a counter code, for comparing later. Empty for any other.
+    /// The six words of such a pairing, for comparing later. Empty for any other.
     pub words: Vec<String>,
     pub domain: Option<DomainView>,
     pub since: Timestamp,

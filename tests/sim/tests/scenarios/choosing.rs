@@ -1,0 +1,292 @@
+//! Wishes to strangers, sealed quotes, and the pairing that a choice begins. The tests carry the posts by hand.
+
+use std::time::Duration;
+
+use allod_crypto::Invitation;
+use allod_protocol::{
+    exchanges::{
+        offers::{self, Posted, Target},
+        wishes::{self, Blocked, BoxState, DealState, Failure, Report, WishState},
+    },
+    model::{
+        market::{Area, Category, IntentId},
+        refusal::Refusal,
+    },
+    peer::{
+        domain::Ours,
+        markets::{Market, Markets},
+        relationship::Relationship,
+    },
+    sharing::terms::sets::Sets,
+    step::{
+        command::{self, ChoiceIs, ChooseOffer, Direction, NodeKind, PeerState, Picked, TakeChoice},
+        table::Table,
+    },
+    wire::{
+        offer::Offer,
+        post::{Choice, Post, SignedOffer, Wish},
+    },
+};
+use allod_sim::{World, market::url, network::NodeId, node::Reach, rng::TestRng, trade};
+
+use super::wishes::{NAME, choice, deal, found, has_seen, offer};
+
+const MINUTE: Duration = Duration::from_secs(60);
+
+fn sell_at(world: &mut World, shop: NodeId, market: &str) {
+    let areas = Area::parse("FR").into_iter().collect();
+    world.done(shop, Markets::Add(Market { url: url(market), proxy: None, sells: vec![Category::Energy], areas }));
+}
+
+fn seller(world: &mut World, name: &str) -> NodeId {
+    let shop = world.node(name, NodeKind::Vendor, Reach::Private);
+    world.done(shop, Ours::Prove(format!("{name}.example")));
+    world.done(shop, Sets::Accept(vec!["SD-BASE-DP".to_owned()]));
+    sell_at(world, shop, "two");
+    shop
+}
+
+/// A person with a published wish, and that wish as a board shows it.
+fn buyer(world: &mut World, name: &str) -> (NodeId, IntentId, Wish) {
+    let person = world.person_at_home(name, &["one", "suppliers"]);
+    world.set(person, NAME, "Anastasia");
+    let wish = world.done(person, trade::wish(Some("SD-BASE-DP"))).id;
+    let publish =
+        wishes::Publish { wish: wish.long(), tells: Vec::new(), says: String::new(), markets: vec![url("one")] };
+    assert_eq!(world.done(person, publish).state, WishState::Queued);
+    let [own] = &world.done(person, wishes::Errands).0[..] else { panic!("one market has it") };
+    world.done(person, Report::Posted(wish, url("one")));
+    let Ok(Post::Wish(posted)) = Post::read(&own.post) else { panic!("a wish") };
+    assert_eq!((own.state, posted.inbox.boxes[0].name), (BoxState::ToPost, own.secret.name()));
+    (person, wish, posted)
+}
+
+/// What a seller has to post, which the markets then store.
+fn posts(world: &mut World, shop: NodeId) -> Vec<(Target, Vec<u8>)> {
+    let (postings, _) = world.done(shop, offers::Postings(None));
+    postings.iter().for_each(|posting| world.done(shop, Posted::Stored(posting.clone())));
+    postings.into_iter().map(|posting| (posting.to, posting.post)).collect()
+}
+
+fn quote(world: &mut World, shop: NodeId, wish: &Wish) -> Vec<u8> {
+    world.done(shop, offers::QuoteBoard { wish: wish.clone(), offer: offer(world, shop, "Quote") });
+    let (to, post) = posts(world, shop).remove(0);
+    assert_eq!(to, Target::Box(wish.inbox.boxes[0].name));
+    post
+}
+
+fn standing(world: &mut World, shop: NodeId) -> Box<SignedOffer> {
+    world.done(shop, offers::Publish(offer(world, shop, "Flat")));
+    let Ok(Post::Offer(signed)) = Post::read(&posts(world, shop)[0].1) else { panic!("an offer") };
+    signed
+}
+
+fn take(world: &mut World, person: NodeId, wish: IntentId, posts: &[Vec<u8>]) -> usize {
+    world.done(person, wishes::TakeQuotes { wish, market: url("one"), posts: posts.to_vec(), cursor: Some("7".into()) })
+}
+
+/// Her newest choice, which the seller's market then stores.
+fn choice_post(world: &mut World, person: NodeId) -> Option<Vec<u8>> {
+    let one = world.done(person, wishes::Errands).1.pop()?;
+    world.done(person, Report::ChoicePosted(one.wish, one.market.url, Post::id(&one.post)));
+    Some(one.post)
+}
+
+fn choose_standing(world: &mut World, person: NodeId, wish: IntentId, signed: &SignedOffer) -> bool {
+    world.done(person, ChooseOffer { wish, offer: Picked::Board(Box::new(signed.clone())), only: None, terms: None })
+}
+
+fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceIs {
+    world.done(shop, TakeChoice { post: post.to_vec() });
+    world.run_for(Duration::from_secs(45));
+    world.done(shop, TakeChoice { post: post.to_vec() })
+}
+
+#[test]
+fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
+    let mut world = World::seeded(31_100);
+    let (ana, wish, posted) = buyer(&mut world, "anastasia");
+    let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
+    world.pair(volt, ana);
+    world.run_for(MINUTE);
+    let before = world.peer(volt, ana).theirs_seq;
+    let quotes = [volt, watt].map(|shop| quote(&mut world, shop, &posted));
+    assert_eq!((take(&mut world, ana, wish, &quotes), take(&mut world, ana, wish, &quotes)), (2, 0));
+    let is_watts = |one: &&wishes::OfferView| format!("{:?}", one.origin).contains("watt.example");
+    let picked = found(&mut world, ana, wish).iter().find(is_watts).unwrap().id;
+    assert!(!world.done(ana, choice(wish, picked)));
+    let post = choice_post(&mut world, ana).unwrap();
+    world.crash(ana);
+    world.start(ana);
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+    assert_ne!(deliver(&mut world, watt, &post), ChoiceIs::Waiting);
+    assert_eq!(world.text(watt, ana, NAME), "Anastasia");
+    assert!(matches!(deal(&mut world, ana, wish), DealState::Lent(_)));
+    assert_eq!(world.done(watt, offers::QuotesFor(vec![posted.id()]))[0][0].chosen_by.len(), 1);
+
+    let (hers, theirs) = (world.peer(ana, watt), world.peer(watt, ana));
+    assert!(hers.by_code && theirs.by_code && hers.words == theirs.words, "nobody compared the words");
+    let addresses = world.inspect(watt, |tx| Relationship::load(tx, theirs.id).unwrap().addresses());
+    assert_eq!(addresses, [""; 0], "her private address is never dialled");
+    assert_eq!(world.peer(volt, ana).theirs_seq, before);
+    assert!(!has_seen(&world, volt, "Anastasia") && !has_seen(&world, watt, trade::OWN_TEXT));
+
+    world.crash(ana);
+    world.start(ana);
+    let (boxes, choices) = world.done(ana, wishes::Errands);
+    assert_eq!((boxes[0].state, choices.len()), (BoxState::ToClose, 0));
+    world.done(ana, Report::Closed(wish, url("one")));
+    assert!(world.done(ana, wishes::Errands).0.is_empty());
+}
+
+#[test]
+fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
+    let mut world = World::seeded(31_101);
+    let ((ana, wish, posted), (_, _, his)) = (buyer(&mut world, "ana"), buyer(&mut world, "bob"));
+    let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
+    let mut flipped = quote(&mut world, watt, &posted);
+    flipped[2_000] ^= 1;
+    let (anothers, blocked) = (quote(&mut world, watt, &his), quote(&mut world, watt, &posted));
+    assert_eq!(take(&mut world, ana, wish, &[flipped, anothers, vec![1, 0, 9]]), 0);
+    world.done(ana, Blocked::Add("watt.example".to_owned()));
+    assert_eq!(take(&mut world, ana, wish, &[blocked]), 0);
+
+    let copy = super::restoring::backup(&world, volt);
+    let mut quotes = [(); 3].map(|()| quote(&mut world, volt, &posted)).to_vec();
+    let fourth = offers::QuoteBoard { wish: posted.clone(), offer: offer(&world, volt, "Quote") };
+    assert_eq!(world.outcome(volt, fourth).err(), Some(Refusal::TooManyQuotes { most: 3 }));
+    world.put_back(volt, copy);
+    quotes.push(quote(&mut world, volt, &posted));
+    assert_eq!(take(&mut world, ana, wish, &quotes), 3);
+    assert_eq!(world.done(ana, wishes::Errands).0[0].cursor.as_deref(), Some("7"));
+    world.done(ana, Report::Lost(wish, url("one")));
+    let again = world.done(ana, wishes::Errands).0.remove(0);
+    assert_eq!((again.state, again.cursor, again.post), (BoxState::ToPost, None, Post::Wish(posted).encode()));
+}
+
+#[test]
+fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
+    let mut world = World::seeded(31_102);
+    let (ana, wish, _) = buyer(&mut world, "anastasia");
+    let volt = seller(&mut world, "volt");
+    let (signed, genuine) = (standing(&mut world, volt), super::restoring::backup(&world, volt));
+    choose_standing(&mut world, ana, wish, &signed);
+    // It can open the choice, and has no domain at first, then the same one with another key.
+    for change in [Ours::Remove, Ours::Prove("volt.example".to_owned())] {
+        world.done(volt, change);
+        let post = choice_post(&mut world, ana).expect("a used invitation is replaced");
+        assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+        world.run_for(3 * MINUTE);
+        assert!(!has_seen(&world, volt, "anastasia") && world.rows(ana, Table::Relationships) == 0);
+    }
+    world.put_back(volt, genuine);
+    let post = choice_post(&mut world, ana).unwrap();
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Connected);
+    assert_eq!(world.text(volt, ana, NAME), "Anastasia");
+}
+
+#[test]
+fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
+    let mut world = World::seeded(31_103);
+    let (ana, wish, _) = buyer(&mut world, "ana");
+    let volt = seller(&mut world, "volt");
+    let signed = standing(&mut world, volt);
+    choose_standing(&mut world, ana, wish, &signed);
+    let first = choice_post(&mut world, ana).unwrap();
+    world.run_for(59 * MINUTE);
+    assert_eq!(choice_post(&mut world, ana), None);
+    world.run_for(2 * MINUTE);
+    let second = choice_post(&mut world, ana).unwrap();
+    assert_eq!(deliver(&mut world, volt, &first), ChoiceIs::Refused);
+    world.stop(ana);
+    assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Waiting);
+    world.run_for(MINUTE);
+    world.start(ana);
+    assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Connected);
+    world.crash(volt);
+    world.start(volt);
+    assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Waiting, "her box is closed, so nobody answers");
+
+    world.run_for(5 * MINUTE);
+    let next = world.done(ana, trade::wish(Some("SD-BASE-DP"))).id;
+    assert!(choose_standing(&mut world, ana, next, &signed), "the terms are signed already");
+    world.settle();
+    assert_eq!((world.known_peers(volt).len(), world.grants(volt, Direction::Held).len()), (1, 2));
+    assert_eq!(world.peer(volt, ana).state, PeerState::Paired);
+}
+
+#[test]
+fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
+    let mut world = World::seeded(31_104);
+    let volt = seller(&mut world, "volt");
+    let signed = standing(&mut world, volt);
+    let (ana, wish, _) = buyer(&mut world, "ana");
+    choose_standing(&mut world, ana, wish, &signed);
+    let post = choice_post(&mut world, ana).unwrap();
+    world.done(ana, wishes::Close(wish.long()));
+    deliver(&mut world, volt, &post);
+    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::Cancelled));
+
+    let (bob, wish, _) = buyer(&mut world, "bob");
+    let mut forged = signed.clone();
+    forged.offer.keeps_s += 1;
+    let choosing = ChooseOffer { wish, offer: Picked::Board(forged), only: None, terms: None };
+    assert!(matches!(world.outcome(bob, choosing), Err(Refusal::NoSuchOffer { .. })));
+    choose_standing(&mut world, bob, wish, &signed);
+    let own = world.done(volt, offers::Standing)[0].id;
+    world.done(volt, offers::Withdraw(own.long()));
+    let post = choice_post(&mut world, bob).unwrap();
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+    assert!([ana, bob, volt].iter().all(|node| world.rows(*node, Table::Relationships) == 0));
+}
+
+#[test]
+fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
+    let mut world = World::seeded(31_105);
+    let volt = seller(&mut world, "volt");
+    let (signed, mut rng) = (standing(&mut world, volt), TestRng::stream(1, "choices"));
+    let mut sealed = |world: &mut World, inviter: NodeId| {
+        let text = world.done(inviter, command::Invite { lifetime: 60 * MINUTE, account: None }).1;
+        let invitation = Invitation::parse(&text).unwrap().to_bytes().to_vec();
+        Post::Choice(Choice { offer: signed.hash(), invitation }.seal(&signed.inbox, &mut rng).unwrap()).encode()
+    };
+    let inside = world.person_at_home("inside", &["one"]);
+    let post = sealed(&mut world, inside);
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+
+    let flood = world.node("flood", NodeKind::Vendor, Reach::Nobody);
+    world.add_market(flood, "one");
+    for _ in 0..40 {
+        let post = sealed(&mut world, flood);
+        world.done(volt, TakeChoice { post });
+        world.settle();
+    }
+    assert_eq!(world.rows(volt, Table::Relationships), 32);
+    world.run_for(12 * MINUTE);
+    assert_eq!(world.rows(volt, Table::Relationships), 0);
+}
+
+#[test]
+fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boards_that_it_leaves() {
+    let mut world = World::seeded(31_106);
+    let volt = seller(&mut world, "volt");
+    let first = standing(&mut world, volt);
+    assert!(posts(&mut world, volt).is_empty());
+    world.add_market(volt, "reach-only");
+    sell_at(&mut world, volt, "three");
+    let again = posts(&mut world, volt);
+    let Ok(Post::Offer(second)) = Post::read(&again[0].1) else { panic!("an offer") };
+    assert!(again.len() == 2 && second.inbox.boxes.len() == 2 && second.offer.issued > first.offer.issued);
+    let names: Vec<_> = world.done(volt, offers::ChoiceBoxes).iter().map(|(_, secret)| secret.name()).collect();
+    assert!(second.inbox.boxes.iter().all(|one| names.contains(&one.name)));
+    world.done(volt, offers::PostAgain(url("two")));
+    assert_eq!(posts(&mut world, volt), again[..1]);
+
+    let belgium = Offer { areas: Area::parse("BE").into_iter().collect(), ..offer(&world, volt, "Flat") };
+    world.done(volt, offers::Publish(belgium));
+    let mut all = posts(&mut world, volt);
+    all.retain(|(to, _)| *to == Target::Board(Category::Energy, Area::parse("FR").unwrap()));
+    let Ok(Post::Withdrawal(gone)) = Post::read(&all[0].1) else { panic!("a withdrawal") };
+    assert_eq!((all.len(), gone.at), (2, second.offer.issued));
+    assert_eq!(world.done(volt, offers::Standing).len(), 1);
+}

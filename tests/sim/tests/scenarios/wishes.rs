@@ -1,0 +1,443 @@
+//! Wishes and offers between a person and the companies that she is connected with.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    dispatch::kinds::Body,
+    exchanges::{
+        offers::{self, Chosen, Followed, Offered, Wished},
+        wishes::{self, Blocked, DealState, Failure, OfferView, WishState},
+    },
+    model::{
+        answer::{Month, MonthlyAnswers},
+        market::{Area, Category, ComputedAnswer, IntentId, OfferId},
+        refusal::{Code, Refusal},
+        value::Scalar,
+    },
+    peer::domain::Ours,
+    sharing::terms::{self, Response, clauses::Ready, sets::Sets},
+    step::{
+        command::{self, ChooseOffer, Direction, Mode, Picked, WithAnswers},
+        table::Table,
+    },
+    wire::{extras::Speaks, offer::Offer},
+};
+use allod_sim::{
+    World,
+    attack::{is_in, opened},
+    evil::Evil,
+    network::NodeId,
+    story::all,
+    trade::{self, KEEPS, OWN_TEXT},
+};
+
+use super::restoring::backup;
+
+pub const NAME: &str = "contact/me/name";
+pub const DAY: Duration = Duration::from_secs(86_400);
+const PHONE: &str = "contact/me/phone";
+const SAYS: &str = "green power only";
+const TERMS: &str = "SD-BASE-DP";
+
+pub fn offer(world: &World, shop: NodeId, name: &str) -> Offer {
+    trade::offer(name, &[NAME], world.wall(shop).after(DAY))
+}
+
+pub fn found(world: &mut World, person: NodeId, wish: IntentId) -> Vec<OfferView> {
+    world.settle();
+    world.done(person, wishes::Offers(wish.long()))
+}
+
+pub fn choice(wish: IntentId, offer: OfferId) -> ChooseOffer {
+    ChooseOffer { wish, offer: Picked::Held(offer), only: None, terms: None }
+}
+
+pub fn deal(world: &mut World, person: NodeId, wish: IntentId) -> DealState {
+    world.done(person, wishes::Show(wish.long())).deal.expect("she chose").state
+}
+
+/// Whether anything that a node's vault opens holds a text, overwritten rows included.
+pub fn has_seen(world: &World, node: NodeId, text: &str) -> bool {
+    is_in(text, &opened(&world.nodes[node.0].disk, &world.nodes[node.0].vault()))
+}
+
+fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, IntentId) {
+    let mut world = World::seeded(seed);
+    let (ana, volt) = world.paired("ana", "volt");
+    world.set(ana, NAME, "Anastasia");
+    world.set(ana, PHONE, "06 39 98");
+    let wish = world.done(ana, trade::wish(terms)).id;
+    (world, ana, volt, wish)
+}
+
+fn sending(wish: IntentId, peer: &str) -> wishes::SendTo {
+    let tells = vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
+    wishes::SendTo { wish: wish.long(), peer: peer.to_owned(), tells, says: SAYS.to_owned() }
+}
+
+fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerWishView> {
+    world.settle();
+    world.done(shop, offers::PeerWishes(all())).items
+}
+
+fn quote(world: &mut World, shop: NodeId, offer: Offer) -> Result<OfferId, Refusal> {
+    let wish = open_at(world, shop)[0].id.short();
+    Ok(world.outcome(shop, offers::QuotePeer { wish, offer, takes_terms: true })?.id)
+}
+
+fn quoted(world: &mut World, shop: NodeId, name: &str) -> OfferId {
+    quote(world, shop, offer(world, shop, name)).unwrap()
+}
+
+fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
+    world.done(person, wishes::Follow { peer: "volt".to_owned(), categories: categories.to_vec() });
+}
+
+fn names(world: &mut World, person: NodeId, wish: IntentId) -> Vec<String> {
+    let mut names: Vec<String> = found(world, person, wish).into_iter().map(|one| one.offer.name).collect();
+    names.sort();
+    names
+}
+
+fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
+    world.done(shop, offers::Show(offer.long())).chosen_by.into_iter().map(|one| one.peer).collect()
+}
+
+#[test]
+fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_end() {
+    let (mut world, ana, volt, wish) = customer(31_000, Some(TERMS));
+    let [watt, ohm] = ["watt", "ohm"].map(|name| world.vendor(name));
+    [watt, ohm].into_iter().for_each(|shop| world.pair(shop, ana));
+    for peer in ["volt", "watt", "watt"] {
+        world.done(ana, sending(wish, peer));
+    }
+    assert_eq!(world.done(ana, wishes::Show(wish.short())).state, WishState::Published);
+    let (at_volt, at_watt) = (open_at(&mut world, volt).remove(0), open_at(&mut world, watt));
+    assert_eq!((at_volt.need.says.as_str(), at_volt.terms_code.as_deref(), at_watt.len()), (SAYS, Some(TERMS), 1));
+    assert!(at_volt.id != wish && at_volt.id != at_watt[0].id && !at_volt.accepts_terms);
+    let [_, _, _] = ["A", "B", "C"].map(|name| quoted(&mut world, volt, name));
+    let fourth = offer(&world, volt, "D");
+    assert_eq!(quote(&mut world, volt, fourth), Err(Refusal::TooManyQuotes { most: 3 }));
+    let best = quoted(&mut world, watt, "Best");
+    let seen = found(&mut world, ana, wish);
+    assert!(seen.len() == 4 && seen.iter().all(|one| one.takes_terms && one.is_quote));
+
+    let before = [volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq);
+    let picked = seen.iter().find(|one| one.offer.name == "Best").unwrap().id;
+    assert!(!world.done(ana, choice(wish, picked)), "the terms are not signed yet");
+    world.settle();
+    assert_eq!(world.text(watt, ana, NAME), "Anastasia");
+    assert_eq!(world.refused(watt, ana, PHONE), Code::NoGrant);
+    let grant = world.stored_grants(watt, Direction::Held).remove(0);
+    assert_eq!(grant.not_after, Some(grant.not_before.after(KEEPS)));
+    let signed = world.done(watt, terms::List { peer: None, state: None, page: all() }).items.remove(0);
+    assert_eq!((signed.proposal.agreement, signed.name.as_deref()), (Some(grant.agreement), Some(TERMS)));
+    assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
+    assert_eq!(world.done(ana, wishes::Show(wish.short())).state, WishState::Chosen);
+
+    assert_eq!([volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq), [before[0] + 1, before[1]]);
+    assert!(open_at(&mut world, volt).is_empty());
+    world.run_for(Duration::from_secs(60));
+    assert!(!has_seen(&world, volt, SAYS) && !has_seen(&world, watt, OWN_TEXT));
+    [ana, volt, watt].into_iter().for_each(|node| world.verify(node));
+}
+
+#[test]
+fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
+    let (mut world, ana, volt, wish) = customer(31_001, None);
+    world.stop(volt);
+    assert_eq!(world.done(ana, sending(wish, "volt")).state, WishState::Queued);
+    assert_eq!(world.done(ana, wishes::Close(wish.long())).state, WishState::Closed);
+    world.start(volt);
+    world.done(ana, command::Sync { peer: None });
+    assert!(open_at(&mut world, volt).is_empty());
+    assert_eq!(world.peer(ana, volt).queued, 0);
+    assert_eq!(world.outcome(ana, sending(wish, "volt")).unwrap_err().code(), Code::Conflict);
+}
+
+#[test]
+fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all() {
+    let (mut world, ana, volt, wish) = customer(31_002, Some(TERMS));
+    follow(&mut world, ana, &[Category::Energy]);
+    world.done(volt, offers::Publish(offer(&world, volt, "Plain")));
+    let plain = found(&mut world, ana, wish).remove(0);
+    assert!(!plain.takes_terms);
+    assert!(matches!(world.outcome(ana, choice(wish, plain.id)), Err(Refusal::OfferAgainstTerms { .. })));
+
+    // The offer is withdrawn while her choice is on its way, so the company signs nothing by itself.
+    let listed = Offer { terms: vec![TERMS.to_owned()], ..offer(&world, volt, "Plain") };
+    let own = world.done(volt, offers::Publish(listed)).id;
+    let seen = found(&mut world, ana, wish).remove(0).id;
+    world.cut(ana, volt);
+    world.done(volt, offers::Withdraw(own.long()));
+    world.done(ana, choice(wish, seen));
+    world.crash(ana);
+    world.start(ana);
+    world.heal();
+    world.run_for(Duration::from_secs(600));
+    assert!(matches!(deal(&mut world, ana, wish), DealState::AwaitsTerms(_)));
+    assert_eq!(chosen_by(&mut world, volt, own), ["ana"]);
+    let id = world.done(volt, terms::List { peer: None, state: None, page: all() }).items[0].proposal.shown.long();
+    world.done(volt, terms::Reply { id, response: Response::Decline });
+    world.settle();
+    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::TermsDeclined));
+    assert!(world.grants(ana, Direction::Given).is_empty() && chosen_by(&mut world, volt, own).is_empty());
+
+    world.done(volt, Sets::Accept(vec![TERMS.to_owned()]));
+    world.done(volt, offers::Publish(offer(&world, volt, "Plain")));
+    let again = found(&mut world, ana, wish).remove(0).id;
+    world.done(ana, choice(wish, again));
+    world.settle();
+    assert_eq!(world.text(volt, ana, NAME), "Anastasia");
+}
+
+#[test]
+fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
+    for why in [Failure::Cancelled, Failure::OfferEnded, Failure::SellerGone, Failure::CannotLend] {
+        let (mut world, ana, volt, wish) = customer(31_003, Some(TERMS));
+        world.done(ana, sending(wish, "volt"));
+        let short = trade::offer("Short", &[NAME], world.wall(volt).after(Duration::from_secs(600)));
+        quote(&mut world, volt, short).unwrap();
+        let seen = found(&mut world, ana, wish).remove(0).id;
+        world.stop(volt);
+        world.done(ana, choice(wish, seen));
+        assert!(matches!(world.outcome(ana, choice(wish, seen)), Err(Refusal::ChoiceWaits { .. })));
+        match why {
+            Failure::Cancelled => drop(world.done(ana, wishes::Close(wish.long()))),
+            Failure::SellerGone => world.forget(ana, volt),
+            Failure::CannotLend => world.remove(ana, NAME),
+            _ => world.run_for(Duration::from_secs(601)),
+        }
+        world.start(volt);
+        world.run_for(Duration::from_secs(400));
+        assert_eq!(deal(&mut world, ana, wish), DealState::Failed(why));
+        assert!(world.grants(volt, Direction::Held).is_empty(), "{why:?}");
+    }
+}
+
+#[test]
+fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
+    const INCOME: &str = "answer/income/monthly";
+    let (mut world, ana, volt, wish) = customer(31_004, None);
+    world.done(ana, sending(wish, "volt"));
+    let curious = trade::offer("Curious", &[NAME, PHONE, INCOME], world.wall(volt).after(DAY));
+    quote(&mut world, volt, curious).unwrap();
+    let seen = found(&mut world, ana, wish).remove(0).id;
+    let month = Month { year: 2026, month: 12, ends: world.wall(ana).after(DAY) };
+    let answers =
+        MonthlyAnswers { month, values: vec![(ComputedAnswer::IncomeMonthly, Scalar::Text("2000 EUR".into()))] };
+    let only = |paths: Option<&[&str]>| {
+        let only = paths.map(|paths| paths.iter().map(|path| path.parse().unwrap()).collect());
+        WithAnswers(answers.clone(), ChooseOffer { only, ..choice(wish, seen) })
+    };
+    assert!(matches!(world.outcome(ana, only(None)), Err(Refusal::OfferAsksDelicate { .. })));
+    assert!(matches!(world.outcome(ana, only(Some(&["contact/me/city"]))), Err(Refusal::OfferDoesNotAsk { .. })));
+    assert!(world.done(ana, only(Some(&[INCOME, NAME]))));
+    world.settle();
+    assert_eq!([INCOME, NAME].map(|path| world.text(volt, ana, path)), ["2000 EUR", "Anastasia"]);
+    assert_eq!(world.refused(volt, ana, PHONE), Code::NoGrant);
+    assert_eq!(world.grants(volt, Direction::Held).iter().filter(|grant| grant.mode == Mode::Once).count(), 1);
+}
+
+#[test]
+fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() {
+    let (mut world, ana, volt, wish) = customer(31_005, None);
+    let bob = world.person("bob");
+    world.pair(volt, bob);
+    world.settle();
+    let before = world.peer(bob, volt).theirs_seq;
+    world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+    world.done(volt, offers::Publish(Offer { category: Category::Phone, ..offer(&world, volt, "Calls") }));
+    let paris = Offer { areas: Area::parse("FR-75").into_iter().collect(), ..offer(&world, volt, "Paris") };
+    world.done(volt, offers::Publish(paris));
+    assert!(names(&mut world, ana, wish).is_empty());
+    follow(&mut world, ana, &[Category::Energy]);
+    let old = found(&mut world, ana, wish).remove(0).id;
+    assert_eq!(world.done(ana, wishes::Follows)[0].offers.len(), 2);
+
+    let night = world.done(volt, offers::Publish(offer(&world, volt, "Night"))).id;
+    world.done(volt, offers::Publish(trade::offer("Flat", &[NAME, PHONE], world.wall(volt).after(DAY))));
+    assert_eq!(names(&mut world, ana, wish), ["Flat", "Night"]);
+    assert!(matches!(world.outcome(ana, choice(wish, old)), Err(Refusal::NoSuchOffer { .. })));
+    world.done(volt, offers::Withdraw(night.short()));
+    assert_eq!(names(&mut world, ana, wish), ["Flat"]);
+    assert_eq!(world.peer(bob, volt).theirs_seq, before);
+
+    world.done(volt, Ours::Prove("shop.volt.example".to_owned()));
+    world.done(ana, Blocked::Add("Volt.example".to_owned()));
+    assert!(names(&mut world, ana, wish).is_empty());
+    follow(&mut world, ana, &[]);
+    world.settle();
+    let before = world.peer(ana, volt).theirs_seq;
+    world.done(volt, offers::Publish(offer(&world, volt, "Late")));
+    world.settle();
+    assert_eq!((world.peer(ana, volt).theirs_seq, world.rows(ana, Table::FollowedOffers)), (before, 0));
+}
+
+#[test]
+fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_crashes() {
+    let mut world = World::seeded(31_006);
+    let volt = world.vendor("volt");
+    let people: Vec<NodeId> = (0..52).map(|number| world.person(&format!("p{number}"))).collect();
+    for person in &people {
+        world.pair(volt, *person);
+        follow(&mut world, *person, &Category::ALL);
+    }
+    world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+    world.crash(volt);
+    world.start(volt);
+    world.run_for(Duration::from_secs(60));
+    assert!(people.iter().all(|person| world.rows(*person, Table::FollowedOffers) == 1));
+}
+
+#[test]
+fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_ends() {
+    let (mut world, ana, volt, wish) = customer(31_007, None);
+    let flat = world.done(volt, offers::Publish(offer(&world, volt, "Flat"))).id;
+    let copy = backup(&world, volt);
+    follow(&mut world, ana, &[Category::Energy]);
+    let first = world.done(ana, trade::wish(None)).id;
+    let seen = found(&mut world, ana, first).remove(0).id;
+    assert!(world.done(ana, choice(first, seen)));
+    world.done(ana, sending(wish, "volt"));
+    world.done(volt, offers::Publish(offer(&world, volt, "Lost")));
+    quoted(&mut world, volt, "Lost too");
+    assert_eq!(names(&mut world, ana, wish).len(), 3);
+    world.put_back(volt, copy);
+    world.run_for(Duration::from_secs(600));
+    assert_eq!(names(&mut world, ana, wish), ["Flat"]);
+    assert!(open_at(&mut world, volt).is_empty() && world.done(ana, wishes::Show(wish.long())).sent.is_empty());
+    assert_eq!(chosen_by(&mut world, volt, flat), ["ana"]);
+}
+
+#[test]
+fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() {
+    let (mut world, ana, volt, closed) = customer(31_008, None);
+    world.done(ana, sending(closed, "volt"));
+    let kept = world.done(ana, trade::wish(None)).id;
+    world.done(ana, sending(kept, "volt"));
+    follow(&mut world, ana, &[Category::Energy]);
+    world.settle();
+    let copy = backup(&world, ana);
+    world.done(ana, wishes::Close(closed.long()));
+    follow(&mut world, ana, &[]);
+    quoted(&mut world, volt, "Quote");
+    let later = world.done(ana, trade::wish(None)).id;
+    world.done(ana, sending(later, "volt"));
+    world.put_back(ana, copy);
+    world.run_for(Duration::from_secs(600));
+    assert_eq!(open_at(&mut world, volt).len(), 1);
+    assert_eq!(names(&mut world, ana, kept), ["Quote"]);
+    assert_eq!(world.done(ana, wishes::Show(closed.long())).state, WishState::Private);
+    assert!(world.done(ana, wishes::Follows).is_empty());
+}
+
+#[test]
+fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
+    let (mut world, ana, volt, wish) = customer(31_013, Some(TERMS));
+    world.done(volt, Sets::Accept(vec![TERMS.to_owned()]));
+    world.done(ana, sending(wish, "volt"));
+    quoted(&mut world, volt, "Quote");
+    let seen = found(&mut world, ana, wish).remove(0).id;
+    world.stop(volt);
+    world.done(ana, choice(wish, seen));
+    let copy = backup(&world, ana);
+    world.done(ana, wishes::Close(wish.long()));
+    world.put_back(ana, copy);
+    world.start(volt);
+    world.run_for(Duration::from_secs(600));
+    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::Cancelled));
+    assert!(world.grants(volt, Direction::Held).is_empty());
+}
+
+#[test]
+fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
+    for is_forgotten in [true, false] {
+        let (mut world, ana, volt, wish) = customer(31_009, None);
+        world.done(ana, sending(wish, "volt"));
+        follow(&mut world, ana, &[Category::Energy]);
+        world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+        quoted(&mut world, volt, "Quote");
+        assert_eq!(names(&mut world, ana, wish).len(), 2);
+        if is_forgotten {
+            world.forget(volt, ana);
+            assert!(names(&mut world, ana, wish).is_empty());
+            assert_eq!([ana, volt].map(|node| world.rows(node, Table::Cases)), [0, 0]);
+            continue;
+        }
+        for days in [40, 140] {
+            [ana, volt].into_iter().for_each(|node| world.set_clock_ahead(node, days * 86_400_000));
+            world.run_for(Duration::from_secs(7_200));
+            assert!(open_at(&mut world, volt).is_empty());
+        }
+        let tables = [Table::Wishes, Table::FollowedOffers, Table::Offers, Table::OfferIndex, Table::CaseIds];
+        assert!(tables.iter().all(|table| world.rows(ana, *table) + world.rows(volt, *table) == 0));
+    }
+}
+
+#[test]
+fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
+    let (mut world, ana, volt, wish) = customer(31_010, None);
+    world.done(ana, sending(wish, "volt"));
+    let theirs = open_at(&mut world, volt)[0].id;
+    let mut evil = Evil::takes_over(&mut world, volt, ana);
+    let mut offers = |world: &mut World, id: u8, wish: Option<IntentId>, asks: &[&str]| {
+        let offer = Offer { issued: world.wall(volt), ..trade::offer("Offer", asks, world.wall(volt).after(DAY)) };
+        evil.tells(world, &Body::Offered(Offered { id: [id; 16].into(), wish, takes_wish_terms: false, offer }), None);
+    };
+    offers(&mut world, 0, None, &[NAME]);
+    offers(&mut world, 0, Some(wish), &[NAME]);
+    assert!(found(&mut world, ana, wish).is_empty() && world.rows(ana, Table::FollowedOffers) == 0);
+    (0..5).for_each(|id| offers(&mut world, id, Some(theirs), &[NAME]));
+    assert_eq!(found(&mut world, ana, wish).len(), 3);
+
+    follow(&mut world, ana, &[Category::Energy]);
+    offers(&mut world, 9, None, &[NAME]);
+    let seen = found(&mut world, ana, wish).into_iter().find(|one| !one.is_quote).unwrap().id;
+    offers(&mut world, 9, None, &[NAME, PHONE]);
+    assert!(matches!(world.outcome(ana, choice(wish, seen)), Err(Refusal::NoSuchOffer { .. })));
+    // Her own entry was never acknowledged, so that session does not last.
+    evil = Evil::takes_over(&mut world, volt, ana);
+    let offer = Offer { issued: world.wall(volt), ..offer(&world, volt, "More") };
+    let more = |id| Offered { id: [id; 16].into(), wish: None, takes_wish_terms: false, offer: offer.clone() };
+    let written: Vec<u64> = (10..70).map(|id| evil.writes(&mut world, &Body::Offered(more(id)), None)).collect();
+    let message = evil.message(&world, evil.entries(&world, written[0]..=written[59]));
+    evil.says(&mut world, &message);
+    assert_eq!(world.rows(ana, Table::FollowedOffers), offers::STANDING_MAX);
+}
+
+#[test]
+fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
+    let (mut world, ana, volt, wish) = customer(31_011, None);
+    let eve = world.person("eve");
+    world.pair(volt, eve);
+    world.done(ana, sending(wish, "volt"));
+    let hers = quoted(&mut world, volt, "For Ana");
+    world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+    let mut evil = Evil::takes_over(&mut world, eve, volt);
+    evil.tells(&mut world, &Body::Chosen(Chosen { offer: hers, stands: true }), None);
+    assert!(chosen_by(&mut world, volt, hers).is_empty());
+
+    let (area, terms) = (Area::parse("FR").unwrap(), vec![Ready::named("no-sharing").unwrap().clause()]);
+    let before = world.peer(volt, eve).mine_seq;
+    for id in 0..60 {
+        let (area, terms, category) = (area.clone(), terms.clone(), Category::Energy);
+        let body = Wished { wish: [id; 16].into(), category, area, last_day: u16::MAX, terms };
+        evil.tells(&mut world, &Body::Wished(body), None);
+        let categories = Vec::from_iter((id % 2 == 0).then_some(category));
+        evil.tells(&mut world, &Body::Followed(Followed { categories }), None);
+    }
+    assert_eq!(open_at(&mut world, volt).len(), 1 + 48);
+    assert_eq!(world.peer(volt, eve).mine_seq, before + 4, "it answers eight changes of mind a day");
+}
+
+#[test]
+fn nothing_is_written_to_a_company_whose_program_is_too_old() {
+    let (mut world, ana, volt, wish) = customer(31_012, None);
+    Evil::takes_over(&mut world, volt, ana).tells(&mut world, &Body::Speaks(Speaks::default()), None);
+    let too_old = Some(Refusal::PeerTooOld { peer: "volt".to_owned() });
+    assert_eq!(world.outcome(ana, sending(wish, "volt")).err(), too_old);
+    let following = wishes::Follow { peer: "volt".to_owned(), categories: vec![Category::Energy] };
+    assert_eq!(world.outcome(ana, following).err(), too_old);
+    assert_eq!(world.done(ana, wishes::Show(wish.long())).state, WishState::Private);
+}
