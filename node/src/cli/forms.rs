@@ -72,7 +72,7 @@ pub fn things(screen: &Screen, selectors: &[String]) -> String {
 #[must_use]
 pub fn thing(screen: &Screen, selector: &str) -> String {
     if let Some(answer) = ComputedAnswer::parse(selector) {
-        return wording::unproven_label(screen.lang(), answer);
+        return wording::mention(screen.lang(), answer);
     }
     own_field(screen, selector).unwrap_or_else(|| selector.to_owned())
 }

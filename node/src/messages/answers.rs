@@ -27,6 +27,12 @@ pub fn unproven_label(lang: Lang, answer: ComputedAnswer) -> String {
     Messages::of(lang).text("answers-unproven-label", &Facts::none().text("label", label(lang, answer)))
 }
 
+/// An answer as a sentence names it.
+#[must_use]
+pub fn mention(lang: Lang, answer: ComputedAnswer) -> String {
+    Messages::of(lang).text("answers-mention", &Facts::none().text("label", label(lang, answer)))
+}
+
 /// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to escape.
 #[must_use]
 pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_protocol::model::market::ComputedAnswer;
 use axum::Router;
 use maud::{Markup, Render, html};
 
@@ -195,7 +196,11 @@ pub fn mention_theirs(locale: &Locale, selectors: &[&str]) -> Markup {
 fn named(locale: &Locale, selectors: &[&str]) -> Vec<Markup> {
     let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
     let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
-    let name = |thing| if own(thing) { things::yours(locale, &thing.label).render() } else { bdi(&thing.label) };
+    let name = |thing: &things::Thing| match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
+        Some(answer) => crate::messages::answers::mention(locale.lang(), answer).render(),
+        None if own(thing) => things::yours(locale, &thing.label).render(),
+        None => bdi(&thing.label),
+    };
     things.iter().map(name).collect()
 }
 

@@ -11,6 +11,7 @@ mod scenarios {
     mod choosing;
     mod clocks;
     mod companies;
+    mod computed;
     mod copied;
     mod counter;
     mod crashing;

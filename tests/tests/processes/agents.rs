@@ -151,6 +151,20 @@ fn an_assistant_is_added_answered_and_removed_at_a_terminal() {
 }
 
 #[test]
+fn an_assistant_reads_a_computed_answer_as_it_was_lent_and_not_what_is_behind_it() {
+    let world = World::new(Engine::Sled);
+    let (ana, adult) = (ana(&world), "answer/age/over-18");
+    ana.does("set contact/me/birthday=1984-03-17");
+    add(&ana, "Max");
+    let mut max = Assistant::start(&ana, "Max", NEW);
+    max.borrow(&ana, adult);
+    proved(&ana, "POST /v1/remove", &json!({ "path": "contact/me/birthday" }));
+    let read = &max.call("read", json!({ "fields": [adult] }))["values"][0];
+    assert_eq!((&read["value"], &read["source"]), (&json!("true"), &json!("computed")));
+    assert_eq!(max.read("answer/age/band"), "no_grant");
+}
+
+#[test]
 fn two_assistants_never_see_each_others_fields_also_after_a_lock_or_a_crash() {
     let world = World::new(Engine::Redb);
     let mut ana = ana(&world);

@@ -2,6 +2,7 @@
 
 mod answers;
 mod assistant;
+mod computed;
 mod counter;
 mod customer;
 mod gifts;

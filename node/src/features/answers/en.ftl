@@ -1,7 +1,7 @@
 ## Computed answers.
 
 help-answers = Shows the rounded answers, such as "over 18", that you can lend in place of your data
-help-answers-more = Allod computes them on this computer, as of the first of the month. get, ask and grant take their paths. They are lent once, nobody has proven them, and whoever gets one does not see what it was computed from.
+help-answers-more = Allod computes them on this computer, as of the first of the month. Their paths can be read, asked for and lent like any other. They are lent once, nobody has proven them, and whoever gets one does not see what it was computed from.
 
 answers-are-computed = What stands under "answer" is computed by Allod. It can't be written, brought in or removed.
     .try = allod answers
@@ -40,6 +40,7 @@ answers-held = The lender’s own Allod computed this answer from what they type
 answers-asked-once = A computed answer is lent once, so you get everything in this request as it is now, without later changes.
 
 answers-unproven-label = { $label } (computed, not proven)
+answers-mention = the answer “{ $label }” (computed, not proven)
 answers-label-age-over-18 = Over 18 or not
 answers-label-age-band = Age group
 answers-label-home-area = Home area
@@ -88,7 +89,7 @@ answers-page-lacks = For this, Allod needs { $missing ->
     }
 answers-page-fill = Fill in your details
 answers-page-import = Bring in a file
-answers-ask-missing = Allod can’t compute { $things } yet.
+answers-ask-missing = Allod lacks the data for { $things }.
 answers-ask-see = See what is missing
 answers-asking = Ask for an answer in place of the data
 answers-asking-how = “Over 18” is often enough, in place of a birthday. Their own Allod computes it, as of the first of the month, and nobody has proven it. With an answer, everything in this request is lent once, without later changes.

@@ -1,7 +1,7 @@
 ## Les réponses calculées.
 
 help-answers = Montre les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
-help-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. get, ask et grant acceptent leurs chemins. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
+help-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. Leurs chemins se lisent, se demandent et se prêtent comme les autres. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
 
 answers-are-computed = Ce qui se trouve sous « answer » est calculé par Allod. On ne peut ni l’écrire, ni l’importer, ni le retirer.
     .try = allod answers
@@ -40,6 +40,7 @@ answers-held = L’Allod de la personne a calculé cette réponse d’après ce 
 answers-asked-once = Une réponse calculée se prête une fois : vous recevrez toute cette demande telle qu’elle est, sans les changements à venir.
 
 answers-unproven-label = { $label } (calculé, sans preuve)
+answers-mention = la réponse « { $label } » (calculée, sans preuve)
 answers-label-age-over-18 = Majorité
 answers-label-age-band = Tranche d’âge
 answers-label-home-area = Zone du domicile
@@ -88,7 +89,7 @@ answers-page-lacks = Pour cela, il faut à Allod { $missing ->
     }
 answers-page-fill = Compléter vos coordonnées
 answers-page-import = Ajouter un fichier
-answers-ask-missing = Allod ne peut pas encore calculer ceci : { $things }.
+answers-ask-missing = Il manque des données à Allod pour { $things }.
 answers-ask-see = Voir ce qui manque
 answers-asking = Demander une réponse à la place des données
 answers-asking-how = « 18 ans ou plus » suffit souvent, à la place d’une date de naissance. C’est l’Allod du client qui calcule la réponse, au premier du mois, et personne ne l’a prouvée. Avec une réponse, toute la demande est prêtée une fois, sans les changements à venir.

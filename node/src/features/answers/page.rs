@@ -86,6 +86,9 @@ fn lack(locale: &Locale, missing: &str) -> Markup {
         _ => ("/import".to_owned(), "answers-page-import"),
     };
     html! {
-        p.soft { (locale.say("answers-page-lacks", [("missing", missing.to_owned().into())])) " " a href=(path) { (locale.word(link)) } }
+        p.soft {
+            (locale.say("answers-page-lacks", [("missing", missing.to_owned().into())])) " "
+            a href=(path) { (locale.word(link)) }
+        }
     }
 }

@@ -144,7 +144,7 @@ pub async fn as_lent(
     Ok(())
 }
 
-/// Reads own paths, of which some are answers. A record such as `answer/age` gives those of its answers that have a value.
+/// Reads own paths, of which some are answers. A record such as `answer/age` gives its answers that have a value.
 pub async fn get(api: &Api, paths: Vec<Path>) -> Result<Vec<FieldView>, Failure> {
     let (mut views, as_of) = (Vec::new(), as_of(api));
     for path in paths {

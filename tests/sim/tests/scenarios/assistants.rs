@@ -6,12 +6,15 @@ use allod_crypto::{Phrase, Protection, Vault};
 use allod_protocol::{
     engine::{Settings, host::Host},
     model::{
+        answer::{Month, MonthlyAnswers},
+        market::ComputedAnswer,
         path::Path,
         purpose::Purpose,
         time::{Now, Timestamp},
-        value::Value,
+        value::{Scalar, Value},
     },
     operations::restore,
+    record::answers::Fix,
     sharing::agent::{AgentId, PERSON},
     step::{
         command::{self, Command, Input, Lending, Mode, NodeKind, Outcome, Purge, SetItem, Ticket},
@@ -201,4 +204,19 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
         home.add().unwrap();
         assert!(!home.reads());
     }
+}
+
+#[test]
+fn an_assistant_keeps_reading_the_answer_of_the_month_that_it_was_lent() {
+    let (mut home, answer) = (Home::with_max(), ComputedAnswer::AgeBand);
+    let fix = |month, band| {
+        let month = Month { year: 2027, month, ends: Timestamp::NEVER };
+        Fix(MonthlyAnswers { month, values: vec![(answer, Scalar::Integer(band))] })
+    };
+    home.does(fix(1, 26)).unwrap();
+    home.lend(answer.as_str(), None, None).unwrap();
+    home.wait(MINUTE);
+    home.does(fix(2, 35)).unwrap();
+    let read = home.max(command::Get::new(vec![Path::Field(answer.path())], Some(PERSON.into()))).unwrap();
+    assert_eq!(read[0].value.to_string(), "26");
 }
