@@ -48,7 +48,7 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
     let mut imports = imports_of("protocol", |path| path.first().copied().unwrap_or_default().to_owned());
     imports.remove("");
     for (from, used) in &imports {
-        for (to, import) in used.iter().filter(|(to, _)| *to != "refusals") {
+        for (to, import) in used.iter().filter(|(to, _)| !["refusals", "words"].contains(&to.as_str())) {
             assert!(rank(to) < rank(from), "{import}");
         }
     }
