@@ -59,7 +59,7 @@ pub struct KeySchedule {
     pub profile_key: SecretKey,
     /// Reserved for requests and answers after the end of the relationship.
     pub rights_key: SecretKey,
-    /// Reserved for frames that a third node forwards.
+    /// Seals the messages that a market keeps for the peer.
     pub forward_key: SecretKey,
     /// The MAC key with which the inviter proves that it derived the same secret.
     pub confirm_inviter: SecretKey,

@@ -16,6 +16,7 @@ mod blame;
 mod boxes;
 mod census;
 mod command;
+mod dialling;
 mod first_word;
 #[cfg(test)]
 pub(crate) mod fixtures;
@@ -24,7 +25,9 @@ pub mod host;
 #[cfg(test)]
 mod hostile;
 mod incoming;
+mod intake;
 mod jobs;
+mod kept;
 mod links;
 mod moving;
 #[cfg(test)]
@@ -51,7 +54,7 @@ use boxes::Review;
 use census::Census;
 use first_word::FirstWord;
 use former_homes::Probes;
-use links::{is_over, wants_contact};
+use links::wants_contact;
 use moving::Search;
 use rand_core::CryptoRng;
 use sync::Heard;
@@ -61,9 +64,10 @@ use crate::{
     engine::blame::Blame,
     exchanges::rekey,
     link::{
-        dialler::{Dialler, TURNS_MAX},
+        dialler::Dialler,
         hints::Hints,
         invariants,
+        keeper::{Keeper, REST},
         session::Sessions,
     },
     model::{
@@ -74,7 +78,7 @@ use crate::{
     peer::{
         backlog::Backlog,
         pairing::{Pairings, erase_unconfirmed},
-        relationship::{PeerRef, Relationship},
+        relationship::Relationship,
     },
     sharing::{
         reading::ReadCache,
@@ -87,7 +91,7 @@ use crate::{
         event::Event,
         job::{Job, ResealStage},
         store::{Batch, StoreFault, View},
-        table::{Key, Table},
+        table::Key,
         tx::{RecordChange, StepError, Tx},
     },
     wire::hint::MAILBOXES,
@@ -130,6 +134,7 @@ struct Live {
     settings: Settings,
     sessions: Sessions,
     dialler: Dialler,
+    keeper: Keeper,
     pairings: Pairings,
     waits: Waits,
     first_word: FirstWord,
@@ -207,6 +212,7 @@ impl Engine {
             settings,
             sessions: Sessions::default(),
             dialler,
+            keeper: Keeper::new(now.running),
             pairings: Pairings::default(),
             waits: Waits::default(),
             first_word: FirstWord::default(),
@@ -407,6 +413,7 @@ impl Live {
             }
             Event::NetworkChanged => {
                 self.dialler.hurry_all(tx.now.running, &mut *tx.rng);
+                self.keeper.plan_all(tx.now.running);
                 Ok(())
             }
             Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.probes.has(outbound_id) => {
@@ -438,7 +445,9 @@ impl Live {
                 self.boxed.insert(link, serves);
                 self.link_up(tx, link, None)
             }
-            Event::Stored { .. } | Event::Collected { .. } => Ok(()),
+            Event::Stored { outbound_id } => self.posted(tx, outbound_id, true),
+            Event::Failed { outbound_id } if self.keeper.has(outbound_id) => self.posted(tx, outbound_id, false),
+            Event::Collected { peer, post } => self.collected(tx, peer, &post),
             Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
             Event::Request { link, exchange, channel: Channel::Pair, bytes } => {
@@ -472,34 +481,9 @@ impl Live {
                 && relationship.state == PeerState::Paired
             {
                 usage::report(tx, &relationship)?;
+            } else if !self.sessions.is_live(id) && tx.has(&Key::boxed(id))? {
+                self.keeper.plan(id, tx.now.running + REST);
             }
-        }
-        Ok(())
-    }
-
-    fn dial(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        if let Some(last) = self.dialler.turn(tx.now.running) {
-            let rows = tx.scan::<PeerRef>(&Key::table(Table::Waiting), last.map(Key::waiting).as_ref(), TURNS_MAX)?;
-            let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
-            self.dialler.take_turn(&next, tx.now.running);
-        }
-        while let Some(id) = self.dialler.take_due(tx.now.running) {
-            if self.sessions.is_coming(id) {
-                self.dialler.connected(id);
-                continue;
-            }
-            let is_over = is_over(tx, id)?;
-            if is_over && tx.has(&Key::waiting(id))? {
-                tx.delete(&Key::waiting(id));
-            }
-            let mut relationship = Relationship::find(tx, id)?;
-            relationship.iter_mut().try_for_each(|peer| boxes::tend(tx, peer))?;
-            let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled()) else {
-                self.dialler.forget(id);
-                self.release_reads_of(tx, id)?;
-                continue;
-            };
-            self.dial_peer(tx, &relationship);
         }
         Ok(())
     }
@@ -511,34 +495,6 @@ impl Live {
         if !std::mem::replace(&mut self.is_network_up, true) && needs_hints {
             tx.effect(Effect::Subscribe { topics: (0..MAILBOXES).collect() });
         }
-    }
-
-    fn dial_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
-        if let Some(id) = self.dialler.dialled(outbound_id) {
-            if self.is_through_market(id) {
-                return Ok(());
-            }
-            self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
-            self.unreached(tx, id)?;
-            self.release_reads_of(tx, id)?;
-        } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
-            self.pairings.unanswered(tx, id);
-        }
-        Ok(())
-    }
-
-    fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> Result<(), StepError> {
-        // After a system sleep, the hint tags may be hours out of date.
-        self.hints_stale = self.hints.refresh(tx)?;
-        let Some(id) = self.hints.heard(tx, bytes)? else { return Ok(()) };
-        match self.sessions.of(id).and_then(|session| self.sessions.get_mut(session)) {
-            Some(session) => session.wanted = true,
-            None => {
-                self.dialler.hurry(id, tx.now.running);
-                self.dial(tx)?;
-            }
-        }
-        Ok(())
     }
 
     /// Ends a step. It sends new entries to connected peers, and dials the others and publishes hints for them.
@@ -564,10 +520,14 @@ impl Live {
         for id in tx.take_touched() {
             if let Some(session) = self.sessions.of(id) {
                 self.sessions.want(session);
+                if session.link.is_through_market() {
+                    self.keeper.plan(id, tx.now.running + REST);
+                }
                 continue;
             }
             let Some(mut relationship) = Relationship::find(tx, id)? else { continue };
             boxes::tend(tx, &mut relationship)?;
+            self.plan_post(tx, &relationship);
             if relationship.can_be_dialled() {
                 self.dialler.hurry(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
@@ -578,6 +538,7 @@ impl Live {
                 tx.effect(Effect::Publish { topic, bytes });
             }
         }
+        self.wait_for_posts(tx);
         for (session, peer, link) in self.sessions.take_wanted() {
             let lends_for_a_time = self.sessions.get_mut(session).is_some_and(|session| session.renew_every.is_some());
             if lends_for_a_time && let Some(relationship) = Relationship::find(tx, peer)? {

@@ -3,4 +3,6 @@
 pub mod dialler;
 pub(crate) mod hints;
 pub mod invariants;
+pub(crate) mod keeper;
+pub(crate) mod outgoing;
 pub mod session;

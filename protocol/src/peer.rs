@@ -17,6 +17,7 @@ pub mod markets;
 pub mod naming;
 pub mod pairing;
 pub mod petname;
+pub(crate) mod postings;
 pub mod relationship;
 pub(crate) mod relationship_life;
 pub(crate) mod watch_event;

@@ -8,6 +8,7 @@ pub mod extras;
 pub mod frame;
 pub mod header;
 pub mod hint;
+pub mod kept;
 pub mod kind;
 pub mod notice;
 pub mod offer;

@@ -33,6 +33,8 @@ mod log;
 mod pairing;
 #[path = "vectors/posts.rs"]
 mod posts;
+#[path = "vectors/reach.rs"]
+mod reach;
 #[path = "vectors/rekey.rs"]
 mod rekey;
 #[path = "vectors/rights.rs"]

@@ -24,6 +24,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("box_frame", wire::box_frame),
     ("hint", wire::hint),
     ("post", wire::post),
+    ("kept", wire::kept),
     ("stored", wire::stored),
     ("path", wire::path),
     ("control", files::control),

@@ -28,6 +28,7 @@ from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answ
 from pairing import Dice, ephemeral, paired, read_invitation
 from primitives import (Noise, Refused, argon2id, decrypt, derive, hkdf, sha256, sign, verify_key, verifies, x25519,
                         xwing_decapsulate, xwing_encapsulate, xwing_expand)
+from reach import protocol_reach  # noqa: F401 (found by its name)
 from receipt import OFFERED_IN, text_hash
 from sealing import aad, chain_step, schedule, sealed_with, u32, u64, unseal
 

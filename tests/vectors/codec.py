@@ -4,6 +4,7 @@ A type knows how to write a JSON value of a vector, and how to read one back. Wh
 """
 
 import collections
+import re
 import datetime
 import re
 import unicodedata
@@ -562,6 +563,18 @@ def _is_covered(covered):
 
 SYSTEM_OUTCOME = Struct(name=STRING, given=Many(Tuple(NAME, U32)), erased=Many(Tuple(NAME, U32)),
                         kept=Many(Struct(kind=NAME, records=U32, until=Maybe(U64), ground=STRING)))
+def is_market(url):
+    found = re.fullmatch(r"(https?)://([a-z0-9-]+(?:\.[a-z0-9-]+)*)(?::([1-9][0-9]*))?", url)
+    if not found or len(url) > 100 or int(found[3] or 1) > 65_535:
+        return False
+    return found[3] != "443" if found[1] == "https" else found[2] in ("localhost", "127.0.0.1")
+
+
+def _is_box_list(boxes):
+    markets = [one["market"] for one in boxes]
+    return 1 <= len(boxes) <= 6 and _ascends(markets) and all(map(is_market, markets))
+
+
 Extra = collections.namedtuple("Extra", "on type within_limits")
 EXTRA = Tuple(U16, OPEN)
 EXTRAS = {
@@ -579,6 +592,7 @@ EXTRAS = {
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
+    23: Extra((1, 2), Many(Struct(market=STRING, name=ID)), _is_box_list),
 }
 
 

@@ -85,7 +85,7 @@ def _parse_invitation(data):
     take, rest = _taker(data, "CutShort")
     version = take(1)[0]
     secret, bundle_hash, expires = take(32), take(32), int.from_bytes(take(8), "little")
-    count, addresses = take(1)[0], []
+    count, addresses, boxes = take(1)[0], [], []
     if count > (2 if version == 1 else 16):
         raise Refused("Damaged")
     for _ in range(count):
@@ -97,6 +97,8 @@ def _parse_invitation(data):
             kind = take(1)[0]
             take_of_body, left = _taker(take(int.from_bytes(take(2), "little")), "Damaged")
             address = _address(take_of_body) if kind == 1 else None
+            if kind == 2 and re.fullmatch(rb"[!-~]{1,255}", left[16:]):
+                boxes.append((bytes(left[:16]), left[16:].decode()))
             if address and left:
                 raise Refused("Damaged")
         addresses += [address] if address else []
@@ -104,9 +106,9 @@ def _parse_invitation(data):
     names = [host.decode("utf-8", "replace") for kind, host, _, _ in addresses if kind == 1]
     if rest or not summed or any(port == 0 for *_, port in addresses) or not all(map(_is_host_name, names)):
         raise Refused("Damaged")
-    if count and not addresses:
+    if count and not addresses and not boxes:
         raise Refused("Newer")
-    return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses,
+    return {"raw": data, "secret": secret, "bundle_hash": bundle_hash, "expires": expires, "addresses": addresses, "boxes": boxes,
             "hash": sha256(data), "psk": derive(secret, b"allod/pair/psk/1")}
 
 

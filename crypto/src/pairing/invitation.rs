@@ -311,6 +311,10 @@ fn is_host_name(name: &str) -> bool {
     name.len() <= HOST_NAME_MAX_BYTES && name.split('.').all(is_label)
 }
 
+fn is_market(url: &[u8]) -> bool {
+    (1..=255).contains(&url.len()) && url.iter().all(u8::is_ascii_graphic)
+}
+
 impl From<Vec<DialAddress>> for Ways {
     fn from(addresses: Vec<DialAddress>) -> Ways {
         Ways { addresses, boxes: Vec::new() }
@@ -323,9 +327,8 @@ impl Ways {
     }
 
     fn check(&self) -> Result<(), AddressError> {
-        let is_url = |url: &str| (1..=255).contains(&url.len()) && url.bytes().all(|byte| byte.is_ascii_graphic());
         self.addresses.iter().try_for_each(DialAddress::check)?;
-        if self.boxes.iter().all(|one| is_url(&one.market)) { Ok(()) } else { Err(AddressError::Market) }
+        if self.boxes.iter().all(|one| is_market(one.market.as_bytes())) { Ok(()) } else { Err(AddressError::Market) }
     }
 
     /// Checks them, and encodes their count and themselves for a version.
@@ -448,16 +451,17 @@ impl Reader<'_, InvitationError> {
         Ok(ways)
     }
 
-    /// Reads a way of version 2, and adds it unless it is of an unknown kind.
+    /// Reads a way of version 2, and adds it unless it is of an unknown kind or form.
     fn way(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));
         let body = self.rest.split_off(..length).ok_or(InvitationError::CutShort)?;
         let mut body = Reader { rest: body, error: InvitationError::Damaged };
         if kind == WAY_BOX {
-            let name = body.array()?;
-            let market = String::from_utf8(body.rest.to_vec()).map_err(|_| InvitationError::Damaged)?;
-            ways.boxes.push(MarketBox { market, name });
+            let named = body.rest.split_first_chunk().filter(|(_, market)| is_market(market));
+            ways.boxes.extend(
+                named.map(|(name, url)| MarketBox { market: String::from_utf8_lossy(url).into(), name: *name }),
+            );
         } else if kind == WAY_ADDRESS
             && let Some(address) = body.address()?
         {

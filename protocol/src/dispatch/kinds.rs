@@ -21,6 +21,7 @@ use crate::{
         dismissal::Dismissal,
         doubt::Doubt,
         extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
+        kept::Kept,
         kind::{Draft, EntryKind},
         notice::Notice,
     },
@@ -164,7 +165,7 @@ impl Body {
             extras: even_numbers(one.number),
         };
         let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
-        kinds.push(Spoken { kind: Dismissal::KIND, version: 1, extras: Vec::new() });
+        kinds.extend([Dismissal::KIND, Kept::KIND].map(|kind| Spoken { kind, version: 1, extras: Vec::new() }));
         kinds.sort_by_key(|spoken| spoken.kind);
         Speaks { kinds }
     }

@@ -6,16 +6,16 @@
 use super::{Live, links::wants_contact};
 use crate::{
     model::{
-        address::{any_is_open_to_all, any_is_public},
+        address::any_is_open_to_all,
         id::{InvitationId, Link, OutboundId, RelationshipId},
     },
     peer::{
         boxes, markets,
         pairing::{entrances, invitation::Scanned},
+        postings::{Owed, Postings},
         relationship::{PeerRef, Relationship},
     },
     step::{
-        command::PeerState,
         effect::{Effect, Errand, Route, Serves},
         store::StoreFault,
         table::{Key, Table},
@@ -65,7 +65,8 @@ pub(super) fn dial_inviter(
 pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StoreFault> {
     if relationship.boxes.is_needed {
         let mut boxes = relationship.boxes.clone();
-        boxes.place(&markets::ours(tx)?, wants_contact(tx, relationship)?);
+        let is_in_use = wants_contact(tx, relationship)? || Postings::of(tx, relationship.id)?.owes != Owed::Nothing;
+        boxes.place(&markets::ours(tx)?, is_in_use);
         relationship.set_boxes(tx, boxes);
     }
     Ok(())
@@ -106,6 +107,7 @@ impl Live {
             let mut relationship = Relationship::load(tx, id)?;
             let before = relationship.boxes.own.clone();
             tend(tx, &mut relationship)?;
+            self.plan_post(tx, &relationship);
             if is_first {
                 let kept: Vec<_> = before.into_iter().filter(|at| relationship.boxes.own.contains(at)).collect();
                 boxes::shift(tx, &relationship.box_seed(), Serves::Peer(id), &[], &kept);
@@ -115,38 +117,6 @@ impl Live {
             }
         }
         Ok(())
-    }
-
-    /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes get every second
-    /// turn for themselves.
-    pub(super) fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) {
-        let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
-        let routes = relationship.boxes.routes(&relationship.box_seed());
-        let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
-        let told = &relationship.their_profile.addresses;
-        let addresses = if turn % turns == 0 {
-            relationship.whereabouts.to_dial(told, turn / turns, met_stranger)
-        } else {
-            Vec::new()
-        };
-        let outbound_id = self.outbound_id();
-        self.dialler.dialling(outbound_id, relationship.id);
-        tx.effect(dial(outbound_id, addresses, routes));
-    }
-
-    /// Dials the public address of a peer that is connected only through a market.
-    pub(super) fn try_direct(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) {
-        let id = relationship.id;
-        if self.is_through_market(id)
-            && relationship.state != PeerState::Pending
-            && any_is_public(&relationship.addresses())
-            && !self.sessions.has_direct(id)
-            && self.dialler.has_room_for(id)
-        {
-            let outbound_id = self.outbound_id();
-            self.dialler.dialling(outbound_id, id);
-            tx.effect(Effect::Dial { outbound_id, addresses: relationship.addresses() });
-        }
     }
 
     /// Whether the session that we use with a peer goes through a market.

@@ -305,7 +305,8 @@ impl Live {
             _ => self.absence(relationship.id),
         };
         let sequence = (because == Hindrance::Unanswered).then_some(sequence);
-        Telling { relationship: relationship.id, peer: relationship.petname.clone(), sequence, because }
+        let posting = Self::posting(relationship, because);
+        Telling { relationship: relationship.id, peer: relationship.petname.clone(), sequence, because, posting }
     }
 
     fn absence(&self, id: RelationshipId) -> Hindrance {

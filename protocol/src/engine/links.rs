@@ -186,6 +186,9 @@ impl Live {
         self.dialler.lost(id, tx.now.running, &mut *tx.rng);
         if let Some(mut relationship) = Relationship::find(tx, id)? {
             boxes::tend(tx, &mut relationship)?;
+            if relationship.boxes.is_shared() {
+                self.keeper.lost(id, tx.now.running);
+            }
             let own = log::own(tx, &relationship)?;
             let lacks_entries = own.acknowledged + 1 < own.next;
             self.dialler.follow_dismissal(id, !lacks_entries);

@@ -1,6 +1,6 @@
 //! Handles sessions under the restore keys, in which the offer of a new log precedes ordinary syncs.
 
-use super::{Live, sync::Heard};
+use super::{Live, intake::Source, sync::Heard};
 use crate::{
     exchanges::rekey,
     model::id::RelationshipId,
@@ -59,11 +59,11 @@ impl Live {
         }
         if generation != RESTORE_GENERATION {
             rekey::proved(tx, &mut relationship, generation)?;
-            return self.sync(tx, session, sync);
+            return self.sync(tx, Source::Session(session), sync);
         }
         let Some(offer) = offer else {
             if !resuming {
-                self.sync(tx, session, sync)?;
+                self.sync(tx, Source::Session(session), sync)?;
                 return self.beginning_arrived(tx, id);
             }
             if !sync.is_nothing() {
@@ -113,7 +113,7 @@ impl Live {
         if began {
             self.heard.push(Heard::Ended(id));
         }
-        self.sync(tx, session, sync)?;
+        self.sync(tx, Source::Session(session), sync)?;
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         if taken == Taken::New && !restore::has_begun(tx, &relationship)? {
             // Nothing else can be exchanged until both logs have their first entries.

@@ -1,30 +1,26 @@
-//! Processes a peer's acknowledgements, entries and heads, and delivers what is then due (docs/PROTOCOL.md §11).
+//! Delivers what is due to a connected peer, and acts on what a step has noted (docs/PROTOCOL.md §11).
 
 use super::{Live, links::is_over};
 use crate::{
-    dispatch::{admission, capability_entries},
+    dispatch::capability_entries,
     exchanges::{offers, rekey, wishes},
     model::{
         id::{AskId, Link, RelationshipId},
-        limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
         refusal::Refusal,
     },
-    operations::restore::{self, claim},
+    operations::restore,
     peer::{
         arrival::Arrival,
         case::Case,
-        concern::{Noted, Quota},
         domain,
-        log::{
-            self, HeadReceived, Received,
-            receipt::{self, Claim},
-        },
-        relationship::{Freeze, PeerRef, Relationship},
+        log::{self, HeadReceived},
+        postings::{Owed, Postings},
+        relationship::{PeerRef, Relationship},
         watch_event,
     },
     sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
     step::{
-        command::{Concern, Direction, FieldView, Mode, NodeKind, PeerState},
+        command::{Direction, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
         store::StoreFault,
         table::Key,
@@ -32,9 +28,7 @@ use crate::{
     },
     wire::{
         body::{Paired, Served, ServedOutcome},
-        doubt::Doubt,
         extras::Extras,
-        session::Sync,
     },
 };
 
@@ -95,6 +89,9 @@ impl Live {
         tx.effect(Effect::Protect { link });
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
+        if relationship.boxes.is_needed {
+            Postings::change(tx, id, |row| (row.owes, row.went_back_to) = (Owed::Nothing, None))?;
+        }
         if !was_live {
             watch_event::of_peer(tx, &relationship, "peer_online");
         }
@@ -123,11 +120,8 @@ impl Live {
     }
 
     pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
-        for mut grant in Grant::open_with(tx, relationship.id)? {
-            let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
-            if follows && grant.ended.is_none() && delivery::is_due(tx, &grant)? {
-                delivery::cut(tx, relationship, &mut grant)?;
-            }
+        for mut grant in delivery::due_to(tx, relationship.id)? {
+            delivery::cut(tx, relationship, &mut grant)?;
         }
         Ok(())
     }
@@ -147,7 +141,7 @@ impl Live {
 
     /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for
     /// it.
-    fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), StepError> {
+    pub(super) fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), StepError> {
         let is_leased = |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
         let lacks_head = head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
         if let Some(session) = self.sessions.of(id).and_then(|session| self.sessions.get_mut(session))
@@ -199,6 +193,12 @@ impl Live {
         Ok(())
     }
 
+    /// Sees to it that a peer learns of an end, by a dial or by a post.
+    pub(super) fn press_end(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+        self.replace_post(tx, relationship);
+        self.wait_for(tx, relationship)
+    }
+
     /// Lets this step's answer carry the entries that were appended in it, so that no request of our own is needed.
     pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StoreFault> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
@@ -238,206 +238,6 @@ impl Live {
         Ok(Relationship::find(tx, id)?.is_some_and(|relationship| relationship.state != PeerState::Pending))
     }
 
-    /// Processes one message: verifies its `have`, applies its entries, then records the `have`, and last takes its
-    /// heads.
-    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, session: SessionRef, sync: Sync) -> Result<(), StepError> {
-        let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
-        let id = known.relationship;
-        let mut wanted = false;
-        let noted_before = Noted::of(tx, id)?;
-        let mut noted = noted_before;
-        let claims = self.judge_have(tx, id, &sync, &mut noted)?;
-        let has_quota = self.has_quota(tx, id)?;
-        if !has_quota {
-            noted.quota = Quota::default();
-        }
-        for entry in &sync.entries {
-            let (size, written) = (entry.size_bytes() as u64, tx.written().1);
-            let fits = noted.quota.used_bytes + size <= QUOTA_BYTES && self.quotas_used_bytes < ALL_QUOTAS_BYTES;
-            if has_quota && (!fits || noted.quota.is_exceeded) {
-                noted.quota.is_exceeded = true;
-                if let Some(known) = self.sessions.get_mut(session) {
-                    known.left_entries = true;
-                }
-                break;
-            }
-            // The previous entry may have erased a pending relationship.
-            let Some(mut relationship) = Relationship::find(tx, id)? else { break };
-            let received = log::receive(tx, &relationship, entry)?;
-            // A fork triggers no new request, or the two sides would sync for ever.
-            wanted |= !matches!(received, Received::Fork);
-            match received {
-                Received::New(verified) => {
-                    admission::admit(tx, &mut relationship, *verified)?;
-                    self.read_notes(tx)?;
-                    self.sessions.probe_others(session);
-                }
-                Received::Known => {}
-                Received::TooEarly => break,
-                Received::Fork => {
-                    self.freeze(tx, &mut relationship, Freeze::Forked)?;
-                    break;
-                }
-            }
-            if has_quota {
-                // The bytes that we write in response count too.
-                noted.quota.used_bytes += tx.written().1.saturating_sub(written) as u64;
-            }
-        }
-        let Some(mut relationship) = Relationship::find(tx, id)? else {
-            self.sessions.drop_peer(id);
-            return Ok(());
-        };
-        for (through, claim) in claims {
-            if claim == Claim::True && receipt::acknowledge(tx, &relationship, through)? {
-                self.arrived(tx, &relationship, through)?;
-                crate::sharing::ask::welcome(tx, &relationship)?;
-            }
-            let next = log::own(tx, &relationship)?.next;
-            wanted |= self.sessions.acknowledged(session, through, next);
-            // The next entries go over the newest session, whichever one brought this message.
-            if let Some(newest) = self.sessions.of(id).filter(|newest| *newest != session) {
-                wanted |= self.sessions.acknowledged(newest, through, next);
-            }
-        }
-        for head in &sync.heads {
-            noted.clock = Concern::of_clock(head.at(), tx.wall());
-            let received = log::receive_head(tx, &relationship, head)?;
-            self.plan_asking(tx, id, received)?;
-            match received {
-                HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture => {
-                    self.heard.push(Heard::Word(id));
-                    if relationship.met_older_copy && head.sequence() + 1 == log::theirs(tx, &relationship)?.next {
-                        self.met_both_copies(tx, &mut relationship)?;
-                    }
-                }
-                // A peer that is ahead sends the missing entries once it sees our `have`. A lower head is late, or from
-                // a restored home.
-                HeadReceived::Ahead | HeadReceived::Lower => {}
-                HeadReceived::Fork => self.freeze(tx, &mut relationship, Freeze::Forked)?,
-            }
-            if self.sessions.get_mut(session).is_none() {
-                return Ok(());
-            }
-        }
-        if let Some(head) = log::theirs(tx, &relationship)?.head {
-            self.sessions.heard(id, head.at, tx.now.running);
-            expiry::confirm(tx, &relationship, head.at, sync.heads.last().map(|head| head.at()))?;
-        }
-        noted.save(tx, &relationship, &noted_before);
-        self.quotas_used_bytes += noted.quota.used_bytes.saturating_sub(noted_before.quota.used_bytes);
-        self.dialler.reached(id, tx.now.running);
-        let newest = self.sessions.of(id).unwrap_or(session);
-        if let Some(known) = self.sessions.get_mut(newest) {
-            known.wanted |= wanted;
-        }
-        Ok(())
-    }
-
-    /// The sequences that a message acknowledges, without the false ones. If it proves that we are an older copy, the
-    /// relationship is frozen before any entry is answered.
-    fn judge_have(
-        &mut self,
-        tx: &mut Tx<'_>,
-        id: RelationshipId,
-        sync: &Sync,
-        noted: &mut Noted,
-    ) -> Result<Vec<(u64, Claim)>, StepError> {
-        let mut claims = Vec::new();
-        for have in &sync.have {
-            let Some(mut relationship) = Relationship::find(tx, id)? else { break };
-            let claim = receipt::judge(tx, &relationship, have, &sync.proof)?;
-            if claim == Claim::False && relationship.state != PeerState::Pending {
-                noted.false_claim_at = Some(tx.wall());
-                continue;
-            }
-            if claim != Claim::True {
-                self.freeze(tx, &mut relationship, Freeze::WeAreOlder)?;
-            }
-            claims.push((have.sequence, claim));
-        }
-        Ok(claims)
-    }
-
-    /// Handles the peer's acknowledgement of our log up to `through`.
-    fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<(), StepError> {
-        let at = tx.wall();
-        let grants = delivery::arrived(tx, relationship, through, at)?;
-        self.heard.push(Heard::Arrived { relationship: relationship.id, through });
-        let goes_on = relationship.state == PeerState::Paired;
-        for id in grants.into_iter().filter(|_| goes_on) {
-            if let Some(mut grant) = Grant::find(tx, relationship.id, id)?
-                && grant.ended.is_none()
-                && delivery::is_due(tx, &grant)?
-            {
-                delivery::cut(tx, relationship, &mut grant)?;
-            }
-        }
-        let waits = Key::waiting(relationship.id);
-        if self.settings.kind == NodeKind::Vendor
-            && log::own(tx, relationship)?.next == through + 1
-            && tx.has(&waits)?
-        {
-            tx.delete(&waits);
-        }
-        Ok(())
-    }
-
-    /// Freezes the relationship, or erases it if the pairing was never confirmed.
-    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), StepError> {
-        if relationship.state == PeerState::Pending {
-            self.sessions.drop_peer(relationship.id);
-            return Ok(relationship.erase(tx)?);
-        }
-        if relationship.frozen.is_none() {
-            if why == Freeze::Forked && claim::is_open(relationship) {
-                // The copy whose history we kept can't see the fork, and would believe that we accept its changes.
-                claim::say(tx, relationship, Doubt::Contested)?;
-                self.sessions.ask_all(relationship.id);
-            }
-            relationship.freeze(tx, why);
-            watch_event::of_peer(tx, relationship, "forked");
-        }
-        Ok(())
-    }
-
-    /// Notes that an answer came from an older copy of the peer's home: its head is below what we had when we asked.
-    pub(super) fn note_older_copy(
-        &mut self,
-        tx: &mut Tx<'_>,
-        session: SessionRef,
-        height: u64,
-    ) -> Result<(), StepError> {
-        let Some(id) =
-            self.sessions.get_mut(session).filter(|known| height < known.floor).map(|known| known.relationship)
-        else {
-            return Ok(());
-        };
-        if let Some(mut relationship) =
-            Relationship::find(tx, id)?.filter(|peer| claim::is_open(peer) && !peer.met_older_copy)
-        {
-            relationship.met_older_copy = true;
-            relationship.save(tx);
-            self.sessions.ask_others(session);
-        }
-        Ok(())
-    }
-
-    /// Handles hearing from the newer of two copies after the older one. The older one learns of it from our `have`,
-    /// and the newer one is told here.
-    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
-        relationship.met_older_copy = false;
-        relationship.save(tx);
-        let before = log::own(tx, relationship)?.next;
-        if relationship.doubts.paused_until.is_none() {
-            claim::rival_seen(tx, relationship)?;
-        }
-        if log::own(tx, relationship)?.next > before {
-            self.sessions.ask_all(relationship.id);
-        }
-        Ok(())
-    }
-
     /// Updates the in-memory state from the notes that the step has left so far.
     pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         for note in tx.take_notes() {
@@ -451,12 +251,12 @@ impl Live {
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
                 Note::MarketsChanged => self.markets_changed(tx)?,
-                Note::Ended(id) => self.wait_for(tx, &Relationship::load(tx, id)?)?,
                 Note::Wish(id) => {
                     wishes::tend(tx, self, id)?;
                     self.read_notes(tx)?;
                 }
                 Note::Uninvited(id) => self.uninvite(tx, id)?,
+                Note::Ended(id) => self.press_end(tx, &Relationship::load(tx, id)?)?,
                 Note::Served { peer, body, value } => {
                     self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
                 }

@@ -50,6 +50,7 @@ const TIMERS: &[(Runs, Left, Work)] = &[
         Live::announce,
     ),
     (Runs::WhenDue, |live, _| at_once(live.review.is_some()), Live::review_boxes),
+    (Runs::WhenDue, |live, now| running(live.keeper.next_at(), now), Live::keep),
     (Runs::EveryTick, |live, now| running(live.dialler.next_at(), now), Live::dial),
 ];
 

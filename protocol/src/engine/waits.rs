@@ -1,7 +1,7 @@
 //! Holds replies until a peer acknowledges an entry or answers a live read.
 //!
 //! A command's writes are already durable. Waiting for an acknowledgement only decides whether the reply says
-//! `delivered` or `queued`.
+//! `delivered`, `kept` or `queued`.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -30,6 +30,18 @@ pub struct Telling {
     pub sequence: Option<u64>,
     /// The reason to report if the entry is not acknowledged in time.
     pub because: Hindrance,
+    pub posting: Posting,
+}
+
+/// How far a kept message with a command's entries has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Posting {
+    /// None will be stored in time.
+    No,
+    /// One is about to be written.
+    Awaited,
+    UnderWay,
+    Stored,
 }
 
 struct Wait {
@@ -94,6 +106,26 @@ impl Waits {
                 if telling.relationship == relationship && telling.sequence.is_some_and(|sequence| sequence <= through)
                 {
                     *delivery = Delivery::Delivered;
+                }
+            }
+        }
+        self.reply_to(tx, Wait::is_over);
+    }
+
+    /// The peers for whom a reply waits that a post is written.
+    #[must_use]
+    pub fn awaiting_posts(&self) -> Vec<RelationshipId> {
+        let told = self.waits.iter().flat_map(|wait| &wait.told).map(|(telling, _)| telling);
+        told.filter(|telling| telling.posting == Posting::Awaited).map(|telling| telling.relationship).collect()
+    }
+
+    /// Moves on the replies that wait for a post to this peer, and are at the stage `from`.
+    pub fn advance(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, from: Posting, to: Posting) {
+        for (telling, delivery) in self.waits.iter_mut().flat_map(|wait| &mut wait.told) {
+            if telling.relationship == relationship && telling.posting == from {
+                telling.posting = to;
+                if to == Posting::Stored {
+                    *delivery = Delivery::Kept;
                 }
             }
         }
@@ -205,12 +237,14 @@ impl Waits {
 
 impl Wait {
     fn is_over(&self) -> bool {
-        self.told.iter().all(|(telling, delivery)| *delivery == Delivery::Delivered || telling.sequence.is_none())
+        let is_settled =
+            |telling: &Telling| telling.sequence.is_none() && matches!(telling.posting, Posting::No | Posting::Stored);
+        self.told.iter().all(|(telling, delivery)| *delivery == Delivery::Delivered || is_settled(telling))
     }
 
     fn reply(self, tx: &mut Tx<'_>) {
         let told = self.told.into_iter().map(|(telling, state)| {
-            let because = (state == Delivery::Queued).then_some(telling.because);
+            let because = (state != Delivery::Delivered).then_some(telling.because);
             DeliveryStatus { peer: telling.peer, state, because }
         });
         tx.effect(Effect::Reply { ticket: self.ticket, outcome: Ok((self.output, told.collect())) });
@@ -230,6 +264,7 @@ mod tests {
             peer: String::new(),
             sequence: Some(sequence),
             because: Hindrance::Unanswered,
+            posting: Posting::No,
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         let mut waits = Waits::default();

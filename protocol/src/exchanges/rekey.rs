@@ -269,7 +269,7 @@ fn take_up(
     relationship.key_sets.retain(|set| set.generation >= relationship.speaks);
     relationship.key_sets.push(KeySet { generation, my_route, their_route, psk: StoredKey::keep(&keys.session_psk) });
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
-    relationship.reserved_keys = Some(ReservedKeys::of(&keys));
+    relationship.former_forward = relationship.reserved_keys.replace(ReservedKeys::of(&keys)).map(|old| old.forward);
     relationship.change_hint_key(tx, StoredKey::keep(&keys.hint_key));
     tx.put(&Key::route(my_route), &PeerRef(relationship.id));
     Ok(NewChains {
@@ -287,6 +287,7 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
     incarnation::forget_routes(tx, relationship, generation)?;
     relationship.key_sets.retain(|set| set.generation >= generation);
     relationship.speaks = relationship.speaks.max(generation);
+    relationship.former_forward = None;
     relationship.forget_former_hint_key(tx);
     relationship.save(tx);
     Ok(())

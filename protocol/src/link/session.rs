@@ -14,22 +14,20 @@ use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
 pub(crate) use self::leaving::Guest;
 use self::{handshake::Hello, leaving::Leaving};
 use crate::{
-    link::invariants,
+    link::outgoing::{self, Budget},
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
-        limits::{ENTRIES_PER_SYNC_MAX, HEAD_ASKED_EVERY, LEASE_MAX, MESSAGE_MAX_BYTES, USED_REPORTS_AT_ONCE},
+        limits::{HEAD_ASKED_EVERY, MESSAGE_MAX_BYTES, USED_REPORTS_AT_ONCE},
         time::Timestamp,
     },
     peer::{incarnation::Incarnation, log, relationship::Relationship},
     step::{
-        command::PeerState,
         effect::SessionRef,
         store::StoreFault,
         tx::{Misbehaviour, Tx},
     },
     wire::{
-        body::Acknowledged,
         dismissal::Dismissal,
         doubt::Objection,
         session::{RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
@@ -245,6 +243,12 @@ impl Sessions {
         self.newest.get(&relationship).copied()
     }
 
+    /// Since when our request to a connected peer has been without an answer; none if no request is under way.
+    #[must_use]
+    pub(crate) fn waits_since(&self, relationship: RelationshipId) -> Option<Duration> {
+        self.live.get(&self.of(relationship)?).filter(|session| session.under_way).map(|session| session.renewed)
+    }
+
     /// Whether a peer is connected.
     #[must_use]
     pub(crate) fn is_live(&self, relationship: RelationshipId) -> bool {
@@ -453,38 +457,15 @@ impl Sessions {
         let restore = session.generation == RESTORE_GENERATION;
         let incarnation = if restore { Incarnation::of(tx, &relationship)? } else { None };
         let waits = incarnation.as_ref().is_some_and(Incarnation::waits);
-        let mut entries = Vec::new();
-        let mut bytes = 0;
-        let mut sequence = session.have.max(session.sent) + 1;
+        let first = session.have.max(session.sent) + 1;
         let silent = session.resuming && !waits || session.objection.is_some();
         let is_first_word = answers.is_none() && !session.told;
-        let budget = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
-        while !silent && sequence < own.next && entries.len() < ENTRIES_PER_SYNC_MAX {
-            let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else { break };
-            // A payload that may no longer leave is dropped. The entry itself is still sent.
-            if !entry.payload.is_empty()
-                && (relationship.state == PeerState::Frozen || !invariants::may_leave(tx, &relationship, sequence)?)
-            {
-                entry.payload.clear();
-            }
-            bytes += entry.size_bytes();
-            // One entry may exceed the budget. In the first request, only a log's first entry may.
-            let goes_anyway = entries.is_empty() && (!is_first_word || sequence == 1);
-            if bytes > budget && !goes_anyway {
-                break;
-            }
-            entries.push(entry);
-            sequence += 1;
-        }
-        session.sent = session.sent.max(sequence - 1);
-        let reliable = relationship.state == PeerState::Paired;
-        let until = if reliable { tx.wall().after(LEASE_MAX) } else { tx.wall() };
-        let mut sync = Sync {
-            heads: vec![log::sign_head(tx, &relationship, until)?],
-            have: vec![Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last }],
-            entries,
-            proof: log::receipt::proof(tx, &relationship, &their)?,
-        };
+        // One entry may exceed the budget. In the first request, only a log's first entry may.
+        let bytes = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
+        let budget = Budget { bytes, takes_one: !is_first_word || first == 1 };
+        let entries = if silent { Vec::new() } else { outgoing::entries(tx, &relationship, first, budget)? };
+        session.sent = first - 1 + entries.len() as u64;
+        let mut sync = outgoing::sync(tx, &relationship, entries)?;
         session.renewed = tx.now.running;
         let plain = if let Some(objection) = session.objection {
             objection.to_bytes()

@@ -180,6 +180,12 @@ pub const PEER_BOXES_MAX: usize = 2 * MARKETS_MAX;
 pub const MARKET_URL_MAX_BYTES: usize = 100;
 /// Any message at a market. The largest is a frame that holds a whole message of a session.
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
+/// The entries of one kept message. It has room for all that is cut ahead, the largest cut after that, and an end.
+pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
+/// Nothing more is cut for a peer that is away once so many entries wait for it.
+pub const KEPT_AHEAD_MAX: u64 = 64;
+/// Or once they have this size.
+pub(crate) const KEPT_AHEAD_MAX_BYTES: usize = 192 * 1024;
 /// The size of every posted wish.
 pub const WISH_BYTES: usize = 2_048;
 /// The most computed answers in a wish.

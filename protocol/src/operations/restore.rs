@@ -262,6 +262,9 @@ fn take_keys(
     relationship.speaks = 0;
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
     relationship.reserved_keys = Some(ReservedKeys::of(&keys));
+    relationship.former_forward = None;
+    // What was noted of kept messages is about the logs that ended.
+    tx.delete(&Key::postings(relationship.id));
     relationship.hint_key = StoredKey::keep(&keys.hint_key);
     relationship.forget_former_hint_key(tx);
     if relationship.state != PeerState::Closed {

@@ -3,7 +3,7 @@
 //! We have a box at each of our markets, and at each that the peer's invitation named, since our person saw those. We
 //! contact the peer only where both have one. So no profile, however late, makes us contact another market.
 
-use allod_crypto::SecretKey;
+use allod_crypto::{SecretKey, hmac16};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -87,8 +87,15 @@ impl Boxes {
 }
 
 /// The seed of our boxes in one relationship. Its signing key is ours alone, and in every backup.
-pub(crate) fn seed(signing: &[u8; 32]) -> SecretKey {
+#[must_use]
+pub fn seed(signing: &[u8; 32]) -> SecretKey {
     SecretKey::from_bytes(*signing).derive(b"allod/box-seed/1")
+}
+
+/// The slot of our kept messages for one peer. Only we and the market know it, so no stranger can replace them.
+#[must_use]
+pub fn slot(seed: &SecretKey) -> [u8; 16] {
+    hmac16(seed, &[b"allod/kept-slot/1"])
 }
 
 pub(crate) fn addresses(seed: &SecretKey, markets: &[MarketAccess]) -> Vec<BoxAddress> {

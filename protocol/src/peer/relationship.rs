@@ -4,9 +4,13 @@
 //! [`Freeze`]. A pending relationship grants nothing, and is erased if nobody confirms in time. Closed is final, so
 //! meeting again is a new pairing with new keys.
 
+mod keys;
+
 use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::keys::{HintKeyRow, RekeyStage, ReservedKeys};
+pub use self::keys::{KeySet, Rekey};
 use crate::{
     model::{
         address::any_is_public,
@@ -145,46 +149,11 @@ pub struct Relationship {
     pub boxes: Boxes,
     /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever her profile names.
     pub(crate) is_public_only: bool,
+    /// The forward key of the older of two generations. It goes together with that generation's psk.
+    pub(crate) former_forward: Option<StoredKey>,
 }
 
 impl Coded for Relationship {}
-
-/// The keys for requests after the end of a relationship, and for frames that a third node forwards.
-#[derive(Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct ReservedKeys {
-    rights: StoredKey,
-    forward: StoredKey,
-}
-
-impl ReservedKeys {
-    pub(crate) fn of(keys: &allod_crypto::KeySchedule) -> Self {
-        Self { rights: StoredKey::keep(&keys.rights_key), forward: StoredKey::keep(&keys.forward_key) }
-    }
-}
-
-/// The key that verifies a peer's hints.
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct HintKeyRow {
-    pub(crate) key: StoredKey,
-    pub(crate) side: Side,
-}
-
-impl Coded for HintKeyRow {}
-
-/// What a session of one generation needs.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct KeySet {
-    pub generation: u32,
-    pub my_route: RouteId,
-    pub their_route: RouteId,
-    pub psk: StoredKey,
-}
-
-impl KeySet {
-    pub(crate) fn duplicate(&self) -> Self {
-        Self { psk: self.psk.duplicate(), ..*self }
-    }
-}
 
 /// The result of a pairing, before it is stored.
 pub struct NewRelationship {
@@ -249,6 +218,7 @@ impl Relationship {
             met_older_copy: false,
             boxes: Boxes::default(),
             is_public_only: false,
+            former_forward: None,
         }
     }
 
@@ -514,6 +484,12 @@ impl Relationship {
         self.key_set(self.speaks).unwrap_or(&self.key_sets[0])
     }
 
+    /// The forward keys with their generations, newest first.
+    pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
+        let keys = self.reserved_keys.iter().map(|keys| &keys.forward).chain(&self.former_forward);
+        self.key_sets.iter().rev().zip(keys).map(|(set, key)| (set.generation, key.key()))
+    }
+
     /// Our signing key.
     #[must_use]
     pub fn signing(&self) -> SigningIdentity {
@@ -576,28 +552,6 @@ impl Relationship {
 pub struct PeerRef(pub RelationshipId);
 
 impl Coded for PeerRef {}
-
-/// Our state in a key rotation.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct Rekey {
-    pub(crate) generation: u32,
-    pub(crate) my_route: RouteId,
-    /// The exact transcript so far, to which both sides bind the new secret.
-    pub(crate) said: Vec<u8>,
-    pub(crate) stage: RekeyStage,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum RekeyStage {
-    /// We are the inviter, and wait for `Reply`.
-    Started { secret: StoredKey },
-    /// We are the scanner, and wait for `Finish`.
-    Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
-    /// We are the inviter, and wait for `Done`.
-    Finished { their_chain: StoredKey },
-    /// We are the scanner and were asked too early, so we reply later.
-    Early { public: Vec<u8>, their_route: RouteId },
-}
 
 /// The number of thirty-day periods since the pairing, which limits how often a peer may change keys.
 pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {

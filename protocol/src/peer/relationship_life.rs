@@ -75,6 +75,7 @@ impl Relationship {
         if self.boxes.is_needed {
             boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &self.boxes.own, &[]);
             tx.delete(&Key::boxed(self.id));
+            tx.delete(&Key::postings(self.id));
         }
         Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));

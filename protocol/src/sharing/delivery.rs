@@ -3,7 +3,7 @@
 //!
 //! A change marks the field as due for each grant that follows it. Cells are cut only while the peer is connected, from
 //! the newest versions, and a follow grant has one `Cells` entry in flight at a time. A peer that is away for a year
-//! therefore costs one mark per field.
+//! therefore costs one mark per field. For a kept message they are cut without these two rules, while it has room.
 //!
 //! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of that moment. Those
 //! versions are recorded, so that a cell that is cut again holds the same value.
@@ -19,7 +19,7 @@ use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
 
 pub use self::followers::Followers;
-pub(crate) use self::removals::{peers_with_due_removals, unheard_removals};
+pub(crate) use self::removals::{has_due_removal, peers_with_due_removals, unheard_removals};
 use crate::{
     model::{
         codec::Coded,
@@ -38,7 +38,7 @@ use crate::{
         grant::{FollowerRow, Grant, Lent},
     },
     step::{
-        command::{Mode, Removed},
+        command::{Direction, Mode, Removed},
         job::Job,
         secret::StoredKey,
         store::StoreFault,
@@ -186,6 +186,18 @@ pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
     Ok(!grant.backfill.is_empty() || !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty())
 }
 
+/// Our grants to a peer that have anything to deliver.
+pub(crate) fn due_to(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<Grant>, StoreFault> {
+    let mut due = Vec::new();
+    for grant in Grant::open_with(tx, peer)? {
+        let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
+        if follows && grant.ended.is_none() && is_due(tx, &grant)? {
+            due.push(grant);
+        }
+    }
+    Ok(due)
+}
+
 /// The cells of the entry that is being built.
 struct Cut {
     refs: Vec<CellRef>,
@@ -239,6 +251,20 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<
 
 /// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's sequence.
 pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, StepError> {
+    // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry is in flight at a
+    // time.
+    if grant.mode.follows() && cells_in_flight(tx, relationship, grant)? {
+        return Ok(None);
+    }
+    cut_ahead(tx, relationship, grant)
+}
+
+/// Like [`cut`], but without waiting for the cells in flight, whose acknowledgement may be weeks away.
+pub(crate) fn cut_ahead(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> Result<Option<u64>, StepError> {
     let versions = match grant.mode {
         Mode::Once => Some(lent_once(tx, relationship, grant)?),
         Mode::Follow | Mode::Reference | Mode::Give => None,
@@ -253,13 +279,7 @@ fn cut_versions(
     versions: Option<Versions>,
 ) -> Result<Option<u64>, StepError> {
     let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
-    // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry is in flight at a
-    // time.
-    let cells_under_way = match grant.mode {
-        Mode::Follow | Mode::Give => cells_in_flight(tx, relationship, grant)?,
-        Mode::Once | Mode::Reference => false,
-    };
-    if !may_go || cells_under_way {
+    if !may_go {
         return Ok(None);
     }
     let mut cut = Cut {
@@ -343,7 +363,7 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
     cells.iter().filter(|cell| !cell.gone).map(|cell| cell.version).fold(known, u64::max)
 }
 
-/// Called when a peer connects: values that were lent once while it was offline now count as delivered.
+/// Called when a peer connects, or before a post for it: values that were lent once while it was offline now count as delivered.
 pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     let log = log::own(tx, relationship)?.log;
     for mut grant in Grant::open_with(tx, relationship.id)? {

@@ -77,6 +77,8 @@ pub struct Grant {
     /// Whether its holder ended it.
     pub given_back: bool,
     pub kept: Kept,
+    /// When we last left a head at a market that renews its lease. The holder may have taken it without a word.
+    pub(crate) posted_at: Option<Timestamp>,
 }
 
 /// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
@@ -155,6 +157,7 @@ impl Grant {
             shown: body.grant,
             gifts_before: 0,
             given_back: false,
+            posted_at: None,
             kept: Kept::No,
             relationship,
             direction,
@@ -384,6 +387,7 @@ impl Grant {
     pub fn lease_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         let lease = self.lease()?;
         let (at, until) = heard?;
+        let at = self.posted_at.map_or(at, |posted| posted.max(at));
         let end = at.after(lease).min(until);
         Some(self.not_after.map_or(end, |not_after| end.min(not_after)))
     }

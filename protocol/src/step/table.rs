@@ -223,6 +223,8 @@ tables! {
     Offers = b',', Tight;
     /// What finds these, and who chose them.
     OfferIndex = b'/', Tight;
+    /// What we last left at a market for each peer, and what we took from it there.
+    Postings = b'{', Tight;
 }
 
 impl Table {
@@ -443,6 +445,7 @@ keys! {
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
     boxed(id: RelationshipId) = Boxed[id.as_bytes()];
+    postings(id: RelationshipId) = Postings[id.as_bytes()];
     pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
     code(id: CodeId) = Codes[id.as_bytes()];

@@ -4,10 +4,13 @@ use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::rights::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
-    model::path::{FieldName, Kind},
+    model::{
+        market::{BoxAddress, BoxName, MarketUrl},
+        path::{FieldName, Kind},
+    },
     wire::extras::{
-        AcceptedTerms, Account, AskTerms, Clause, DomainProof, DownloadedLines, Extra, Extras, ReadReason, Speaks,
-        Spoken, UseNote, UseNotes,
+        AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra, Extras, ReadReason,
+        Speaks, Spoken, UseNote, UseNotes,
     },
 };
 use serde_json::{Value as Json, json};
@@ -70,6 +73,11 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         let crm = SystemOutcome { name: "crm".into(), given: Vec::new(), erased: vec![(kind, 1)], kept: vec![keeps] };
         Covered { systems: vec![crm], given_back: vec![Tally { lent: true, ..kept.clone() }] }
     };
+    let boxes = |markets: &[&str]| {
+        let at =
+            |market: &&str| BoxAddress { market: MarketUrl::parse(market).unwrap(), name: BoxName(bytes16(market)) };
+        BoxList(markets.iter().map(at).collect())
+    };
     let extras = [
         on("RightRequested", &AnswerKey(vec![7; 1_216]), "read"),
         on("RightRequested", &AnswerKey(vec![7; 32]), "malformed"),
@@ -86,6 +94,11 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Profile", &AcceptedTerms(vec!["x".repeat(65)]), "malformed"),
         on("Profile", &Account("a…n@example.org".into()), "read"),
         on("Profile", &Account(long.clone()), "malformed"),
+        on("Paired", &boxes(&["a.example"]), "read"),
+        on("Profile", &boxes(&["a.example", "b.example:8443"]), "read"),
+        on("Profile", &boxes(&["b.example", "a.example"]), "malformed"),
+        on("Profile", &boxes(&["a", "b", "c", "d", "e", "f", "g"]), "malformed"),
+        on("Profile", &boxes(&[]), "malformed"),
         on("Asked", &terms(["en", "fr"]), "read"),
         on("Asked", &terms(["fr", "en"]), "malformed"),
         on("Read", &ReadReason("order 7".into()), "read"),

@@ -427,6 +427,7 @@ impl Actors<'_> {
         if let Some(Ok((view, told))) = &done.answer {
             self.check_taken_back(owner, view, told);
             self.check_said_beside(owner, view, done.span);
+            self.note_handed_over(owner, view);
         }
     }
 

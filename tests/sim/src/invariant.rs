@@ -164,6 +164,11 @@ fn check_cell(
     assert_eq!(facts.peer, node, "I3: {name} holds a cell of {grant}, which was given to another");
     let newest = model.held_through.entry(grant).or_default();
     *newest = version.max(*newest);
+    let said = model.said_through.get(&(grant, place));
+    assert!(
+        said.is_none_or(|said| version <= *said),
+        "{name} got version {version} of {grant}, after {said:?} was said"
+    );
     assert_ne!(facts.mode, Mode::Reference, "I1: {name} keeps a cell of the reference {grant}");
     let Some(path) = path_of(world, model, &facts, place, record) else {
         panic!("I3: {name} holds a cell of {grant} for a record that its owner does not have");

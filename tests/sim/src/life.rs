@@ -5,6 +5,7 @@
 
 mod alike;
 mod gifts;
+mod markets;
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -21,6 +22,7 @@ use allod_protocol::{
     wire::header::Hash,
 };
 
+pub use self::markets::temper_of;
 use crate::{
     action::{Action, Actors, SIDE_ACTIONS},
     disk::{Refused, SimDisk},
@@ -61,6 +63,7 @@ pub struct Life {
     model: Model,
     rng: TestRng,
     room_rng: TestRng,
+    market_rng: TestRng,
     weather: Weather,
     next_text: u64,
     pace: u32,
@@ -87,18 +90,21 @@ impl Life {
         }
         let most = if seed % 50 == 49 { 10 } else { 3 };
         let (persons, vendors) = (rng.between(1, most), rng.between(1, most));
+        let mut market_rng = TestRng::stream(seed, "markets");
+        let mut reach = |usual, number| temper_of(seed).map_or(usual, |_| markets::reach(&mut market_rng, number));
         for number in 0..persons {
-            let reach = if rng.below(2) == 0 { Reach::Anyone } else { Reach::Nobody };
+            let reach = reach(if rng.below(2) == 0 { Reach::Anyone } else { Reach::Nobody }, number);
             world.node(&format!("person {number}"), NodeKind::Person, reach);
         }
         for number in 0..vendors {
-            world.node(&format!("vendor {number}"), NodeKind::Vendor, Reach::Anyone);
+            world.node(&format!("vendor {number}"), NodeKind::Vendor, reach(Reach::Anyone, number));
         }
         Self {
             world,
             model: Model::default(),
             rng,
             room_rng: TestRng::stream(seed, "room"),
+            market_rng,
             weather,
             next_text: 0,
             // One run in nine is of weeks, so that keys are changed in it.
@@ -118,7 +124,15 @@ impl Life {
     /// # Panics
     /// If an invariant or a final check fails.
     pub fn live(&mut self) -> Report {
+        let temper = temper_of(self.world.seed);
+        if temper.is_some() {
+            self.choose_markets();
+        }
         self.meet();
+        if let Some(temper) = temper {
+            self.part_two();
+            self.world.markets.temper = temper;
+        }
         let actions = 140;
         self.world.network.lines = self.weather.lines;
         for number in 0..actions {
@@ -152,6 +166,7 @@ impl Life {
         }
         let changed = self.ids().into_iter().map(|id| self.world.key_changes(id)).sum();
         events.insert("keys changed", changed);
+        events.insert("kept messages posted", self.world.markets.posted.len() as u64);
         events
     }
 
@@ -231,6 +246,9 @@ impl Life {
             self.world.stop(victim);
         }
         self.fill_and_empty_disks(weather.short_of_room);
+        if temper_of(self.world.seed).is_some() {
+            self.trouble_markets(victim);
+        }
         if self.rng.happens(weather.cut) {
             let other = self.anyone();
             if other != victim {
@@ -409,6 +427,7 @@ impl Life {
         }
         self.world.network.lines = Lines::CALM;
         self.world.heal();
+        self.calm_markets();
         for id in self.ids() {
             if self.world.nodes[id.0].clock_ahead_ms != 0 {
                 self.world.set_clock_ahead(id, 0);
@@ -424,6 +443,9 @@ impl Life {
                 self.resume(id);
             }
             self.world.run_for(Duration::from_secs(2_700));
+        }
+        if temper_of(self.world.seed).is_some() {
+            self.wait_for_posts();
         }
         // A grant may end after its holder's system has followed, which then has to follow again.
         for _ in 0..16 {
@@ -506,14 +528,19 @@ impl Life {
     /// Whether one of two nodes can be dialled where the other believes it to be. If both moved before one could tell,
     /// they have lost each other until somebody tells one of them.
     fn find_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
-        self.finds(one, other, tag) || self.finds(other, one, tag)
+        // A vendor calls when it has news or has moved. One that can't be dialled at all does not know who looks for it.
+        let calls = |node: NodeId| {
+            let node = &self.world.nodes[node.0];
+            node.kind == NodeKind::Person || matches!(node.reach, Reach::Anyone | Reach::Public)
+        };
+        let (there, back) = (self.finds(one, other, tag), self.finds(other, one, tag));
+        there && (back || calls(one)) || back && calls(other)
     }
 
     /// Whether a node can be dialled where another believes it to be.
     fn finds(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
-        let now = self.world.nodes[to.0].addresses();
         let known = self.world.known_as(from, tag);
-        known.is_some_and(|known| known.addresses.iter().any(|address| now.contains(address)))
+        known.is_some_and(|known| self.world.found_at(&known.addresses) == Some(to)) || self.finds_box(from, to, tag)
     }
 
     /// Whether a restored node is rightly still waiting for its peer. It has only an outdated address, and the peer has

@@ -119,6 +119,8 @@ pub struct Model {
     pub abouts: Abouts,
     /// The newest version that ever was in its holder's home, by grant.
     pub held_through: BTreeMap<GrantId, u64>,
+    /// The newest version that a revocation said was handed over, by grant and selector. No market brings a newer one.
+    pub said_through: BTreeMap<(GrantId, u16), u64>,
     /// Grants that their holder was told to give back.
     pub given_back: BTreeSet<GrantId>,
     /// Given fields that were seen in each home since its last restore.
@@ -215,6 +217,7 @@ impl Model {
         self.restored_us.insert(node, world.now_us);
         self.abouts.restored(world, node);
         self.gifts.remove(&node);
+        self.said_through.retain(|(grant, _), _| self.grants.get(grant).is_none_or(|facts| facts.owner != node));
         for ((_, path), field) in self.fields.iter_mut().filter(|((owner, _), _)| *owner == node) {
             let old = backup.fields.get(path).cloned().unwrap_or_default();
             let same = |one: &Version| {

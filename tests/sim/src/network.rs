@@ -88,6 +88,8 @@ pub struct Network {
     pub links: BTreeMap<Link, Connection>,
     pub exchanges: BTreeMap<Exchange, OpenRequest>,
     pub waiting: BTreeMap<(Process, OutboundId), Waiting>,
+    /// Two nodes whose line no healing mends.
+    pub apart: Option<[NodeId; 2]>,
     cut: BTreeSet<(NodeId, NodeId)>,
     next: u64,
 }
@@ -101,6 +103,7 @@ impl Network {
             links: BTreeMap::new(),
             exchanges: BTreeMap::new(),
             waiting: BTreeMap::new(),
+            apart: None,
             cut: BTreeSet::new(),
             next: 1,
         }
@@ -154,6 +157,7 @@ impl Network {
     #[must_use]
     pub fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
         self.cut.contains(&(one.min(other), one.max(other)))
+            || self.apart.is_some_and(|apart| apart == [one, other] || apart == [other, one])
     }
 
     /// Whether no line is cut.

@@ -154,11 +154,13 @@ pub struct World {
     pub faults: BTreeMap<&'static str, u64>,
     /// All that was on the lines, if anybody listens.
     pub wiretap: Option<Vec<Frame>>,
-    /// What was committed about heads and cells, if anybody watches.
+    /// What was committed about heads and cells, if anybody watches, with the time of the commit or of its post.
     pub seen: Option<Vec<(u64, NodeId, Seen)>>,
     /// All hints that were gossiped: by whom.
     pub published: Vec<(NodeId, Vec<u8>)>,
     pub steps: u64,
+    /// The two nodes that are kept apart never run at the same time either.
+    pub takes_shifts: bool,
     queue: BTreeMap<(u64, u64), Coming>,
     sequence: u64,
     chance: TestRng,
@@ -191,6 +193,7 @@ impl World {
             seen: None,
             published: Vec::new(),
             steps: 0,
+            takes_shifts: false,
             queue: BTreeMap::new(),
             sequence: 0,
             chance: TestRng::stream(seed, "network"),
@@ -260,6 +263,9 @@ impl World {
     pub fn start(&mut self, id: NodeId) {
         if self.runs(id) {
             return;
+        }
+        for other in self.network.apart.filter(|two| self.takes_shifts && two.contains(&id)).into_iter().flatten() {
+            self.stop(other);
         }
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];

@@ -4,6 +4,7 @@ mod scenarios {
     mod accepting;
     mod alike;
     mod answering;
+    mod apart;
     mod asking;
     mod asking_everybody;
     mod assistants;

@@ -25,6 +25,7 @@ use allod_protocol::{
         frame::Frame,
         header::{Header, SignedHead, WireEntry},
         hint,
+        kept::{Binding, Kept},
         pair::{PairAnswer, PairRequest},
         post::Post,
         session::{Resumption, SessionAnswer, SessionRequest, Sync},
@@ -149,6 +150,14 @@ pub fn hint(bytes: &[u8]) {
         assert_eq!(bytes.len(), hint::HINT_BYTES);
         assert!(hint::decode(bytes, Timestamp::from_millis(u64::MAX)).is_none(), "every hint ends");
     }
+}
+
+/// A kept message: its plaintext, and a post that anybody may have put into a box.
+pub fn kept(bytes: &[u8]) {
+    coded::<Kept>(bytes);
+    let log = LogId::from_bytes([2; 16]);
+    let binding = Binding { tag: [1; 32], writer: allod_crypto::Role::Inviter, writers_log: log, readers_log: log };
+    assert!(Kept::open(bytes, &allod_crypto::SecretKey::from_bytes([3; 32]), &binding).is_none(), "a forgery opens");
 }
 
 /// What a node stores: rows as they are once they were opened, and the vault file.

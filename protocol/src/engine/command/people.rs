@@ -1,7 +1,10 @@
 //! The commands that read all that a company's customers lend, and that report a use of it.
 
 use crate::{
-    engine::{Live, waits::Telling},
+    engine::{
+        Live,
+        waits::{Posting, Telling},
+    },
     model::{
         id::RelationshipId,
         limits::{SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
@@ -88,7 +91,7 @@ impl Live {
         }
         let mut telling = self.telling(&peer, log::own(tx, &peer)?.next - 1);
         telling.sequence.take_if(|_| !goes_now);
-        Ok(telling)
+        Ok(Telling { posting: Posting::No, ..telling })
     }
 
     fn read_person(

@@ -105,14 +105,14 @@ impl Live {
         self.cut_marked(tx, marked)
     }
 
-    /// Keeps dialling these peers, since their updates may take something back.
+    /// Keeps dialling these peers and replaces their posts, since their updates may take something back.
     pub(super) fn wait_for_all(
         &mut self,
         tx: &mut Tx<'_>,
         marked: &BTreeSet<(RelationshipId, GrantId)>,
     ) -> Result<(), StepError> {
         for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
-            self.wait_for(tx, &Relationship::load(tx, peer)?)?;
+            self.press_end(tx, &Relationship::load(tx, peer)?)?;
         }
         Ok(())
     }
@@ -136,7 +136,9 @@ impl Live {
                 }
             }
             let because = self.withheld(&relationship);
-            let new = Telling { relationship: id, peer: relationship.petname, sequence, because };
+            self.plan_post(tx, &relationship);
+            let posting = Self::posting(&relationship, because);
+            let new = Telling { relationship: id, peer: relationship.petname, sequence, because, posting };
             let entry = telling.entry(id).or_insert(new);
             entry.sequence = match (entry.sequence, sequence) {
                 (Some(one), Some(other)) => Some(one.max(other)),

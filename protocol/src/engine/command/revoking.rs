@@ -133,7 +133,7 @@ impl Live {
             }
         }
         self.plan_renewal(tx, relationship)?;
-        self.wait_for(tx, relationship)?;
+        self.press_end(tx, relationship)?;
         let sequence = log::own(tx, relationship)?.next - 1;
         let answer = command::RevokeGrant::output(RevokedView {
             revoked: revoked.into_iter().map(|(_, one)| one).collect(),
@@ -186,7 +186,7 @@ impl Live {
         Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::forget(tx, relationship.id)?;
         let sequence = log::append(tx, &relationship, &Closed {}, None)?;
-        self.wait_for(tx, &relationship)?;
+        self.press_end(tx, &relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);
         crate::exchanges::rights::parcel::release(tx, &relationship)?;

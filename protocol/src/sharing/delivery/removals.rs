@@ -46,6 +46,12 @@ pub(crate) fn unheard_removals(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) 
     Ok(removed)
 }
 
+/// Whether a removal may wait to be cut under this grant.
+pub(crate) fn has_due_removal(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+    let due = tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)?;
+    Ok(due.len() == SEARCHED_MAX || due.iter().any(|(_, row)| row.gone.is_some()))
+}
+
 /// Returns the peers for whom a removal waits to be sent.
 pub(crate) fn peers_with_due_removals(tx: &Tx<'_>) -> Result<BTreeSet<RelationshipId>, StepError> {
     let due = tx.scan::<DueRow>(&Key::table(Table::Due), None, SEARCHED_IN_ALL_MAX)?;

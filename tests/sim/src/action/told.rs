@@ -90,6 +90,17 @@ impl Actors<'_> {
         }
     }
 
+    /// Notes what a revocation says was handed over, so that it is checked when a market delivers late.
+    pub(super) fn note_handed_over(&mut self, owner: NodeId, view: &RevokedView) {
+        for one in view.revoked.iter().filter(|_| !self.model.restored_us.contains_key(&owner)) {
+            let Some(facts) = self.model.grants.values().find(|facts| facts.id.to_string() == one.grant) else {
+                continue;
+            };
+            let places = (0..).zip(&facts.selectors).filter(|(_, selector)| one.selectors.contains(selector));
+            self.model.said_through.extend(places.map(|(place, _)| ((facts.id, place), one.delivered_through)));
+        }
+    }
+
     /// The peers that an answer reports as reached, with their relationships. Only honest ones that accept entries
     /// count.
     fn reached(&self, node: NodeId, told: &[DeliveryStatus]) -> Vec<(NodeId, Hash)> {

@@ -1,32 +1,29 @@
 //! The simulator's command line.
 //!
-//! - `simulate --seeds N [--from M]` runs many seeds and prints a summary.
+//! - `simulate --seeds N [--from M] [--markets]` runs many seeds, or only those with markets, and prints a summary.
 //! - `simulate --seed N [--trace]` runs one seed, and can print what happens in it.
 
 use std::{
     collections::BTreeMap,
     panic::{AssertUnwindSafe, catch_unwind},
     process::ExitCode,
-    sync::{
-        Mutex,
-        atomic::{AtomicU64, Ordering},
-    },
+    sync::Mutex,
     time::{Duration, Instant},
 };
 
-use allod_sim::life::{Life, Report};
+use allod_sim::life::{Life, Report, temper_of};
 
-const USAGE: &str = "usage: simulate --seeds N [--from M] | --seed N [--trace]";
+const USAGE: &str = "usage: simulate --seeds N [--from M] [--markets] | --seed N [--trace]";
 
 enum Wanted {
     One { seed: u64, trace: bool },
-    Many { from: u64, count: u64 },
+    Many { from: u64, count: u64, has_markets: bool },
 }
 
 fn main() -> ExitCode {
     match wanted() {
         Some(Wanted::One { seed, trace }) => one(seed, trace),
-        Some(Wanted::Many { from, count }) => many(from, count),
+        Some(Wanted::Many { from, count, has_markets }) => many(from, count, has_markets),
         None => {
             eprintln!("{USAGE}");
             ExitCode::from(2)
@@ -36,19 +33,20 @@ fn main() -> ExitCode {
 
 fn wanted() -> Option<Wanted> {
     let mut arguments = std::env::args().skip(1);
-    let (mut seed, mut seeds, mut from, mut trace) = (None, None, 0, false);
+    let (mut seed, mut seeds, mut from, mut trace, mut has_markets) = (None, None, 0, false, false);
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--seed" => seed = Some(arguments.next()?.parse().ok()?),
             "--seeds" => seeds = Some(arguments.next()?.parse().ok()?),
             "--from" => from = arguments.next()?.parse().ok()?,
             "--trace" => trace = true,
+            "--markets" => has_markets = true,
             _ => return None,
         }
     }
     match (seed, seeds) {
         (Some(seed), None) => Some(Wanted::One { seed, trace }),
-        (None, Some(count)) if count > 0 && !trace => Some(Wanted::Many { from, count }),
+        (None, Some(count)) if count > 0 && !trace => Some(Wanted::Many { from, count, has_markets }),
         _ => None,
     }
 }
@@ -66,10 +64,11 @@ fn one(seed: u64, trace: bool) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-fn many(from: u64, count: u64) -> ExitCode {
+fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
-    let next = AtomicU64::new(0);
+    let seeds = (0..).map(|number| from.wrapping_add(number)).filter(|seed| !has_markets || temper_of(*seed).is_some());
+    let seeds = Mutex::new(seeds.zip(0..count));
     let whole = Mutex::new(Report::default());
     let failed = Mutex::new(BTreeMap::new());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
@@ -77,11 +76,9 @@ fn many(from: u64, count: u64) -> ExitCode {
         for _ in 0..threads {
             scope.spawn(|| {
                 loop {
-                    let number = next.fetch_add(1, Ordering::Relaxed);
-                    if number >= count {
+                    let Some((seed, _)) = seeds.lock().expect("nobody panics while taking a seed").next() else {
                         return;
-                    }
-                    let seed = from.wrapping_add(number);
+                    };
                     let mut life = Life::of(seed);
                     life.world.trace.drop_digest();
                     match catch_unwind(AssertUnwindSafe(|| life.live())) {

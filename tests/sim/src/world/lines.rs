@@ -108,7 +108,7 @@ impl World {
     // Links.
 
     /// The node that answers at one of these addresses.
-    pub(super) fn found_at(&self, addresses: &[String]) -> Option<NodeId> {
+    pub(crate) fn found_at(&self, addresses: &[String]) -> Option<NodeId> {
         let answers = |node: &&SimNode| {
             let own = if node.reach == Reach::Private { Vec::new() } else { node.addresses() };
             own.iter().chain(&node.took_over).any(|has| addresses.contains(has))
@@ -163,6 +163,12 @@ impl World {
             let wait = self.chance.between(5_000_000, 45_000_000);
             self.plan(wait, Coming::Starved { link });
         }
+    }
+
+    /// From here on two nodes never meet, and whichever starts stops the other. The second is stopped now.
+    pub fn keep_apart(&mut self, one: NodeId, other: NodeId) {
+        (self.network.apart, self.takes_shifts) = (Some([one, other]), true);
+        self.stop(other);
     }
 
     /// Makes all lines whole.

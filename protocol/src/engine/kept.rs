@@ -1,0 +1,276 @@
+//! Leaves kept messages for peers that are away, and takes theirs (`docs/PROTOCOL.md` §27.4).
+//!
+//! A post can't be called back: a market may hand out any that it has ever seen, at any time. So what a post carries
+//! counts as handed over in the step that writes it. A post that comes in is a `Sync` like any other, which is safe to
+//! repeat. It only never counts as a sign that the peer is there now.
+
+use std::time::Duration;
+
+use allod_crypto::{SecretKey, sha256};
+
+use super::{Live, boxes, intake::Source, waits::Posting};
+use crate::{
+    dispatch::capability_entries,
+    exchanges::rekey,
+    link::{
+        keeper::{Flight, REST},
+        outgoing::{self, Budget},
+    },
+    model::{
+        id::{OutboundId, RelationshipId},
+        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
+    },
+    peer::{
+        capabilities,
+        case::Case,
+        incarnation, log,
+        postings::{Owed, Postings},
+        relationship::Relationship,
+    },
+    sharing::{delivery, grant::Grant, usage},
+    step::{
+        command::{Direction, Hindrance, PeerState},
+        effect::{Effect, Errand},
+        store::StoreFault,
+        table::Key,
+        tx::{StepError, Tx},
+    },
+    wire::{
+        extras::Extras,
+        header::{Hash, WireEntry},
+        kept::{Binding, Kept},
+    },
+};
+
+/// The longest time between two looks at a peer for which something waits. The monotonic clock stops during sleep.
+const LOOK_WITHIN: Duration = Duration::from_secs(3_600);
+/// How often uses are reported without a session, so that frequent reads do not fill the post.
+const REPORT_EVERY: Duration = Duration::from_secs(3_600);
+/// After so many failed posts an answer is no longer owed. The peer may have closed its boxes for good.
+const ANSWERS_TRIED: u32 = 10;
+
+impl Live {
+    /// Has a peer that we can post to looked at soon.
+    pub(super) fn plan_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
+        if relationship.boxes.is_shared() {
+            self.keeper.plan(relationship.id, tx.now.running);
+        }
+    }
+
+    /// Replaces a peer's post at once, because something was taken back.
+    pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
+        if relationship.boxes.is_shared() {
+            self.keeper.hurry(relationship.id, tx.now.running);
+        }
+    }
+
+    /// Whether a post may help a command's entries past what hinders them.
+    pub(super) fn posting(relationship: &Relationship, because: Hindrance) -> Posting {
+        if because == Hindrance::Offline && relationship.boxes.is_shared() { Posting::Awaited } else { Posting::No }
+    }
+
+    /// Answers the commands whose post is not written at once.
+    pub(super) fn wait_for_posts(&mut self, tx: &mut Tx<'_>) {
+        for id in self.waits.awaiting_posts() {
+            if !self.keeper.is_due(id, tx.now.running) {
+                self.waits.advance(tx, id, Posting::Awaited, Posting::No);
+            }
+        }
+    }
+
+    /// Looks at one peer whose time has come.
+    pub(super) fn keep(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let Some((id, failures)) = self.keeper.take_due(tx.now.running) else { return Ok(()) };
+        let mut is_whole = false;
+        // A peer whose laptop was closed seems connected until a request times out, and by then we may be gone too.
+        match self.sessions.waits_since(id) {
+            Some(since) if tx.now.running < since + REST => self.keeper.plan(id, since + REST),
+            None if self.sessions.is_live(id) => {}
+            _ => is_whole = self.post_if_due(tx, id, failures)?,
+        }
+        self.waits.advance(tx, id, Posting::Awaited, if is_whole { Posting::UnderWay } else { Posting::No });
+        Ok(())
+    }
+
+    /// Returns whether it made a post that carries all that the peer lacks.
+    fn post_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId, failures: u32) -> Result<bool, StepError> {
+        let Some(key) = key_to_post(tx, id)? else { return Ok(false) };
+        self.gather(tx, id)?;
+        let (relationship, row) = (Relationship::load(tx, id)?, Postings::of(tx, id)?);
+        let own = log::own(tx, &relationship)?;
+        let first = own.acknowledged.min(row.went_back_to.unwrap_or(u64::MAX)) + 1;
+        let budget = Budget { bytes: KEPT_MAX_BYTES, takes_one: true };
+        let entries = outgoing::entries(tx, &relationship, first, budget)?;
+        let mut given = Grant::open_with(tx, id)?;
+        given.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
+        let (mut is_whole, mut has_head) = (first + entries.len() as u64 == own.next, true);
+        for grant in &given {
+            is_whole &= !delivery::is_due(tx, grant)?;
+            // A head would let the peer go on reading what was removed.
+            has_head &= !relationship.gets_values() || !delivery::has_due_removal(tx, grant)?;
+        }
+        given.retain(|grant| has_head && relationship.state == PeerState::Paired && grant.lease().is_some());
+        let (digest, lease) = (digest(&relationship, &entries, has_head), given.iter().filter_map(Grant::lease).min());
+        let due_in = row.due_in(tx.wall(), (own.acknowledged + 1 < own.next).then_some(digest), lease);
+        if due_in != Some(Duration::ZERO) {
+            let has_uses =
+                relationship.state == PeerState::Paired && !tx.scan_raw(&Key::uses_of(id), None, 1)?.is_empty();
+            if let Some(wait) = due_in.or(has_uses.then_some(LOOK_WITHIN)) {
+                self.keeper.plan(id, tx.now.running + wait.min(LOOK_WITHIN));
+            }
+            return Ok(false);
+        }
+        delivery::leaves(tx, &relationship)?;
+        for mut grant in given {
+            grant.posted_at = grant.posted_at.max(Some(tx.wall()));
+            grant.save(tx);
+        }
+        let mut sync = outgoing::sync(tx, &relationship, entries)?;
+        sync.heads.retain(|_| has_head);
+        self.post(tx, &relationship, &key, Kept { at: tx.wall(), sync }, (digest, failures))?;
+        Ok(is_whole)
+    }
+
+    /// Appends what a session would send at its beginning, as far as a post has room. It starts no change of keys.
+    fn gather(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+        let relationship = Relationship::load(tx, id)?;
+        for mut grant in delivery::due_to(tx, id)? {
+            if has_room(tx, &relationship)? {
+                delivery::cut_ahead(tx, &relationship, &mut grant)?;
+            }
+        }
+        if !has_room(tx, &relationship)? {
+            return Ok(());
+        }
+        let (before, reported_at, now) =
+            (log::own(tx, &relationship)?.next, Postings::of(tx, id)?.reported_at, tx.wall());
+        if relationship.state == PeerState::Paired && (now < reported_at || now.since(reported_at) >= REPORT_EVERY) {
+            usage::report(tx, &relationship)?;
+            if log::own(tx, &relationship)?.next > before {
+                Postings::change(tx, id, |row| row.reported_at = now)?;
+            }
+        }
+        capability_entries::tell_if_changed(tx, &relationship)?;
+        self.tell_profile(tx, relationship)
+    }
+
+    fn post(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        key: &SecretKey,
+        kept: Kept,
+        (digest, failures): (Hash, u32),
+    ) -> Result<(), StoreFault> {
+        let (own, their) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
+        let (tag, writer) = (relationship.tag, relationship.side.role());
+        let binding = Binding { tag, writer, writers_log: own.log, readers_log: their.log };
+        let slot = crate::peer::boxes::slot(&relationship.box_seed());
+        let (outbound_id, post) = (self.outbound_id(), kept.seal(key, &binding, slot, &mut *tx.rng));
+        let flight = Flight { peer: relationship.id, digest, at: kept.at, acknowledges: their.last };
+        self.keeper.posting(outbound_id, flight, failures, tx.now.running);
+        tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes: relationship.boxes.shared().collect(), post }));
+        Ok(())
+    }
+
+    /// Handles a market's answer to a post.
+    pub(super) fn posted(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        is_stored: bool,
+    ) -> Result<(), StepError> {
+        let Some((flight, failures)) = self.keeper.ended(outbound_id, is_stored, tx.now.running) else { return Ok(()) };
+        self.waits.advance(tx, flight.peer, Posting::UnderWay, if is_stored { Posting::Stored } else { Posting::No });
+        let Some(mut relationship) = Relationship::find(tx, flight.peer)? else { return Ok(()) };
+        let is_answered = is_stored && log::theirs(tx, &relationship)?.last == flight.acknowledges;
+        Postings::change(tx, flight.peer, |row| {
+            if is_stored {
+                row.stored(flight.digest, flight.at);
+            }
+            if is_answered || failures >= ANSWERS_TRIED {
+                row.owes = Owed::Nothing;
+            }
+        })?;
+        Ok(boxes::tend(tx, &mut relationship)?)
+    }
+
+    /// Takes a post that lay in a peer's box. Anybody may have put it there, so one that does not open is dropped.
+    pub(super) fn collected(&mut self, tx: &mut Tx<'_>, id: RelationshipId, post: &[u8]) -> Result<(), StepError> {
+        let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let Some((generation, Kept { at, sync })) = opened(tx, &relationship, post)? else { return Ok(()) };
+        let is_fresh = Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
+        let (has_entries, have) = (!sync.entries.is_empty(), sync.have.first().map(|have| have.sequence));
+        let before = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
+        rekey::proved(tx, &mut relationship, generation)?;
+        self.sync(tx, Source::Kept { peer: id, is_fresh }, sync)?;
+        let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let (acknowledged, next) = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
+        if !is_fresh && (acknowledged, next) == before {
+            return Ok(());
+        }
+        let owed = match self.sessions.of(id) {
+            Some(session) => {
+                self.sessions.want(session);
+                Owed::Nothing
+            }
+            None if next > before.1 => Owed::Answer,
+            None if has_entries && is_fresh => Owed::Reminder,
+            None => Owed::Nothing,
+        };
+        Postings::change(tx, id, |row| {
+            row.owes = row.owes.max(owed);
+            if is_fresh {
+                (row.heard_at, row.went_back_to) = (at, have.filter(|have| *have < acknowledged));
+            } else if acknowledged > before.0 {
+                row.went_back_to = None;
+            }
+        })?;
+        boxes::tend(tx, &mut relationship)?;
+        self.plan_post(tx, &relationship);
+        Ok(())
+    }
+}
+
+/// The key for a post to this peer; none if it can't be posted to. It is of the generation that our hellos use, which
+/// the peer has even in the middle of a change of keys.
+fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<SecretKey>, StoreFault> {
+    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.is_shared()) else { return Ok(None) };
+    let reads = capabilities::peer_reads(tx, id, (Kept::KIND, 1), &Extras::default())?;
+    if !reads || peer.state == PeerState::Pending || incarnation::waits(tx, &peer)? {
+        return Ok(None);
+    }
+    Ok(peer.forward_keys().find(|(generation, _)| *generation == peer.speaks).map(|(_, key)| key))
+}
+
+/// Opens a post, and returns it with the generation of its key. A restored home has a new log, so it opens none of
+/// those that could revive what has ended since its backup.
+fn opened(tx: &Tx<'_>, peer: &Relationship, post: &[u8]) -> Result<Option<(u32, Kept)>, StoreFault> {
+    let (writers_log, readers_log) = (log::theirs(tx, peer)?.log, log::own(tx, peer)?.log);
+    let binding = Binding { tag: peer.tag, writer: peer.side.role().other(), writers_log, readers_log };
+    Ok(peer.forward_keys().find_map(|(generation, key)| Some((generation, Kept::open(post, &key, &binding)?))))
+}
+
+/// Whether so little waits for the peer that more may be cut, and a revocation still fits behind it.
+fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+    let own = log::own(tx, relationship)?;
+    let (waiting, mut bytes) = (own.acknowledged + 1..own.next, 0);
+    if waiting.end - waiting.start >= KEPT_AHEAD_MAX {
+        return Ok(false);
+    }
+    for sequence in waiting {
+        let entry = log::wire_entry(tx, relationship.id.scope(own.log), sequence)?;
+        bytes += entry.map_or(0, |entry| entry.size_bytes());
+    }
+    Ok(bytes < KEPT_AHEAD_MAX_BYTES)
+}
+
+/// What tells one post from another, apart from its time and its `have`.
+fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
+    let names: Vec<u8> = relationship.boxes.shared().flat_map(|(_, name)| name.0).collect();
+    let mut parts: Vec<&[u8]> = vec![&names, if has_head { b"1" } else { b"0" }];
+    for entry in entries {
+        parts.extend([entry.signature.as_slice(), if entry.payload.is_empty() { b"0" } else { b"1" }]);
+    }
+    sha256(&parts)
+}

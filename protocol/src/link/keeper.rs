@@ -1,0 +1,137 @@
+//! Decides when to look whether a peer needs a kept message.
+//!
+//! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five seconds after a
+//! session or a start, so that a session has time to begin. Only the end of a loan does not wait.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use crate::{
+    model::{
+        id::{OutboundId, RelationshipId},
+        time::Timestamp,
+    },
+    wire::header::Hash,
+};
+
+/// How long a peer is without a session, or without a post, before the next post.
+pub(crate) const REST: Duration = Duration::from_secs(5);
+/// The longest wait after failures, which double from [`REST`].
+const RETRIED_WITHIN: Duration = Duration::from_secs(900);
+/// Posts in flight to all peers. Each may have most of a megabyte.
+const IN_FLIGHT_MAX: usize = 8;
+
+/// A post in flight.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Flight {
+    pub(crate) peer: RelationshipId,
+    pub(crate) digest: Hash,
+    pub(crate) at: Timestamp,
+    /// The newest entry of the peer that it acknowledges.
+    pub(crate) acknowledges: Hash,
+}
+
+#[derive(Debug, Default)]
+struct Plan {
+    /// When to look next.
+    at: Option<Duration>,
+    rests_until: Duration,
+    is_in_flight: bool,
+    failures: u32,
+}
+
+/// The peers that may need a post.
+#[derive(Debug)]
+pub(crate) struct Keeper {
+    started: Duration,
+    plans: BTreeMap<RelationshipId, Plan>,
+    /// The times of the plans that have no post in flight.
+    queue: BTreeSet<(Duration, RelationshipId)>,
+    flights: BTreeMap<OutboundId, Flight>,
+}
+
+impl Keeper {
+    pub(crate) fn new(running: Duration) -> Self {
+        Self { started: running, plans: BTreeMap::new(), queue: BTreeSet::new(), flights: BTreeMap::new() }
+    }
+
+    /// Looks at a peer by this time, or when its rest is over.
+    pub(crate) fn plan(&mut self, peer: RelationshipId, at: Duration) {
+        self.hurry(peer, at.max(self.rests_until(peer)));
+    }
+
+    /// Looks at a peer by this time, without a rest.
+    pub(crate) fn hurry(&mut self, peer: RelationshipId, at: Duration) {
+        self.change(peer, |plan| plan.at = Some(plan.at.map_or(at, |known| known.min(at))));
+    }
+
+    /// Looks at all peers again, since the machine may have slept or be back online.
+    pub(crate) fn plan_all(&mut self, running: Duration) {
+        for peer in Vec::from_iter(self.plans.keys().copied()) {
+            self.plan(peer, running + REST);
+        }
+    }
+
+    /// Notes that a peer's last session has ended.
+    pub(crate) fn lost(&mut self, peer: RelationshipId, running: Duration) {
+        self.change(peer, |plan| plan.rests_until = running + REST);
+        self.plan(peer, running);
+    }
+
+    /// Takes a peer whose time has come. It is forgotten unless it is planned again or gets a post.
+    pub(crate) fn take_due(&mut self, running: Duration) -> Option<(RelationshipId, u32)> {
+        self.next_at().filter(|at| *at <= running)?;
+        let (_, peer) = self.queue.pop_first()?;
+        Some((peer, self.plans.remove(&peer)?.failures))
+    }
+
+    /// Records a post, which follows so many failed ones.
+    pub(crate) fn posting(&mut self, outbound_id: OutboundId, flight: Flight, failures: u32, running: Duration) {
+        self.flights.insert(outbound_id, flight);
+        self.change(flight.peer, |plan| {
+            *plan = Plan { at: None, rests_until: running + REST, is_in_flight: true, failures }
+        });
+    }
+
+    /// Ends a post, and plans the next look. Returns the post, and how many in a row have failed.
+    pub(crate) fn ended(
+        &mut self,
+        outbound_id: OutboundId,
+        is_stored: bool,
+        running: Duration,
+    ) -> Option<(Flight, u32)> {
+        let flight = self.flights.remove(&outbound_id)?;
+        let failures = if is_stored { 0 } else { self.plans.get(&flight.peer)?.failures.saturating_add(1) };
+        self.change(flight.peer, |plan| (plan.is_in_flight, plan.failures) = (false, failures));
+        self.plan(flight.peer, running + (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN));
+        Some((flight, failures))
+    }
+
+    fn change(&mut self, peer: RelationshipId, change: impl FnOnce(&mut Plan)) {
+        let plan = self.plans.entry(peer).or_default();
+        if let Some(at) = plan.at {
+            self.queue.remove(&(at, peer));
+        }
+        change(plan);
+        self.queue.extend(plan.at.filter(|_| !plan.is_in_flight).map(|at| (at, peer)));
+    }
+
+    fn rests_until(&self, peer: RelationshipId) -> Duration {
+        self.plans.get(&peer).map_or(Duration::ZERO, |plan| plan.rests_until).max(self.started + REST)
+    }
+
+    /// Whether this peer is looked at as soon as its last post has ended.
+    pub(crate) fn is_due(&self, peer: RelationshipId, running: Duration) -> bool {
+        self.plans.get(&peer).and_then(|plan| plan.at).is_some_and(|at| at <= running)
+    }
+
+    pub(crate) fn has(&self, outbound_id: OutboundId) -> bool {
+        self.flights.contains_key(&outbound_id)
+    }
+
+    pub(crate) fn next_at(&self) -> Option<Duration> {
+        self.queue.first().filter(|_| self.flights.len() < IN_FLIGHT_MAX).map(|(at, _)| *at)
+    }
+}

@@ -1,0 +1,56 @@
+//! Puts a `Sync` together from the store, for a session and for a kept message alike.
+
+use crate::{
+    link::invariants,
+    model::limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX},
+    peer::{log, relationship::Relationship},
+    step::{command::PeerState, store::StoreFault, tx::Tx},
+    wire::{body::Acknowledged, header::WireEntry, session::Sync},
+};
+
+/// How many bytes of entries a message takes.
+#[derive(Clone, Copy)]
+pub(crate) struct Budget {
+    pub(crate) bytes: usize,
+    /// Whether its first entry goes even if it is larger.
+    pub(crate) takes_one: bool,
+}
+
+/// Our entries from `first` on, as many as fit.
+pub(crate) fn entries(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    first: u64,
+    budget: Budget,
+) -> Result<Vec<WireEntry>, StoreFault> {
+    let own = log::own(tx, relationship)?;
+    let (mut entries, mut bytes) = (Vec::new(), 0);
+    for sequence in (first..own.next).take(ENTRIES_PER_SYNC_MAX) {
+        let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else { break };
+        // A payload that may no longer leave is dropped. The entry itself is still sent.
+        if !entry.payload.is_empty()
+            && (relationship.state == PeerState::Frozen || !invariants::may_leave(tx, relationship, sequence)?)
+        {
+            entry.payload.clear();
+        }
+        bytes += entry.size_bytes();
+        if bytes > budget.bytes && !(entries.is_empty() && budget.takes_one) {
+            break;
+        }
+        entries.push(entry);
+    }
+    Ok(entries)
+}
+
+/// A message with these entries, our head, and how far we have the peer's log.
+pub(crate) fn sync(tx: &Tx<'_>, relationship: &Relationship, entries: Vec<WireEntry>) -> Result<Sync, StoreFault> {
+    let their = log::theirs(tx, relationship)?;
+    let reliable = relationship.state == PeerState::Paired;
+    let until = if reliable { tx.wall().after(LEASE_MAX) } else { tx.wall() };
+    Ok(Sync {
+        heads: vec![log::sign_head(tx, relationship, until)?],
+        have: vec![Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last }],
+        entries,
+        proof: log::receipt::proof(tx, relationship, &their)?,
+    })
+}

@@ -1,0 +1,97 @@
+//! What we last left at a market for a peer, and when the next kept message is due (`docs/PROTOCOL.md` §27.4).
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, id::RelationshipId, time::Timestamp},
+    step::{store::StoreFault, table::Key, tx::Tx},
+    wire::header::Hash,
+};
+
+/// The first repetition of unacknowledged entries, in case a market lost them. Each further wait is twice as long.
+const REPEATED_AFTER: Duration = Duration::from_secs(600);
+/// The longest wait, so that a laptop that runs once a day renews its leases each time.
+const RENEWED_WITHIN: Duration = Duration::from_secs(12 * 3_600);
+/// The shortest wait between two renewals. A lease below two minutes needs a session.
+const RENEWED_AFTER: Duration = Duration::from_secs(60);
+/// The wait before entries that are not new are answered, so that two nodes that accept nothing of each other fall
+/// nearly silent.
+const REMINDED_AFTER: Duration = Duration::from_secs(3_600);
+
+/// One relationship's row.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Postings {
+    /// The digest of the last post that a market stored.
+    digest: Hash,
+    /// When that post was written.
+    stored_at: Timestamp,
+    /// When the first post with this digest was.
+    changed_at: Timestamp,
+    pub(crate) owes: Owed,
+    /// When uses were last reported without a session.
+    pub(crate) reported_at: Timestamp,
+    /// The time in the peer's newest kept message. One that is not later is a replay.
+    pub(crate) heard_at: Timestamp,
+    /// How far that message had our log, if this is less than the peer acknowledged before. Its home was rolled back.
+    pub(crate) went_back_to: Option<u64>,
+}
+
+impl Coded for Postings {}
+
+/// What the peer's kept messages call for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) enum Owed {
+    #[default]
+    Nothing,
+    /// It sent entries again, so it may have missed our answer.
+    Reminder,
+    /// It sent new entries.
+    Answer,
+}
+
+impl Postings {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+        Ok(tx.get(&Key::postings(id))?.unwrap_or_default())
+    }
+
+    /// Changes a relationship's row, and writes it only if that made a difference.
+    pub(crate) fn change(
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        change: impl FnOnce(&mut Self),
+    ) -> Result<(), StoreFault> {
+        let before = Self::of(tx, id)?;
+        let mut row = before.clone();
+        change(&mut row);
+        if row != before {
+            tx.put(&Key::postings(id), &row);
+        }
+        Ok(())
+    }
+
+    /// Records that a market stored the post that was written at this time.
+    pub(crate) fn stored(&mut self, digest: Hash, at: Timestamp) {
+        if std::mem::replace(&mut self.digest, digest) != digest {
+            self.changed_at = at;
+        }
+        self.stored_at = at;
+    }
+
+    /// The time until a post is due; none if there is nothing to say. `digest` is that of the post if it would carry
+    /// entries, and `lease` the shortest that it would renew.
+    pub(crate) fn due_in(&self, now: Timestamp, digest: Option<Hash>, lease: Option<Duration>) -> Option<Duration> {
+        let repetition = self.stored_at.since(self.changed_at).clamp(REPEATED_AFTER, RENEWED_WITHIN);
+        let entries = digest.map(|digest| if digest == self.digest { repetition } else { Duration::ZERO });
+        let renewal = lease.map(|lease| (lease / 2).clamp(RENEWED_AFTER, RENEWED_WITHIN));
+        let answer = match self.owes {
+            Owed::Nothing => None,
+            Owed::Reminder => Some(REMINDED_AFTER),
+            Owed::Answer => Some(Duration::ZERO),
+        };
+        // A clock that was set back must not put the next post off.
+        let age = if now < self.stored_at { Duration::MAX } else { now.since(self.stored_at) };
+        [entries, renewal, answer].into_iter().flatten().min().map(|wait| wait.saturating_sub(age))
+    }
+}

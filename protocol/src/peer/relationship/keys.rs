@@ -1,0 +1,68 @@
+//! The keys in a relationship's row that change with each generation, and the state of a change.
+
+use serde::{Deserialize, Serialize};
+
+use super::Side;
+use crate::{
+    model::{codec::Coded, id::RouteId},
+    step::secret::StoredKey,
+};
+
+/// The keys for requests after the end of a relationship, and for the messages that a market keeps.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct ReservedKeys {
+    rights: StoredKey,
+    pub(crate) forward: StoredKey,
+}
+
+impl ReservedKeys {
+    pub(crate) fn of(keys: &allod_crypto::KeySchedule) -> Self {
+        Self { rights: StoredKey::keep(&keys.rights_key), forward: StoredKey::keep(&keys.forward_key) }
+    }
+}
+
+/// The key that verifies a peer's hints.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct HintKeyRow {
+    pub(crate) key: StoredKey,
+    pub(crate) side: Side,
+}
+
+impl Coded for HintKeyRow {}
+
+/// What a session of one generation needs.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct KeySet {
+    pub generation: u32,
+    pub my_route: RouteId,
+    pub their_route: RouteId,
+    pub psk: StoredKey,
+}
+
+impl KeySet {
+    pub(crate) fn duplicate(&self) -> Self {
+        Self { psk: self.psk.duplicate(), ..*self }
+    }
+}
+
+/// Our state in a key rotation.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Rekey {
+    pub(crate) generation: u32,
+    pub(crate) my_route: RouteId,
+    /// The exact transcript so far, to which both sides bind the new secret.
+    pub(crate) said: Vec<u8>,
+    pub(crate) stage: RekeyStage,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum RekeyStage {
+    /// We are the inviter, and wait for `Reply`.
+    Started { secret: StoredKey },
+    /// We are the scanner, and wait for `Finish`.
+    Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
+    /// We are the inviter, and wait for `Done`.
+    Finished { their_chain: StoredKey },
+    /// We are the scanner and were asked too early, so we reply later.
+    Early { public: Vec<u8>, their_route: RouteId },
+}

@@ -1,0 +1,64 @@
+//! The message that a node leaves at a market for a peer that is away (`docs/PROTOCOL.md` §27.4).
+//!
+//! It opens only in one relationship, in one direction, and between the two logs that it was written for. So a market
+//! gains nothing by moving it to another box or sending it back, and it means nothing after a restore.
+
+use allod_crypto::{Aad, CryptoRng, Domain, Padding, Role, SecretKey, Zeroizing, open, seal};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, id::LogId, limits::MESSAGE_MAX_BYTES, time::Timestamp},
+    wire::{header::Hash, post::Post, session::Sync},
+};
+
+/// The plaintext of a kept message.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Kept {
+    /// When it was written. It tells a new message from a replayed one, and counts for no lease.
+    pub at: Timestamp,
+    pub sync: Sync,
+}
+
+impl Coded for Kept {
+    const MAX_BYTES: usize = MESSAGE_MAX_BYTES;
+}
+
+/// What a kept message is bound to.
+#[derive(Clone, Copy, Debug)]
+pub struct Binding {
+    pub tag: Hash,
+    pub writer: Role,
+    pub writers_log: LogId,
+    pub readers_log: LogId,
+}
+
+impl Binding {
+    fn aad(&self) -> Vec<u8> {
+        let aad = Aad::new(b"kept").hash(&self.tag).u8(self.writer.byte());
+        aad.id(self.writers_log.as_bytes()).id(self.readers_log.as_bytes()).finish()
+    }
+}
+
+impl Kept {
+    /// The number under which a node lists among its kinds that it reads kept messages. No entry has this kind.
+    pub const KIND: u16 = 1_001;
+
+    /// The bytes of its post, which replaces the earlier one with the same slot.
+    pub fn seal(&self, forward: &SecretKey, binding: &Binding, slot: [u8; 16], rng: &mut dyn CryptoRng) -> Vec<u8> {
+        let plain = Zeroizing::new(self.encode());
+        let sealed = seal(&key_of(forward), Domain::Kept, &binding.aad(), &plain, Padding::Steps, rng);
+        Post::Kept { slot, sealed }.encode()
+    }
+
+    /// Opens a post. `None` unless it is a kept message under this key and binding, and within its limits.
+    #[must_use]
+    pub fn open(post: &[u8], forward: &SecretKey, binding: &Binding) -> Option<Self> {
+        let Ok(Post::Kept { sealed, .. }) = Post::read(post) else { return None };
+        let plain = open(&key_of(forward), Domain::Kept, &binding.aad(), &sealed, Padding::Steps).ok()?;
+        Self::decode(&plain).ok().filter(|kept| kept.sync.is_within_limits())
+    }
+}
+
+fn key_of(forward: &SecretKey) -> SecretKey {
+    forward.derive(b"allod/kept-key/1")
+}

@@ -1,0 +1,94 @@
+//! Vectors for the boxes in invitations, codes and relationships, and for kept messages.
+
+use allod_crypto::{
+    Invitation, Role, SigningIdentity,
+    pairing::{CounterCode, MarketBox, Ways},
+};
+use allod_protocol::{
+    model::{
+        address::dial_address,
+        id::LogId,
+        market::{BoxSecret, MarketUrl},
+    },
+    peer::{boxes, pairing::invitation::read_invitation},
+    wire::{
+        body::Acknowledged,
+        kept::{Binding, Kept},
+        session::Sync,
+    },
+};
+use serde_json::{Value, json};
+
+use crate::{TestRng, bodies::at, bytes16, bytes32, check, hex, key, shown};
+
+/// Invitations and a code, each with the boxes that it names and those that a scanner uses.
+fn texts() -> Vec<Value> {
+    let address = dial_address("/ip4/192.168.1.2/tcp/4001").unwrap();
+    let many = ["https://a.example", "https://a.example", "ftp://b.example", "https://c", "https://d", "https://e"];
+    let cases: [(&str, bool, &[&str]); 4] = [
+        ("an address and a box", true, &["https://market.example"]),
+        ("boxes alone", false, &["https://market.example", "https://other.example:8443"]),
+        ("a market twice, no market's address, and a fourth market", false, &many),
+        ("a code", true, &["https://market.example"]),
+    ];
+    let case = |(name, has_address, markets): (&str, bool, &[&str])| {
+        let named = |market: &&str| MarketBox { market: (*market).to_owned(), name: bytes16(market) };
+        let boxes = markets.iter().map(named).collect();
+        let ways = Ways { addresses: Vec::from_iter(has_address.then(|| address.clone())), boxes };
+        let text = if name == "a code" {
+            CounterCode::new(SigningIdentity::from_bytes(&bytes32("code key")).public(), ways).unwrap().to_text()
+        } else {
+            let made = Invitation::named(bytes32("bundle hash"), ways, 1_795_000_000, &mut TestRng::named("secret"));
+            made.unwrap().to_text().to_string()
+        };
+        let used = shown(&read_invitation(&text).unwrap().boxes());
+        json!({ "name": name, "has_address": has_address, "markets": markets, "text": text, "used": used })
+    };
+    cases.into_iter().map(case).collect()
+}
+
+#[test]
+fn boxes_and_kept_messages_keep_to_their_vectors() {
+    let (seed, market) = (boxes::seed(&bytes32("signing")), MarketUrl::parse("market.example").unwrap());
+    let secret = BoxSecret::at(&seed, &market);
+    let [writers_log, readers_log] = ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
+    let binding = Binding { tag: bytes32("tag"), writer: Role::Inviter, writers_log, readers_log };
+    let have = Acknowledged { log: readers_log, sequence: 7, hash: bytes32("newest") };
+    let with = |count| Kept { at: at(1_795_000_000_000), sync: Sync { have: vec![have; count], ..Sync::nothing() } };
+    let seal = |kept: &Kept, forward, binding| {
+        kept.seal(&key(forward), &binding, boxes::slot(&seed), &mut TestRng::named("kept"))
+    };
+    let post = seal(&with(1), "forward", binding);
+    assert_eq!(Kept::open(&post, &key("forward"), &binding), Some(with(1)));
+    let another = LogId::from_bytes(bytes16("another log"));
+    let refused = [
+        ("under another key", seal(&with(1), "other forward", binding)),
+        ("of another relationship", seal(&with(1), "forward", Binding { tag: bytes32("other tag"), ..binding })),
+        ("in the other direction", seal(&with(1), "forward", Binding { writer: Role::Scanner, ..binding })),
+        ("from another log", seal(&with(1), "forward", Binding { writers_log: another, ..binding })),
+        ("for another log", seal(&with(1), "forward", Binding { readers_log: another, ..binding })),
+        ("with seventeen acknowledgements", seal(&with(17), "forward", binding)),
+    ];
+    let refused = refused.map(|(name, post)| {
+        assert_eq!(Kept::open(&post, &key("forward"), &binding), None, "{name}");
+        json!({ "name": name, "post": hex(&post) })
+    });
+    check(
+        "reach.json",
+        "A relationship's box, invitations and a code with boxes, and a kept message of the inviter. In the texts, the \
+         address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its market. The seals draw the \
+         dice `kept`.",
+        json!({
+            "box": {
+                "signing_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
+                "name": hex(&secret.name().0), "slot": hex(&boxes::slot(&seed)),
+            },
+            "texts": texts(),
+            "kept": {
+                "forward_key": hex(&bytes32("forward")), "tag": hex(&binding.tag), "writers_log": shown(&writers_log),
+                "readers_log": shown(&readers_log), "content": shown(&with(1)), "post": hex(&post),
+            },
+            "refused": refused,
+        }),
+    );
+}

@@ -1,0 +1,101 @@
+//! The markets of a life: who uses them, how they fail, and the two nodes that are never online together.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    peer::{
+        markets::{Market, Markets},
+        relationship::Relationship,
+    },
+    step::command::NodeKind,
+    wire::header::Hash,
+};
+
+use super::Life;
+use crate::{
+    inspect::intact,
+    market::{Temper, url},
+    network::NodeId,
+    node::Reach,
+    rng::TestRng,
+};
+
+const NAMES: [&str; 2] = ["one", "two"];
+/// Enough for a post that a market lost to be repeated, answered and followed by the next.
+const REPEATED_WITHIN: Duration = Duration::from_secs(15 * 3_600);
+
+/// How the markets of a seed behave; none if its life has no markets.
+#[must_use]
+pub fn temper_of(seed: u64) -> Option<Temper> {
+    match seed % 7 {
+        2 => Some(Temper::FLAKY),
+        6 => Some(Temper::LYING),
+        _ => None,
+    }
+}
+
+/// Where a node of a life with markets can be dialled. The first person and the first vendor are behind routers.
+pub(super) fn reach(rng: &mut TestRng, number: u64) -> Reach {
+    let all = [Reach::Private, Reach::Private, Reach::Nobody, Reach::Anyone, Reach::Public];
+    if number == 0 { Reach::Private } else { *rng.pick(&all).expect("there are some") }
+}
+
+impl Life {
+    /// Gives all vendors and most persons a market.
+    pub(super) fn choose_markets(&mut self) {
+        for id in self.ids() {
+            if id.0 == 0 || self.world.nodes[id.0].kind == NodeKind::Vendor || self.market_rng.below(3) > 0 {
+                self.world.add_market(id, NAMES[0]);
+            }
+        }
+    }
+
+    /// In every second life with markets, the first person and the first vendor pair, and then never meet again.
+    pub(super) fn part_two(&mut self) {
+        let vendor = self.world.nodes.iter().find(|node| node.kind == NodeKind::Vendor).map(|node| node.id);
+        let Some(vendor) = vendor.filter(|_| self.world.seed / 7 % 2 == 1) else { return };
+        if self.world.known(vendor, NodeId(0)).is_none() {
+            self.actors().pair(vendor, NodeId(0));
+            self.world.settle();
+        }
+        self.world.keep_apart(NodeId(0), vendor);
+        self.world.note_fault("two that are never online together");
+    }
+
+    /// A market goes down or comes back, lies without a cause, or is added or removed by somebody.
+    pub(super) fn trouble_markets(&mut self, victim: NodeId) {
+        let name = *self.market_rng.pick(&NAMES).expect("there are some");
+        match self.market_rng.below(40) {
+            0 => self.world.set_market_down(name, true),
+            1..=8 => self.world.set_market_down(name, false),
+            9 | 10 => {
+                let market = Market { url: url(NAMES[1]), proxy: None, sells: Vec::new(), areas: Vec::new() };
+                self.world.command(victim, Markets::Add(market));
+            }
+            11 => drop(self.world.command(victim, Markets::Remove(url(NAMES[1])))),
+            12..=24 if self.world.markets.temper.lies > 0 => self.world.lie(),
+            _ => {}
+        }
+    }
+
+    /// The markets work again. The two that were apart both run, and still never meet unless a restore needs it.
+    pub(super) fn calm_markets(&mut self) {
+        self.world.markets.temper = Temper::default();
+        NAMES.iter().for_each(|name| self.world.set_market_down(name, false));
+        self.world.takes_shifts = false;
+        if self.weather.backup > 0 {
+            self.world.network.apart = None;
+        }
+    }
+
+    pub(super) fn wait_for_posts(&mut self) {
+        self.world.run_for(REPEATED_WITHIN);
+    }
+
+    /// Whether a node reads a box at which another calls it.
+    pub(super) fn finds_box(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
+        let all = self.world.inspect(from, |tx| intact(Relationship::all(tx)));
+        let mut boxes = all.iter().filter(|known| known.tag == *tag).flat_map(|known| known.boxes.shared());
+        boxes.any(|(at, name)| self.world.reader_of(&(at.url, name)).is_some_and(|(reader, _)| reader.node == to))
+    }
+}

@@ -1,0 +1,70 @@
+"""Section 27 of docs/PROTOCOL.md: boxes and kept messages."""
+
+import base64
+
+from codec import SYNC, U64, Struct, decode, encode, is_market
+from pairing import read_invitation
+from primitives import Refused, derive, hmac, sha256, verify_key
+from sealing import aad, sealed_with, u64, unseal
+
+KEPT = Struct(at=U64, sync=SYNC)
+POST_OF_KEPT = b"\1\0\6"
+
+
+def _named(name):
+    return sha256(b"vector ", name.encode())
+
+
+def _text(case):
+    ways = [(1, bytes([4, 192, 168, 1, 2, 1]) + (4001).to_bytes(2, "little"))] * case["has_address"]
+    ways += [(2, _named(market)[:16] + market.encode()) for market in case["markets"]]
+    if case["name"] == "a code":
+        made = b"\3" + verify_key(_named("code key"))
+    else:
+        secret = sha256(b"vector dice secret")[:28]
+        made = b"\2" + secret + sha256(b"allod/pair/named/1", secret)[:4] + _named("bundle hash") + u64(1_795_000_000)
+    made += bytes([len(ways)]) + b"".join(bytes([kind]) + len(body).to_bytes(2, "little") + body for kind, body in ways)
+    return "ALLOD:" + base64.b32encode(made + sha256(made)[:4]).decode().rstrip("=")
+
+
+def used_boxes(boxes):
+    """The first box at each of the first three markets."""
+    used = {}
+    for name, market in boxes:
+        if is_market(market):
+            used.setdefault(market, name)
+    return [{"market": market, "name": name.hex()} for market, name in list(used.items())[:3]]
+
+
+def open_kept(post, key, bound_to):
+    try:
+        if post[:3] != POST_OF_KEPT:
+            raise Refused("malformed")
+        kept = decode(KEPT, unseal(key, "allod/kept/1", bound_to, post[19:], "steps"), 1024 * 1024)
+    except Refused:
+        raise Refused("dropped")
+    if max(len(kept["sync"]["heads"]), len(kept["sync"]["have"])) > 16 or len(kept["sync"]["entries"]) > 256:
+        raise Refused("dropped")
+    return kept
+
+
+def protocol_reach(check, file, _):
+    box, kept, un = file["box"], file["kept"], bytes.fromhex
+    seed = derive(un(box["signing_seed"]), b"allod/box-seed/1")
+    secret, slot = hmac(seed, b"allod/box-secret/1", box["market"].encode()), hmac(seed, b"allod/kept-slot/1")[:16]
+    check.same("secret", secret, box["secret"])
+    check.same("name", sha256(b"allod/box/1", secret)[:16], box["name"])
+    check.same("slot", slot, box["slot"])
+    for case in file["texts"]:
+        check.same(case["name"], _text(case), case["text"])
+        is_code = case["name"] == "a code"
+        boxes = [(_named(one)[:16], one) for one in case["markets"]] if is_code else read_invitation(case["text"])["boxes"]
+        check.same(case["name"], used_boxes(boxes), case["used"])
+    key = derive(un(kept["forward_key"]), b"allod/kept-key/1")
+    bound_to = aad(b"kept", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))
+    plain = encode(KEPT, kept["content"])
+    sealed = sealed_with(sha256(b"vector dice kept"), key, "allod/kept/1", bound_to, plain, "steps")
+    check.same("post", POST_OF_KEPT + slot + sealed, kept["post"])
+    check.same("opened", encode(KEPT, open_kept(un(kept["post"]), key, bound_to)), plain.hex())
+    for case in file["refused"]:
+        check.refused(case["name"], "dropped", open_kept, un(case["post"]), key, bound_to)
