@@ -14,6 +14,7 @@ pub mod customers;
 pub mod end_to_end;
 pub mod import;
 pub mod machine;
+pub mod market;
 pub mod measure;
 pub mod memory;
 pub mod mirror;
@@ -60,7 +61,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ") + ", and CUSTOMERS alone"
+            known.join(", ") + ", and CUSTOMERS, MARKET and LINKED alone"
         ));
     }
     machine::print();

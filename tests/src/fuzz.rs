@@ -7,6 +7,7 @@
 pub mod engines;
 pub mod files;
 pub mod frames;
+pub mod gossip;
 pub mod wire;
 
 /// One target.
@@ -25,6 +26,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("hint", wire::hint),
     ("post", wire::post),
     ("kept", wire::kept),
+    ("gossip", gossip::gossip),
     ("stored", wire::stored),
     ("path", wire::path),
     ("control", files::control),

@@ -17,6 +17,7 @@ pub mod canary;
 pub mod control;
 pub mod desktop;
 pub mod http;
+pub mod market;
 pub mod memory;
 pub mod namespace;
 pub mod node;

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Computes every vector of crypto/vectors and protocol/vectors again, from docs/PROTOCOL.md, and compares.
+"""Computes every vector of crypto, protocol and node/market again, from docs/PROTOCOL.md, and compares.
 
     check.py [--only NAME.json] [--slow] [FOLDER…]
 
@@ -22,6 +22,7 @@ import pairing
 import posts
 from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER, SESSION_REQUEST,
                    SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
+from gossip import market_gossip  # noqa: F401 (found by its name)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
                     header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
                     takes_hint)
@@ -796,7 +797,7 @@ def protocol_rekey(check, file, _):
 
 
 CHECKS = {name.replace("_", "/", 1): act for name, act in globals().items()
-          if name.startswith(("crypto_", "protocol_")) and callable(act)}
+          if name.startswith(("crypto_", "protocol_", "market_")) and callable(act)}
 
 
 def main():
@@ -805,7 +806,7 @@ def main():
     parser.add_argument("--slow", action="store_true", help="compute Argon2id too")
     parser.add_argument("folders", nargs="*", type=pathlib.Path)
     arguments = parser.parse_args()
-    folders = arguments.folders or [ROOT / "crypto/vectors", ROOT / "protocol/vectors"]
+    folders = arguments.folders or [ROOT / "crypto/vectors", ROOT / "protocol/vectors", ROOT / "node/market/vectors"]
     files = [file for folder in folders for file in sorted(folder.glob("*.json"))
              if arguments.only in (None, file.name)]
     failed, agreed, refusals = 0, 0, 0

@@ -8,6 +8,8 @@ mod driver;
 mod intake;
 mod link;
 mod swarm;
+#[cfg(test)]
+mod tests;
 
 use std::{collections::HashMap, io, net::TcpListener, sync::Arc, time::Duration};
 

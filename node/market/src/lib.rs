@@ -21,6 +21,8 @@ mod outside;
 mod quota;
 mod refusal;
 mod store;
+#[cfg(test)]
+mod tests;
 
 pub use config::{Carried, Config};
 pub use market::Market;

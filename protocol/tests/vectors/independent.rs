@@ -36,7 +36,7 @@ fn run(folders: &[PathBuf], only: Option<&str>) -> Option<(bool, String)> {
 }
 
 fn folders() -> Vec<PathBuf> {
-    ["crypto/vectors", "protocol/vectors"].map(|folder| repository().join(folder)).to_vec()
+    ["crypto/vectors", "protocol/vectors", "node/market/vectors"].map(|folder| repository().join(folder)).to_vec()
 }
 
 #[test]

@@ -9,6 +9,8 @@ pub mod fuzz {
     pub mod files;
     #[cfg(feature = "node")]
     pub mod frames;
+    #[cfg(feature = "node")]
+    pub mod gossip;
     pub mod wire;
 }
 

@@ -37,6 +37,7 @@ mod ledger;
 mod lending;
 mod letters;
 mod linking;
+mod market;
 mod mirror;
 mod page;
 mod reach;

@@ -53,15 +53,15 @@ impl Ledger {
         if rivals.iter().any(|rival| standing(rival).is_eq() && rival.1 == origin && rival.5) {
             return Ok(false);
         }
-        let mut kept_until = millis(entry.until);
+        let (mut kept_until, mut replaces) = (millis(entry.until), false);
         for rival in rivals.iter().filter(|rival| standing(rival).is_lt() || rival.1 == origin) {
-            kept_until = kept_until.max(rival.4);
+            (kept_until, replaces) = (kept_until.max(rival.4), true);
             self.run("DELETE FROM notices WHERE seq = ?", [rival.0])?;
         }
         let signed = notice.encode();
         let weight = signed.len() + WEIGHT_MIN_BYTES;
         // What ends a held message needs no room, and a wish of our own had its room when it was posted.
-        if (entry.is_open() || rivals.is_empty()) && (via.is_some() || entry.seller.is_some()) {
+        if (entry.is_open() || !replaces) && (via.is_some() || entry.seller.is_some()) {
             self.check_room()?;
             via.map_or(Ok(()), |via| self.check_share(via, origin, weight as u64))?;
         }

@@ -9,7 +9,7 @@ use std::{
 
 use allod_crypto::SigningIdentity;
 use allod_formats::text::registered_domain;
-use allod_platform::{disk, rng};
+use allod_platform::{disk, file, rng};
 use allod_protocol::model::{
     market::{BoxName, MarketUrl},
     time::Timestamp,
@@ -70,6 +70,10 @@ impl Ledger {
         url: Option<&MarketUrl>,
         outside: Arc<dyn Outside>,
     ) -> rusqlite::Result<Option<Self>> {
+        // SQLite would make the file, which holds the market's key, readable for all. It reports a failure itself.
+        if !home.join(FILE).exists() {
+            let _ = file::private().open(home.join(FILE));
+        }
         let db = Connection::open(home.join(FILE))?;
         db.busy_timeout(BUSY_WAIT)?;
         db.set_prepared_statement_cache_capacity(128);

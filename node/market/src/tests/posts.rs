@@ -1,0 +1,112 @@
+//! Valid posts for the tests. A market opens nothing, so what would be sealed is filler.
+
+use std::time::Duration;
+
+use allod_crypto::{SigningIdentity, sha256, xwing};
+use allod_protocol::{
+    model::{
+        market::{Area, BoxAddress, BoxSecret, Category},
+        purpose::Purpose,
+        time::Timestamp,
+        value::Decimal,
+    },
+    wire::{
+        offer::{Offer, Price},
+        post::{Envelope, Inbox, Need, Post, Quote, Seller, SignedOffer, Wish, Withdrawal},
+    },
+};
+
+use super::url;
+use crate::limits::DAY;
+
+/// A midnight.
+pub(crate) const START: Timestamp = Timestamp::from_millis(20_800 * 86_400_000);
+pub(crate) const WISHES: &str = "wishes/energy/FR";
+pub(crate) const OFFERS: &str = "offers/energy/FR";
+
+pub(crate) fn secret(number: usize) -> BoxSecret {
+    BoxSecret::from_bytes(sha256(&[&(number as u64).to_le_bytes()]))
+}
+
+/// The key of a seller or a market of this name.
+pub(crate) fn key(name: &str) -> SigningIdentity {
+    SigningIdentity::from_bytes(&sha256(&[name.as_bytes()]))
+}
+
+/// A wish for a week, with the box of this number at these markets.
+pub(crate) fn wish(number: usize, markets: &[&str]) -> Vec<u8> {
+    wish_with(number, markets, |_| ())
+}
+
+pub(crate) fn wish_with(number: usize, markets: &[&str], change: impl FnOnce(&mut Need)) -> Vec<u8> {
+    let (area, says) = (Area::parse("FR-69").unwrap(), format!("wish number {number}"));
+    let mut need = Need { category: Category::Energy, area, last_day: 20_806, tells: Vec::new(), says };
+    change(&mut need);
+    Post::Wish(Wish { need, inbox: inbox(number, markets) }).encode()
+}
+
+/// An offer that was issued this many seconds after the start.
+pub(crate) fn offer(domain: &str, name: &str, issued_s: u64) -> Vec<u8> {
+    offer_for(30 * DAY, domain, name, issued_s)
+}
+
+pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64) -> Vec<u8> {
+    let (issued, amount) = (START.after(Duration::from_secs(issued_s)), Decimal::new(9, 0));
+    let (currency, zone) = ("EUR".to_owned(), String::new());
+    let offer = Offer {
+        name: name.to_owned(),
+        category: Category::Energy,
+        areas: vec![Area::parse("FR").unwrap()],
+        issued,
+        until: issued.after(valid),
+        price: Price { currency, once: amount, monthly: amount, kwh: None, zone, rates: Vec::new() },
+        requires: Vec::new(),
+        facts: Vec::new(),
+        asks: Vec::new(),
+        purpose: Purpose::parse("CustomerCare").unwrap(),
+        keeps_s: 60,
+        terms: Vec::new(),
+    };
+    let (inbox, wish) = (inbox(0, &["one"]), None);
+    let seller = seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish));
+    Post::Offer(Box::new(SignedOffer { offer, inbox, wish, seller })).encode()
+}
+
+pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
+    let (name, category, countries) = (name.to_owned(), Category::Energy, vec![Area::parse("FR").unwrap()]);
+    let (at, until) = (START.after(Duration::from_secs(at_s)), START.after(31 * DAY));
+    let seller = seller(domain, Withdrawal::SIGNED_AS, &(&name, category, &countries, at, until));
+    Post::Withdrawal(Withdrawal { name, category, countries, at, until, seller }).encode()
+}
+
+pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
+    let (wish, envelope) = (Post::hash(wish), envelope(number));
+    let seller = seller(domain, Quote::SIGNED_AS, &(&wish, &envelope));
+    Post::Quote(Quote { wish, envelope, seller }).encode()
+}
+
+pub(crate) fn choice(number: usize) -> Vec<u8> {
+    Post::Choice(envelope(number)).encode()
+}
+
+pub(crate) fn kept(slot: u8, sealed: &[u8]) -> Vec<u8> {
+    Post::Kept { slot: [slot; 16], sealed: sealed.to_vec() }.encode()
+}
+
+pub(crate) fn frame(bytes: &[u8]) -> Vec<u8> {
+    Post::Frame(bytes.to_vec()).encode()
+}
+
+fn inbox(number: usize, markets: &[&str]) -> Inbox {
+    let boxes = markets.iter().map(|market| BoxAddress { market: url(market), name: secret(number).name() });
+    Inbox { receiver: vec![7; xwing::PUBLIC_BYTES], boxes: boxes.collect() }
+}
+
+fn envelope(number: usize) -> Envelope {
+    Envelope { ciphertext: Vec::new(), sealed: number.to_le_bytes().to_vec() }
+}
+
+fn seller(domain: &str, signed_as: &'static str, parts: &impl serde::Serialize) -> Seller {
+    let signature = key(domain).sign(signed_as, &Seller::statement(domain, parts)).to_vec();
+    Seller { domain: domain.to_owned(), key: key(domain).public().to_bytes(), signature }
+}

@@ -1,0 +1,112 @@
+//! MARKET and LINKED: one market under a million wishes a day, and ten linked markets of which three are killed.
+//!
+//! Each market is a process of its own, which is this program started again. It is the product's market, except that
+//! every seller's site says yes, and that `https://PORT.example` leads to that port on this machine.
+
+mod linked;
+mod load;
+
+use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
+
+use allod_core::market::json::About;
+use allod_market::{Carried, Config, Internet, Market, Outside};
+use allod_protocol::{
+    model::{
+        market::{MarketAccess, MarketUrl, NamedBy},
+        time::Timestamp,
+    },
+    peer::domain::{Claim, Found},
+};
+use futures::{FutureExt, future::BoxFuture};
+
+use super::{machine, node::Dir};
+use crate::process::Running;
+
+/// The first arguments that [`run`] takes.
+pub const NAMES: [&str; 3] = ["MARKET", "LINKED", CHILD];
+const CHILD: &str = "child-market";
+
+/// Runs `MARKET [SECONDS [READERS]]` or `LINKED [WISHES]`.
+///
+/// # Errors
+/// If the arguments are not these.
+pub fn run(name: &str, arguments: &[String]) -> Result<(), String> {
+    let number = |index: usize, usual: u32| {
+        arguments.get(index).map_or(Ok(usual), |text| text.parse().map_err(|_| format!("{text} is not a number")))
+    };
+    let threads = tokio::runtime::Runtime::new().map_err(|error| error.to_string())?;
+    if let (CHILD, [home, port]) = (name, arguments) {
+        return threads.block_on(child(home.into(), port));
+    }
+    machine::print();
+    if name == "MARKET" {
+        threads.block_on(load::run(number(0, 60)?, number(1, 5_000)?));
+    } else {
+        threads.block_on(linked::run(number(0, 10_000)?));
+    }
+    Ok(())
+}
+
+async fn child(home: PathBuf, port: &str) -> Result<(), String> {
+    let config = Config {
+        home,
+        url: url(port),
+        listen: format!("127.0.0.1:{port}").parse().map_err(|_| "not a port")?,
+        round: Duration::from_secs(1),
+        size_max_bytes: 16 << 30,
+        carried: Carried::default(),
+        gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
+    };
+    let mut market = Market::start(config, Arc::new(ThisMachine)).await.map_err(|error| error.to_string())?;
+    println!("ready");
+    market.failed().await;
+    Err("the market failed".to_owned())
+}
+
+struct ThisMachine;
+
+impl Outside for ThisMachine {
+    fn now(&self) -> Timestamp {
+        Internet.now()
+    }
+
+    fn domain(&self, _: Claim) -> BoxFuture<'static, Found> {
+        std::future::ready(Found::Named).boxed()
+    }
+
+    fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {
+        let local = format!("http://127.0.0.1:{}", market.url.host().trim_end_matches(".example"));
+        let url = MarketUrl::parse(&local).expect("each market is named after its port");
+        Internet.about(MarketAccess { url, named_by: NamedBy::Us { proxy: None } })
+    }
+}
+
+fn url(port: &str) -> MarketUrl {
+    MarketUrl::parse(&format!("{port}.example")).expect("a port is a label")
+}
+
+/// A market's home and address, which outlast its processes.
+#[derive(Clone)]
+struct Place {
+    home: PathBuf,
+    port: String,
+    url: MarketUrl,
+    address: String,
+}
+
+impl Place {
+    /// Takes free ports below those that the system hands out, so that no caller has one while its market is down.
+    fn several(dir: &Dir, count: usize) -> Vec<Self> {
+        let free = (20_000..30_000).filter(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok());
+        let place =
+            |port: String| Self { home: dir.at(&port), url: url(&port), address: format!("127.0.0.1:{port}"), port };
+        free.take(count).map(|port: u16| place(port.to_string())).collect()
+    }
+
+    fn start(&self) -> Running {
+        let mut command = Command::new(std::env::current_exe().expect("this program has a path"));
+        let mut market = Running::start(command.arg(CHILD).arg(&self.home).arg(&self.port));
+        market.line_with("ready");
+        market
+    }
+}

@@ -1,0 +1,85 @@
+//! `allod market serve` as a process. The market's own crate tests its rules.
+
+use std::{collections::HashSet, time::Duration};
+
+use allod_protocol::{model::market::MarketUrl, wire::post::Post};
+use allod_tests::process::{
+    Engine, Node, Running, World,
+    market::{Caller, wish},
+};
+use serde_json::{Value, json};
+use tokio::{sync::mpsc, time::sleep};
+
+const SERVE: &str = "market serve --url market.example --listen 127.0.0.1:0 --round 1s --json";
+
+fn serve(home: &Node) -> (Running, String) {
+    let mut market = home.begins(SERVE);
+    let address = market.next_json()["listen"].as_str().unwrap().to_owned();
+    (market, address)
+}
+
+/// Posts wishes and kept messages until the connection breaks, and reports the id of each that was acknowledged.
+async fn post(address: String, first: u32, acknowledged: mpsc::UnboundedSender<(u32, Value)>) -> std::io::Result<()> {
+    let (mut caller, url) = (Caller::to(&address).await?, MarketUrl::parse("market.example").unwrap());
+    for number in first..first + 1_000 {
+        let _ = acknowledged.send((number, caller.wish(number, &wish(number, &url)).await?["id"].take()));
+        let kept = Post::Kept { slot: [1; 16], sealed: number.to_le_bytes().to_vec() }.encode();
+        let _ = acknowledged.send((number, caller.post(number, &kept).await?["id"].take()));
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn a_killed_market_has_all_that_it_acknowledged() {
+    let world = World::new(Engine::Redb);
+    let (home, mut all) = (world.nowhere("market"), Vec::new());
+    for life in 0..3 {
+        let ((mut market, address), (sender, mut acknowledged)) = (serve(&home), mpsc::unbounded_channel());
+        for poster in 0..4 {
+            tokio::spawn(post(address.clone(), (life * 4 + poster) * 1_000, sender.clone()));
+        }
+        drop(sender);
+        while let Some(one) = acknowledged.recv().await {
+            all.push(one);
+            if all.len() % 40 == 0 && market.is_alive() {
+                market.kill();
+            }
+        }
+    }
+    let (mut market, address) = serve(&home);
+    let (mut caller, mut missing) = (Caller::to(&address).await.unwrap(), HashSet::new());
+    for (number, id) in all {
+        if caller.read(number, &Value::Null, 0).await.unwrap()["items"][0]["id"] != id {
+            missing.insert(id);
+        }
+    }
+    let mut after = Value::Null;
+    for _ in 0..200 {
+        let page = caller.board(&after).await.unwrap();
+        missing.retain(|id| page["items"].as_array().unwrap().iter().all(|item| item["id"] != *id));
+        after = page["next"].clone();
+        if missing.is_empty() {
+            break;
+        }
+        sleep(Duration::from_millis(100)).await;
+    }
+    assert!(missing.is_empty(), "{missing:?}");
+    market.signal("TERM");
+    assert_eq!((market.end().0, market.complaints().contains("127.0.0.1")), (0, false));
+}
+
+#[test]
+fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
+    let world = World::new(Engine::Redb);
+    let (home, other) = (world.nowhere("market"), world.nowhere("other"));
+    assert_eq!(home.refused("market ban shop.example").code, "not_found");
+    let (_market, address) = serve(&home);
+    let serving = |url: &str, listen: &str| format!("market serve --url {url} --listen {listen}");
+    assert_eq!(home.refused(&serving("market.example", "127.0.0.1:0")).code, "conflict");
+    assert_eq!(other.refused(&serving("other.example", &address)).code, "conflict");
+    assert_eq!(other.refused(&serving("http://other.example", "127.0.0.1:0")).code, "usage");
+    assert_eq!(world.home("ana", "person").refused(&serving("ana.example", "127.0.0.1:0")).code, "conflict");
+    assert_eq!(home.does("market ban Shop.example"), json!({ "banned": "shop.example", "removed": 0 }));
+    assert_eq!(home.items("market link b.example"), [json!({ "market": "https://b.example", "state": "unreachable" })]);
+    assert!(home.items("market unlink b.example").is_empty());
+}
