@@ -22,9 +22,10 @@ use hyper::{
     service::service_fn,
 };
 use hyper_util::rt::{TokioIo, TokioTimer};
+use serde::Serialize;
 use tokio::{
     net::{TcpListener, TcpStream},
-    sync::{Notify, Semaphore},
+    sync::Notify,
     task::JoinSet,
     time::{sleep, timeout},
 };
@@ -61,7 +62,6 @@ pub(crate) struct Server {
     requests: Pool,
     watched: Pool,
     bodies: Pool,
-    answering: Semaphore,
 }
 
 /// A body, with its share of the memory for large ones.
@@ -69,6 +69,17 @@ pub(crate) struct Server {
 struct Held {
     bytes: Vec<u8>,
     shares: Vec<Share>,
+}
+
+impl Held {
+    /// Writes an answer, which holds its share of memory until the client has taken it. Pages are written on the
+    /// database's thread, so that only one at a time is without a share.
+    fn json(value: &impl Serialize, bodies: &Pool, to: Address) -> Answer<Self> {
+        let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
+        bytes.shrink_to_fit();
+        let share = (bytes.len() > SMALL_BODY_BYTES).then(|| bodies.take(Some(to), bytes.len())).transpose()?;
+        Ok(Self { bytes, shares: share.into_iter().collect() })
+    }
 }
 
 impl AsRef<[u8]> for Held {
@@ -87,7 +98,6 @@ impl Server {
             requests: Pool::new(limits::REQUESTS),
             watched: Pool::new(limits::WATCHED_BOXES),
             bodies: Pool::new(limits::BODY_BYTES),
-            answering: Semaphore::new(limits::ANSWERS_AT_ONCE),
         }
     }
 
@@ -180,12 +190,8 @@ impl Server {
         timeout(CLIENT_DEADLINE, whole).await.map_err(|_| Refusal::Malformed("The body came too slowly."))?
     }
 
-    /// Writes an answer, which holds its share of memory until the client has taken it.
-    fn json(&self, value: &impl serde::Serialize, to: Address) -> Answer<Held> {
-        let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
-        bytes.shrink_to_fit();
-        let share = (bytes.len() > SMALL_BODY_BYTES).then(|| self.bodies.take(Some(to), bytes.len())).transpose()?;
-        Ok(Held { bytes, shares: share.into_iter().collect() })
+    fn json(&self, value: &impl Serialize, to: Address) -> Answer<Held> {
+        Held::json(value, &self.bodies, to)
     }
 }
 

@@ -95,8 +95,6 @@ pub const SMALL_BODY_BYTES: usize = 9 * 1_024;
 pub const READ_MAX_BYTES: usize = 256 * 1_024;
 /// The time for a request's headers, again for its body, and again for taking its answer.
 pub const CLIENT_DEADLINE: Duration = Duration::from_secs(30);
-/// The answers that are built at once, before they have their share of [`BODY_BYTES`].
-pub const ANSWERS_AT_ONCE: usize = 8;
 /// The jobs that wait for the database's thread, and the most in one commit.
 pub const JOBS_MAX: usize = 1_024;
 /// The rows of one table that one sweep removes.

@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use allod_core::market::json::{BOXES_PER_READ_MAX, Opened, Posted, Read, WAIT_MAX_S};
+use allod_core::market::json::{BOXES_PER_READ_MAX, Mail, Opened, Posted, Read, WAIT_MAX_S};
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
@@ -57,8 +57,8 @@ impl Server {
             (&Method::GET, ("boards", board)) => {
                 let mut query = head.uri.query().unwrap_or_default().split('&');
                 let after = query.find_map(|pair| pair.strip_prefix("after=")).unwrap_or_default().to_owned();
-                let (board, _turn) = (self.carried(board)?, self.answering.acquire().await);
-                self.json(&store.look(move |ledger| ledger.board(&board, &after)).await?, from)
+                let (board, bodies) = (self.carried(board)?, self.bodies.clone());
+                store.look(move |ledger| Held::json(&ledger.board(&board, &after)?, &bodies, from)).await
             }
             (&Method::POST, ("read", "")) => {
                 let (boxes, wait) = parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
@@ -122,14 +122,14 @@ impl Server {
         // The watching begins before the first look, so that no post falls between them.
         let watch = self.watchers.watch(boxes.iter().map(|(name, _)| *name).collect());
         loop {
-            let (asked, turn) = (Arc::clone(&boxes), self.answering.acquire().await);
-            let mail = self.context.store.look(move |ledger| ledger.read(&asked)).await?;
-            if !mail.boxes.is_empty() || !mail.missing.is_empty() || wait.is_zero() {
-                return self.json(&mail, from);
-            }
-            drop(turn);
-            if timeout_at(until, watch.woken.notified()).await.is_err() {
-                return self.json(&mail, from);
+            let (asked, bodies) = (Arc::clone(&boxes), self.bodies.clone());
+            let look = self.context.store.look(move |ledger| {
+                let mail = ledger.read(&asked)?;
+                Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
+            });
+            let (is_empty, answer) = look.await?;
+            if !is_empty || wait.is_zero() || timeout_at(until, watch.woken.notified()).await.is_err() {
+                return Ok(answer);
             }
         }
     }
