@@ -13,7 +13,7 @@ use allod_core::{
 };
 use axum::{
     body::{Body, Bytes},
-    http::{HeaderMap, HeaderValue, Request, Response, StatusCode},
+    http::{HeaderMap, HeaderValue, Request, Response, StatusCode, header},
 };
 use futures::StreamExt;
 use hyper::{
@@ -42,16 +42,6 @@ use crate::{
 const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
 /// The longest that one request may take in all: its body, its wait, and the taking of its answer.
 const REQUEST_DEADLINE: Duration = Duration::from_secs(2 * CLIENT_DEADLINE.as_secs() + WAIT_MAX_S);
-/// No route uses cookies, so every site's scripts may call all of them.
-const HEADERS: [(&str, &str); 7] = [
-    ("content-type", "application/json"),
-    ("cache-control", "no-store"),
-    ("x-content-type-options", "nosniff"),
-    ("access-control-allow-origin", "*"),
-    ("access-control-allow-methods", "GET, PUT, POST, DELETE"),
-    ("access-control-allow-headers", "authorization, content-type"),
-    ("access-control-max-age", "86400"),
-];
 
 /// What all requests share.
 pub(crate) struct Server {
@@ -159,7 +149,16 @@ impl Server {
         });
         let mut response = Response::new(Body::from(Bytes::from_owner(held)));
         *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
-        for (name, value) in HEADERS {
+        // No route uses cookies, so every site's scripts may call all of them.
+        for (name, value) in [
+            (header::CONTENT_TYPE, "application/json"),
+            (header::CACHE_CONTROL, "no-store"),
+            (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+            (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"),
+            (header::ACCESS_CONTROL_ALLOW_METHODS, "GET, PUT, POST, DELETE"),
+            (header::ACCESS_CONTROL_ALLOW_HEADERS, "authorization, content-type"),
+            (header::ACCESS_CONTROL_MAX_AGE, "86400"),
+        ] {
             response.headers_mut().insert(name, HeaderValue::from_static(value));
         }
         response

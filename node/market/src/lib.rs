@@ -1,4 +1,4 @@
-//! A market: boxes for messages that can't go directly, and boards of wishes and offers (`docs/PROTOCOL.md` §25, §26).
+//! A market: boxes for what can't go directly, and boards of wishes and offers (`docs/PROTOCOL.md` §25, §26).
 //!
 //! [`Market::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS. [`Operator`] changes the same
 //! home from another process, whether the market runs or not. The clock, sellers' sites and other markets' routes are

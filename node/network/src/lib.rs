@@ -1,4 +1,4 @@
-//! Connections between nodes over QUIC and TCP. No other product crate uses libp2p.
+//! Connections between nodes over QUIC and TCP. Only `allod-market` also uses libp2p, between markets.
 //!
 //! [`start`] binds the addresses of a [`NetworkConfig`] and runs the swarm on the current tokio runtime. The engine's
 //! thread then sends [`NetworkCommand`]s and receives [`NetworkEvent`]s over two bounded channels. The swarm never

@@ -67,7 +67,10 @@ impl Evil {
                         }
                         SwarmEvent::Behaviour(BehaviourEvent::CatchUp(Event::Message {
                             message: Message::Request { request, channel, .. }, ..
-                        })) => drop(swarm.behaviour_mut().catch_up.send_response(channel, page(&locked(&log), &request))),
+                        })) => {
+                            let page = page(&locked(&log), &request);
+                            let _ = swarm.behaviour_mut().catch_up.send_response(channel, page);
+                        }
                         _ => {}
                     },
                 }
