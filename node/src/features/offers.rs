@@ -45,14 +45,11 @@ pub async fn keep_selling(api: Api) {
 
 async fn work(api: &Api) {
     api.kept::<posting::Outbox>().forget();
-    let mut ours = match markets::clients(api).await {
-        Ok(ours) => ours,
-        Err(_) => {
-            intents::forget(api).await;
-            api.kept::<following::Following>().follow(&[]);
-            // An unlock ends this pause. It passes by itself only if the engine was busy.
-            return tokio::time::sleep(posting::LOOK_EVERY).await;
-        }
+    let Ok(mut ours) = markets::clients(api).await else {
+        intents::forget(api).await;
+        api.kept::<following::Following>().follow(&[]);
+        // An unlock ends this pause. It passes by itself only if the engine was busy.
+        return tokio::time::sleep(posting::LOOK_EVERY).await;
     };
     ours.retain(|(market, _)| !market.sells.is_empty());
     api.kept::<following::Following>().follow(&ours);

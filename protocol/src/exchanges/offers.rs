@@ -55,6 +55,8 @@ pub struct OwnView {
     pub person: Option<RelationshipId>,
     /// Whether that customer has acknowledged all that we sent her, and so this quote or its withdrawal.
     pub is_delivered: bool,
+    /// Whether we sign that customer's terms when she chooses it.
+    pub takes_terms: bool,
     /// Why it can no longer be chosen.
     pub ended: Option<Ending>,
     /// The markets that it is for, each with whether it has the offer, or else its withdrawal.
@@ -91,8 +93,19 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> Result<OwnView, StoreFault> {
     };
     let is_delivered = peer.as_ref().map_or(Ok(false), |peer| following::has_all(tx, peer))?;
     let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
-    let ended = own.ending(tx.wall());
-    Ok(OwnView { id: own.id, ended, offer: own.offer, wish, peer, person, is_delivered, markets, chosen_by })
+    let (ended, takes_terms) = (own.ending(tx.wall()), matches!(own.audience, Audience::Peer { terms: Some(_), .. }));
+    Ok(OwnView {
+        id: own.id,
+        ended,
+        takes_terms,
+        offer: own.offer,
+        wish,
+        peer,
+        person,
+        is_delivered,
+        markets,
+        chosen_by,
+    })
 }
 
 /// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one with the same name.

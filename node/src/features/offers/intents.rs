@@ -5,7 +5,6 @@
 
 use std::{
     collections::{BTreeMap, HashMap},
-    sync::Arc,
     time::Duration,
 };
 
@@ -192,7 +191,7 @@ pub async fn list(api: &Api, wanted: &Wanted) -> Result<IntentsJson, Failure> {
 type Shown = Vec<(IntentId, Option<Need>)>;
 
 /// The page without its items, and their ids. Those of boards come with their need.
-fn select(following: &Arc<Following>, sent: &Sent, wanted: &Wanted) -> Result<(IntentsJson, Shown), Failure> {
+fn select(following: &Following, sent: &Sent, wanted: &Wanted) -> Result<(IntentsJson, Shown), Failure> {
     let (behind, after, now) = (following.behind(), wanted.after(sent.run)?, now());
     let boards = following.boards();
     let of_customers = (sent.wishes.iter())

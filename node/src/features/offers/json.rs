@@ -139,6 +139,9 @@ pub struct OwnOfferJson {
     /// The customer whose wish that is. At the gateway it is her `c-` id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub peer: Option<String>,
+    /// Present if the company signs that customer's terms when she chooses it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub takes_terms: bool,
     /// The markets that it is for. Once it has ended, they are those of its withdrawal.
     pub markets: Vec<OfferPlaceJson>,
     /// How many customers follow the category of a running standing offer.

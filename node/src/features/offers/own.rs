@@ -78,12 +78,13 @@ pub async fn quote(api: &Api, wish: &str, request: QuoteRequest, reader: Reader)
     }
     let id = match open {
         Open::Sent(wish) => api.run(QuotePeer { wish: wish.id.long(), offer, takes_terms }).await?.0.id,
-        Open::OnBoard(id, _) => {
-            let wish = following::whole(api, id).await?.ok_or(NodeRefusal::WishNotOpen { id: id.long() })?;
+        Open::OnBoard(wish_id, _) => {
+            let over = || Failure::from(NodeRefusal::WishNotOpen { id: wish_id.long() });
+            let wish = following::whole(api, wish_id).await?.ok_or_else(over)?;
             let id = api.run(QuoteBoard { wish, offer }).await?.0.id;
             let refusal = posting::post_now(api, id).await;
             let shown = show(api, &id.long(), reader).await?;
-            return refusal.filter(|_| shown.state == "unsent").map_or(Ok(shown), Err);
+            return if shown.state == "unsent" { Err(refusal.unwrap_or_else(over)) } else { Ok(shown) };
         }
     };
     show(api, &id.long(), reader).await
@@ -186,6 +187,7 @@ fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster)
         until: known_time(view.offer.until),
         intent: view.wish.map(|id| id.long()),
         peer: if is_owner { view.peer.clone() } else { view.person.map(|id| id.long()) },
+        takes_terms: view.takes_terms,
         markets: view.markets.iter().map(place).collect(),
         followers: is_standing.then(|| followers.of.get(&view.offer.category).copied().unwrap_or(0)),
         chosen_by: view.chosen_by.iter().map(|by| if is_owner { by.peer.clone() } else { by.person.long() }).collect(),

@@ -50,7 +50,8 @@ offers-days = { $count ->
     [one] one day
    *[other] { $count } days
  }
-offers-terms-none = None yet. Say which terms you accept, and then publish the offer again
+offers-terms-none = None. Say which terms you accept, for the offers that you make from then on
+offers-terms-theirs = You sign this customer’s terms if the offer is chosen.
 offers-change = Change this offer
 offers-change-how = This takes the place of the present offer. Those who chose that one stay your customers.
 offers-publish = Publish the offer

@@ -50,7 +50,8 @@ offers-days = { $count ->
     [one] un jour
    *[other] { $count } jours
  }
-offers-terms-none = Aucune pour l’instant. Dites lesquelles vous acceptez, puis publiez l’offre à nouveau
+offers-terms-none = Aucune. Dites lesquelles vous acceptez, pour vos prochaines offres
+offers-terms-theirs = Vous signez les conditions de ce client si l’offre est choisie.
 offers-change = Modifier cette offre
 offers-change-how = Elle prend la place de l’offre actuelle. Ceux qui ont choisi celle-ci restent vos clients.
 offers-publish = Publier l’offre

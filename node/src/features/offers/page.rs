@@ -104,7 +104,7 @@ fn markets(locale: &Locale, selling: &SellingJson) -> Markup {
             p { (locale.word("offers-reach-needs")) }
             ol.terms {
                 li { a href="/shop/domain" { (locale.word("offers-reach-domain")) } }
-                li { a href="/settings" { (locale.word("offers-reach-market")) } }
+                li { a href="/settings/markets" { (locale.word("offers-reach-market")) } }
             }
         }
     }
@@ -214,7 +214,8 @@ fn content(locale: &Locale, offer: &OwnOfferJson) -> Markup {
                 @else { p { (asks.join(", ")) } p.soft { (locale.say("offers-kept-for", kept)) } }
             }))
             (line("column-agreement", html! {
-                @if terms.is_empty() { a href="/shop/terms" { (locale.word("offers-terms-none")) } }
+                @if offer.takes_terms { (locale.word("offers-terms-theirs")) }
+                @else if terms.is_empty() { a href="/shop/terms" { (locale.word("offers-terms-none")) } }
                 @else { (terms.join(", ")) }
             }))
         }
@@ -227,8 +228,12 @@ fn criterion(locale: &Locale, one: &Value) -> Markup {
         let value = if bound == "is" { things::read(locale, &one[bound]) } else { things::money(locale, &one[bound]) };
         locale.say(&format!("offers-bound-{bound}"), [("value", value.into())])
     });
-    let label = answers::label(locale.lang(), answer);
-    locale.say("offers-criterion", [("label", label.into()), ("bounds", locale.list(&Vec::from_iter(bounds)).into())])
+    let (label, bounds) = (answers::label(locale.lang(), answer), locale.list(&Vec::from_iter(bounds)));
+    let unit = format!("offers-unit-{}", answers::key(answer));
+    html! {
+        (locale.say("offers-criterion", [("label", label.into()), ("bounds", bounds.into())]))
+        @if locale.has(&unit) { " " span.hint { (locale.word(&unit)) } }
+    }
 }
 
 /// A new form, which begins with the currency and the areas of the newest standing offer.

@@ -19,21 +19,31 @@ pub fn tells(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
     known.map(|(answer, value)| (answers::label(lang, answer), answers::json_value(lang, answer, value))).collect()
 }
 
+/// An amount of a file with at least two decimals, such as `15.50`.
+#[must_use]
+pub fn amount(lang: Lang, written: &str) -> String {
+    let (whole, decimals) = written.split_once('.').unwrap_or((written, ""));
+    format!("{whole}{}{decimals:0<2}", if lang == Lang::French { ',' } else { '.' })
+}
+
 /// The price of an offer's file, such as "15.00 EUR a month, 0.27 EUR a kWh".
 pub fn price(lang: Lang, file: &Value) -> String {
     let price = &file["price"];
-    let said = |id: &str, amount: &Value| {
-        let number = amount.as_str()?.replace('.', if lang == Lang::French { "," } else { "." });
-        let facts = Facts::none().text("amount", format!("{number} {}", price["currency"].as_str()?));
-        Some(Messages::of(lang).text(id, &facts))
+    let said = |id: &str, written: &Value, facts: Facts| {
+        let money = format!("{} {}", amount(lang, written.as_str()?), price["currency"].as_str()?);
+        Some(Messages::of(lang).text(id, &facts.text("amount", money)))
     };
     let is_due = |name: &&str| price[name].as_str().is_some_and(|amount| amount.contains(|digit| digit > '0'));
-    let fixed = ["once", "monthly"].into_iter().filter(is_due);
-    let fixed = fixed.filter_map(|name| said(&format!("offers-price-{name}"), &price[name]));
-    let rates =
-        price["rates"].as_array().into_iter().flatten().filter_map(|rate| said("offers-price-rate", &rate["kwh"]));
-    let mut parts = Vec::from_iter(fixed.chain(said("offers-price-kwh", &price["kwh"])).chain(rates));
-    parts.dedup();
+    let simple = ["once", "monthly"].into_iter().filter(is_due).chain(["kwh"]);
+    let simple = simple.filter_map(|name| said(&format!("offers-price-{name}"), &price[name], Facts::none()));
+    let rate = |rate: &Value| match (rate["from"].as_str(), rate["to"].as_str()) {
+        _ if !rate["days"].is_null() => said("offers-price-days", &rate["kwh"], Facts::none()),
+        (Some(from), Some(to)) => {
+            said("offers-price-hours", &rate["kwh"], Facts::none().text("from", from).text("to", to))
+        }
+        _ => said("offers-price-meter", &rate["kwh"], Facts::none()),
+    };
+    let parts = Vec::from_iter(simple.chain(price["rates"].as_array().into_iter().flatten().filter_map(rate)));
     if parts.is_empty() { Messages::of(lang).word("offers-price-free") } else { parts.join(", ") }
 }
 

@@ -52,7 +52,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.awaits("main", said("One customer follows", "Un client suit"));
         browser.look("offer");
         let file = shop.items("offers").remove(0)["file"].take();
-        assert_eq!((&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]), (&json!("15.50"), &json!("0.120")));
+        assert_eq!((&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]), (&json!("15.5"), &json!("0.12")));
         assert_eq!((&file["facts"]["binding_months"], &file["requires"][0]["min"]), (&json!(12), &json!("2000")));
         let standing = browser.run("return location.pathname");
 

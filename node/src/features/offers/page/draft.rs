@@ -10,6 +10,7 @@ use allod_protocol::model::{
 use serde_json::{Value, json};
 
 use crate::{
+    features::offers::wording,
     messages::{Lang, answers},
     page::{Locale, Sent, ask_form, time},
     typed,
@@ -131,7 +132,7 @@ pub fn filled(locale: &Locale, category: Category, file: &Value) -> (Sent, Rest)
     set("valid", last_day.map(|day| day.to_string()).unwrap_or_default());
     set("price-currency", text(&price["currency"]));
     for name in ["once", "monthly", "kwh"].into_iter().filter(|name| !price[name].is_null()) {
-        set(&format!("price-{name}"), number(&price[name]));
+        set(&format!("price-{name}"), wording::amount(locale.lang(), &text(&price[name])));
     }
     let rates = list(&price["rates"]);
     let ranges = rates.iter().map(|rate| Some(format!("{}-{}", rate["from"].as_str()?, rate["to"].as_str()?)));

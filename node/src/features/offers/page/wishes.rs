@@ -100,7 +100,10 @@ fn row(locale: &Locale, wish: &IntentJson) -> Markup {
     let told = Vec::from_iter(wording::tells(locale.lang(), wish).iter().map(|(_, value)| bdi(value)));
     html! {
         li {
-            div.row { h2.name { a href=(here(&wish.intent)) { (title(locale, wish)) } } p.end.until { (until(locale, wish)) } }
+            div.row {
+                h2.name { a href=(here(&wish.intent)) { (title(locale, wish)) } }
+                p.end.until { (until(locale, wish)) }
+            }
             @if let Some(says) = &wish.says { p { q { (bdi(says)) } } }
             @if !told.is_empty() { p { (locale.say("offers-wish-tells", [("answers", locale.list(&told).into())])) } }
             p.soft {
@@ -163,7 +166,8 @@ async fn answering(context: &PageContext, id: &str, tried: Option<(&Sent, Wrong)
                 (form.controls())
                 (terms_choice(locale, &wish, sent, "terms"))
                 div.part {
-                    p { (locale.word(if wish.who.is_some() { "offers-answer-how" } else { "offers-answer-market-how" })) }
+                    @let how = if wish.who.is_some() { "offers-answer-how" } else { "offers-answer-market-how" };
+                    p { (locale.word(how)) }
                     div.actions { button { (locale.word("offers-answer")) } }
                 }
             }
@@ -180,12 +184,15 @@ fn details(locale: &Locale, wish: &IntentJson) -> Markup {
             dl.record {
                 div {
                     dt { (locale.word("column-from")) }
-                    dd { @match &wish.who { Some(who) => (link(locale, who)), None => (locale.word("offers-wish-of-stranger")) } }
+                    @let customer = wish.who.as_ref().map(|who| link(locale, who));
+                    dd { (customer.unwrap_or_else(|| locale.word("offers-wish-of-stranger"))) }
                 }
                 @if let Some(says) = &wish.says {
                     div { dt { (locale.word("offers-column-says")) } dd { q { (bdi(says)) } } }
                 }
-                @for (label, value) in wording::tells(locale.lang(), wish) { div { dt { (label) } dd { (bdi(&value)) } } }
+                @for (label, value) in wording::tells(locale.lang(), wish) {
+                    div { dt { (label) } dd { (bdi(&value)) } }
+                }
             }
             @if !wish.tells.is_empty() { p.soft { (locale.word("offers-wish-unproven")) } }
         }
