@@ -10,8 +10,10 @@ import http.server
 import itertools
 import os
 import pathlib
+import select
 import shutil
 import signal
+import socket
 import socketserver
 import ssl
 import subprocess
@@ -192,6 +194,33 @@ class Lab:
         assert not (seen := [text for text in texts if shows(blob, text)]), f"a market saw {seen}"
 
 
+class Server(socketserver.ThreadingTCPServer):
+    daemon_threads, request_queue_size, handle_error = True, 128, lambda *_: None
+
+
+def socks_proxy(user, password):
+    """Starts a SOCKS 5 proxy that wants this login and takes only host names. Returns its URL."""
+
+    class Socks(socketserver.BaseRequestHandler):
+        def handle(self):
+            near = self.request
+            take = lambda count: near.recv(count, socket.MSG_WAITALL)
+            counted = lambda: take(take(1)[0])
+            assert take(1) == b"\5" and 2 in counted()
+            near.sendall(b"\5\2")
+            assert (take(1), counted().decode(), counted().decode()) == (b"\1", user, password)
+            near.sendall(b"\1\0")
+            assert take(4) == b"\5\1\0\3"
+            with socket.create_connection((counted().decode(), int.from_bytes(take(2), "big"))) as far:
+                near.sendall(b"\5\0\0\1" + bytes(6))
+                while data := (ready := select.select([near, far], [], [])[0][0]).recv(65536):
+                    (far if ready is near else near).sendall(data)
+
+    server = Server((WEB, 0), Socks)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    return f"socks5://{user}:{password}@{WEB}:{server.server_address[1]}"
+
+
 def internet():
     (BASE / "hosts").write_text(f"127.0.0.1 localhost\n{WEB} {' '.join(HOSTS)}\n")
     os.environ["SSL_CERT_FILE"] = str(BASE / "root.pem")
@@ -202,10 +231,6 @@ def internet():
         cert root; cert web -CA root.pem -CAkey root.key -addext basicConstraints=CA:FALSE -addext subjectAltName={",".join("DNS:" + host for host in HOSTS)}""")
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(BASE / "web.pem", BASE / "web.key")
-
-    class Server(socketserver.ThreadingTCPServer):
-        daemon_threads, request_queue_size, handle_error = True, 128, lambda *_: None
-
     server = Server((WEB, 443), Web)
     server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     threading.Thread(target=server.serve_forever, daemon=True).start()

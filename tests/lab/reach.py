@@ -8,7 +8,7 @@ import socket
 import subprocess
 import time
 
-from lab import run
+from lab import run, socks_proxy
 from nodes import eventually, pair
 
 CITY = "contact/me/city"
@@ -111,6 +111,26 @@ def counter_code(lab):
     lab.markets_never_saw("Villeurbanne", shop.name)
 
 
+def proxy_and_lock(lab):
+    "A market that is used through a proxy never sees her address, nobody sees its password, and locking ends contact."
+    m, ana, bo = lab.market(), lab.person("ana"), lab.person("bo")
+    said = ana.raw("market", "add", m.url, "--proxy", socks_proxy("ana", "open-sesame"), "--yes")
+    b, a, _ = pair(ana, bo)
+    lend(ana, bo, b, a)
+    assert said.returncode == 0 and not lab.visited(ana)
+    shown = [said, ana.raw("markets"), ana.raw("markets", "--json"), ana.raw("doctor", "--json"), ana.raw("export")]
+    files = b"".join(file.read_bytes() for file in ana.home.rglob("*") if file.is_file())
+    assert "open-sesame" not in "".join(one.stdout + one.stderr for one in shown) and b"open-sesame" not in files
+
+    ana.do("lock")
+    eventually(lambda: bo.do("peers")[0]["via"] is None, what="the end of the link")
+    lab.heard.clear()
+    eventually(lambda: bo.do("peers")[0]["last_problem"], seconds=45, every=0.5, what="a call in vain")
+    assert {caller for caller, _, _ in lab.heard} <= {bo.ip}, "a locked node called the market"
+    ana.do("unlock")
+    change_and_take_back(ana, bo, b, a)
+
+
 def asleep(lab):
     "A change and a taking back arrive although the two are never online together and the market is killed."
     m = lab.market()
@@ -178,4 +198,4 @@ def says_how(lab):
 
 
 if __name__ == "__main__":
-    run([no_market, hard_routers, counter_code, asleep, both_move, market_dies, says_how])
+    run([no_market, hard_routers, counter_code, proxy_and_lock, asleep, both_move, market_dies, says_how])

@@ -25,6 +25,7 @@ pub mod prepared;
 pub mod read;
 pub mod revoke;
 pub mod start;
+pub mod through_market;
 pub mod wire;
 
 use allod_store::EngineName;
@@ -37,13 +38,14 @@ type Workload = (&'static str, fn());
 
 /// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a
 /// slow disk.
-const WORKLOADS: [Workload; 12] = [
+const WORKLOADS: [Workload; 13] = [
     ("W9", bytes::run),
     ("W10", binary::run),
     ("W1", read::run),
     ("W3", revoke::run),
     ("W2", change::run),
     ("E2E", end_to_end::run),
+    ("REACH", through_market::run),
     ("W8", column::run),
     ("W6", memory::run),
     ("W5", import::run),

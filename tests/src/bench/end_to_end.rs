@@ -77,7 +77,7 @@ fn measure(engine: &str, binary: &Path) {
 }
 
 /// Lends, and waits until the vendor has all of it.
-fn lend(person: &Node, peer: &str, selectors: &[String]) -> String {
+pub(super) fn lend(person: &Node, peer: &str, selectors: &[String]) -> String {
     let body = json!({ "peer": peer, "selectors": selectors, "purpose": "DeliveryOfGoods" });
     let granted = person.api().post("/v1/grants", &body).expect("it is lent");
     settled(person, peer);

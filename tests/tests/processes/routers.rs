@@ -34,6 +34,11 @@ fn a_small_shops_counter_code_works_through_a_market_that_the_customer_agreed_to
 }
 
 #[test]
+fn a_proxy_hides_her_address_and_keeps_its_password_and_locking_ends_all_contact() {
+    holds("proxy_and_lock");
+}
+
+#[test]
 fn a_change_and_a_taking_back_arrive_although_the_two_are_never_online_together() {
     holds("asleep");
 }

@@ -122,7 +122,7 @@ revoke-away = { $peer } is offline. { $has-until ->
  }
 revoke-kept = { $peer } has not received this yet. A market has it for when they are back. { $has-until ->
     [yes] Until then they can read their copy, until { $until } at the latest.
-   *[no] You can switch your computer off.
+   *[no] They hear of it then.
  }
 revoke-unanswered = { $peer } is online, but has not confirmed this yet. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.

@@ -122,7 +122,7 @@ revoke-away = { $peer } est hors ligne{ $has-until ->
  }
 revoke-kept = { $peer } ne l’a pas encore reçu. Un marché le garde jusqu’à son retour. { $has-until ->
     [yes] D’ici là, sa copie reste lisible, jusqu’au { $until } au plus tard.
-   *[no] Vous pouvez éteindre votre ordinateur.
+   *[no] La nouvelle lui parviendra alors.
  }
 revoke-unanswered = { $peer } est en ligne, mais n’a pas encore répondu{ $has-until ->
     [yes] {" "}; sa copie reste lisible jusqu’au { $until } au plus tard.

@@ -52,9 +52,9 @@ node-markets-failed = The market { $market } has a fault of its own.
 markets-sees = The market sees your internet address, when you are online and which addresses you talk to. It can't read what you lend.
 markets-sees-proxy = The market sees your proxy's internet address, when you are online and which addresses you talk to. It can't read what you lend.
 markets-add-ask = Contact { $market }, and use it from now on?
-markets-added = You now use { $market }. Others can reach you through it when they can't reach you directly.
+markets-added = You now use { $market }. Others can reach you through it when they can’t reach you directly.
 markets-added-selling = You now sell at { $market }. Its wishes are in: allod intents
-markets-removed = { $market } is no longer one of your markets. If somebody you are connected with can only be reached there, Allod still calls them there.
+markets-removed = { $market } is no longer one of your markets. Whoever you could reach only there no longer hears from you, even when you take something back.
 markets-none = You use no market. You need one to connect two homes, or to get offers from companies that you don't know: allod market add URL
 markets-suggested = One that comes with Allod: { $market }
 markets-answers = answers
@@ -79,16 +79,6 @@ markets-reach-direct = You have a public address, so others can call you directl
 markets-reach-market = Others reach you through a market when they can’t reach you directly.
 markets-reach-none = Nobody outside your own network can call you. You can still call companies. To connect with another home, you need a market that answers.
 markets-reach-none-shop = Customers outside your own network can’t call you. For that you need a public address, or a market that answers.
-markets-category-energy = Energy
-markets-category-phone = Phone and internet
-markets-category-insurance = Insurance
-markets-category-bank = Banking
-markets-category-home = Home
-markets-category-moving = Moving
-markets-category-vehicles = Vehicles
-markets-category-travel = Travel
-markets-category-shopping = Shopping
-markets-category-other = Other
 
 ## The page.
 

@@ -54,7 +54,7 @@ markets-sees-proxy = Le marché voit l’adresse internet de votre proxy, quand 
 markets-add-ask = Contacter { $market }, et l’utiliser désormais ?
 markets-added = Vous utilisez maintenant { $market }. On peut vous joindre par ce marché quand on ne le peut pas directement.
 markets-added-selling = Vous vendez maintenant sur { $market }. Pour voir les souhaits : allod intents
-markets-removed = { $market } ne fait plus partie de vos marchés. Si l’une de vos relations n’est joignable que là, Allod continue de l’y appeler.
+markets-removed = { $market } ne fait plus partie de vos marchés. Les relations qui n’étaient joignables que là ne reçoivent plus rien de vous, même quand vous reprenez quelque chose.
 markets-none = Vous n’utilisez aucun marché. Il en faut un pour relier deux domiciles, ou pour recevoir des offres d’entreprises que vous ne connaissez pas : allod market add URL
 markets-suggested = Proposé avec Allod : { $market }
 markets-answers = répond
@@ -79,16 +79,6 @@ markets-reach-direct = Vous avez une adresse publique : on peut vous appeler dir
 markets-reach-market = On vous joint par un marché quand on ne le peut pas directement.
 markets-reach-none = Personne ne peut vous appeler hors de votre réseau. Vous pouvez tout de même appeler les entreprises. Pour vous relier à un autre domicile, il faut un marché qui répond.
 markets-reach-none-shop = Vos clients ne peuvent pas vous appeler hors de votre réseau. Il faut pour cela une adresse publique, ou un marché qui répond.
-markets-category-energy = Énergie
-markets-category-phone = Téléphone et internet
-markets-category-insurance = Assurance
-markets-category-bank = Banque
-markets-category-home = Logement
-markets-category-moving = Déménagement
-markets-category-vehicles = Véhicules
-markets-category-travel = Voyages
-markets-category-shopping = Achats
-markets-category-other = Autre
 
 ## La page.
 

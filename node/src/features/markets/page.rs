@@ -58,7 +58,9 @@ async fn list(context: PageContext, given: Sent) -> Shown {
         div.top { h1 { (locale.word("page-markets-title")) } p.lead { (locale.word("page-markets-lead")) } }
         @if markets.is_empty() {
             p { (locale.word("page-markets-none")) }
-            @for market in super::shipped() { p { (locale.say("markets-suggested", [("market", market.as_str().into())])) } }
+            @for market in super::shipped() {
+                p { (locale.say("markets-suggested", [("market", market.as_str().into())])) }
+            }
         } @else {
             ul.ledger { @for market in &markets { (row(&context, market)) } }
         }
@@ -69,7 +71,7 @@ async fn list(context: PageContext, given: Sent) -> Shown {
 
 fn row(context: &PageContext, one: &MarketJson) -> Markup {
     let locale = &context.locale;
-    let sells: Vec<_> = one.sells.iter().map(|word| locale.word(&format!("markets-category-{word}"))).collect();
+    let sells: Vec<_> = one.sells.iter().map(|word| locale.word(&format!("wishes-category-{word}"))).collect();
     let parts = [("things", locale.list(&sells).into()), ("areas", html! { (one.areas.join(", ")) }.into())];
     html! {
         li {
@@ -87,7 +89,9 @@ fn row(context: &PageContext, one: &MarketJson) -> Markup {
                 p.late { (locale.word("page-markets-silent")) }
             }
             @if !sells.is_empty() { p { (locale.say("page-markets-sells", parts)) } }
-            @if let Some(proxy) = &one.proxy { p.soft { (locale.say("page-markets-through", [("proxy", proxy.into())])) } }
+            @if let Some(proxy) = &one.proxy {
+                p.soft { (locale.say("page-markets-through", [("proxy", proxy.into())])) }
+            }
         }
     }
 }
@@ -106,7 +110,7 @@ fn form(context: &PageContext, given: &Sent) -> Markup {
                         @for word in Category::ALL.map(Category::as_str) {
                             (Choice::new("checkbox", "sells", &format!("sells-{word}"), word)
                                 .checked(sells.contains(&word))
-                                .label(locale.word(&format!("markets-category-{word}"))))
+                                .label(locale.word(&format!("wishes-category-{word}"))))
                         }
                     }
                 }

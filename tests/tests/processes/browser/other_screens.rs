@@ -186,6 +186,7 @@ impl Visit {
     fn lock_and_open(&self) {
         let browser = &self.browser;
         self.see("/settings/check", "settings-check");
+        self.see("/settings/markets", "settings-markets");
         self.see("/settings", "settings");
         browser.follow(".lock button");
         browser.awaits(".lead", self.says("can’t reach you", "ne peuvent pas vous joindre"));

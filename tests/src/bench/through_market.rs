@@ -1,0 +1,189 @@
+//! REACH: the time of a change between two real daemons that meet through a real market on loopback.
+//!
+//! Figure: `set` over the control socket, answered when the vendor has it. Floor: what that needs at the least, by bare
+//! HTTP calls to the same market. Each side commits one row and posts one padded frame, which a waiting read receives.
+
+use std::{
+    fs,
+    io::{BufRead, BufReader, Read, Write},
+    net::TcpStream,
+    path::Path,
+    process::{Child, Command, Stdio},
+    time::{Duration, Instant},
+};
+
+use allod_protocol::{
+    model::market::BoxSecret,
+    step::store::{Batch, Store},
+    wire::post::Post,
+};
+use allod_store::EngineName;
+use data_encoding::HEXLOWER;
+use serde_json::{Value, json};
+
+use super::{
+    ENGINES,
+    change::FIELD,
+    end_to_end::{binary, lend},
+    floor_key,
+    measure::{Series, line, print, verdict},
+    node::Dir,
+    prepared,
+};
+use crate::real::{
+    pairing,
+    process::{Node, free_port},
+};
+
+const CHANGES: usize = 100;
+/// A frame with a message of the smallest padded size. Bytes.
+const FRAME_BYTES: usize = 4_240;
+/// The floor's row: about what a side keeps of a change. Bytes.
+const ROW_BYTES: usize = 400;
+/// The pause before each measurement, in which reads reach the market and begin to wait.
+const SETTLE: Duration = Duration::from_millis(30);
+
+/// Measures and prints.
+pub fn run() {
+    let Some(binary) = binary() else {
+        line("REACH", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
+        return;
+    };
+    for engine in ENGINES {
+        measure(engine, &binary);
+    }
+}
+
+fn measure(engine: EngineName, binary: &Path) {
+    let dir = Dir::new();
+    let market = Market::start(binary, &dir.at("market"));
+    let [person, vendor] = ["alice", "shop"].map(|name| unreachable(binary, &dir.at(name), name, engine, &market));
+    let set = |number| {
+        let item = json!({ "path": FIELD, "type": "text", "text": prepared::text(number, 20) });
+        person.api().post("/v1/set", &json!({ "items": [item] })).expect("it is set")
+    };
+    set(CHANGES);
+    let pair = pairing::pair(&vendor, &person).expect("they pair");
+    lend(&person, &pair.acceptors, &[FIELD.to_owned()]);
+    let mut sides = [1, 2].map(|number| Side::open(&market, number, engine, &dir.at(&format!("floor{number}"))));
+    let mut series = Series::default();
+    for number in 0..CHANGES {
+        sides.iter_mut().for_each(Side::begin_read);
+        std::thread::sleep(SETTLE);
+        let ([near, far], start) = (&mut sides, Instant::now());
+        near.commit_and_send(number, far);
+        far.commit_and_send(number, near);
+        let floor = start.elapsed();
+
+        std::thread::sleep(SETTLE);
+        let start = Instant::now();
+        let written = set(number);
+        series.push(floor, start.elapsed(), 1);
+        assert_eq!(written["told"][0]["state"], "delivered", "the vendor has it: {written}");
+    }
+    let peer = person.api().get(&format!("/v1/peers/{}", pair.acceptors), &[]).expect("a peer is shown");
+    assert_eq!(peer["via"], "market", "it went through the market");
+    let reached = verdict(&[(series.ratio().median, 3.0)]);
+    print("REACH set through a market, answered", engine.as_str(), &series, format_args!("goal 3: {reached}"));
+}
+
+/// A running node that uses the market, and gives out an address at which nobody listens.
+fn unreachable(binary: &Path, home: &Path, name: &str, engine: EngineName, market: &Market) -> Node {
+    let (mut node, config) = (Node::made(binary, home, name, engine.as_str()), home.join("config.toml"));
+    let text = fs::read_to_string(&config).expect("a home has settings");
+    fs::write(config, format!("announce = [\"/ip4/127.0.0.1/tcp/1\"]\n{text}")).expect("settings can be changed");
+    node.must_start();
+    node.api().post("/v1/markets", &json!({ "market": format!("http://{}", market.address) })).expect("it is added");
+    node
+}
+
+/// A market's process, which ends when this is dropped.
+struct Market {
+    process: Child,
+    address: String,
+}
+
+impl Market {
+    fn start(binary: &Path, home: &Path) -> Self {
+        let (address, mut command) = (format!("127.0.0.1:{}", free_port()), Command::new(binary));
+        command.arg("--home").arg(home).args(["market", "serve", "--json", "--listen", &address, "--url"]);
+        command.arg(format!("http://{address}")).stdout(Stdio::piped()).stderr(Stdio::null());
+        let mut market = Self { process: command.spawn().expect("the binary starts"), address };
+        let said = BufReader::new(market.process.stdout.as_mut().expect("stdout is a pipe")).lines().next();
+        assert!(said.is_some(), "the market is ready");
+        market
+    }
+}
+
+impl Drop for Market {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+/// One side of the floor, with a store, a box, and a connection each for posts and for reads.
+struct Side {
+    store: Box<dyn Store>,
+    secret: String,
+    route: String,
+    cursor: Value,
+    posts: Http,
+    reads: Http,
+}
+
+impl Side {
+    fn open(market: &Market, number: u8, engine: EngineName, dir: &Path) -> Self {
+        let secret = BoxSecret::from_bytes([number; 32]);
+        let (route, secret) =
+            (format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0)), HEXLOWER.encode(secret.expose()));
+        let [mut posts, reads] = [(); 2].map(|()| Http::to(&market.address));
+        posts.send(&format!("PUT {route}"), &format!("authorization: Bearer {secret}"), b"");
+        posts.answer();
+        let store = allod_store::open(engine, dir, false).expect("an empty directory takes a new store");
+        Self { store, secret, route, cursor: Value::Null, posts, reads }
+    }
+
+    fn begin_read(&mut self) {
+        let read = json!({ "boxes": [{ "secret": self.secret, "after": self.cursor }], "wait_s": 25 });
+        self.reads.send("POST /v1/read", "content-type: application/json", read.to_string().as_bytes());
+    }
+
+    /// Returns when the other side's read has the frame.
+    fn commit_and_send(&mut self, number: usize, other: &mut Self) {
+        let mut batch = Batch::new();
+        batch.put(floor_key(number as u64), prepared::text(number, ROW_BYTES).into_bytes());
+        self.store.commit(&batch).expect("the disk takes it");
+        let frame = Post::Frame(vec![7; FRAME_BYTES]).encode();
+        self.posts.send(&format!("POST {}", other.route), "content-type: application/octet-stream", &frame);
+        other.cursor = other.reads.answer()["boxes"][0]["next"].take();
+        assert!(other.cursor.is_string(), "the frame arrived");
+        self.posts.answer();
+    }
+}
+
+/// One HTTP connection, kept open.
+struct Http(BufReader<TcpStream>);
+
+impl Http {
+    fn to(address: &str) -> Self {
+        let stream = TcpStream::connect(address).expect("the market listens");
+        stream.set_nodelay(true).expect("TCP has this option");
+        Self(BufReader::new(stream))
+    }
+
+    fn send(&mut self, request: &str, header: &str, body: &[u8]) {
+        let head = format!("{request} HTTP/1.1\r\nhost: market\r\n{header}\r\ncontent-length: {}\r\n\r\n", body.len());
+        self.0.get_mut().write_all(&[head.as_bytes(), body].concat()).expect("the market reads");
+    }
+
+    fn answer(&mut self) -> Value {
+        let head = self.0.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty());
+        let head: Vec<_> = head.map(|line| line.to_lowercase()).collect();
+        assert!(head.first().is_some_and(|status| status.starts_with("http/1.1 20")), "{head:?}");
+        let length = head.iter().find_map(|line| line.strip_prefix("content-length:")?.trim().parse().ok());
+        let mut body = vec![0; length.expect("an answer has a length")];
+        self.0.read_exact(&mut body).expect("the answer is whole");
+        serde_json::from_slice(&body).expect("the answer is JSON")
+    }
+}
