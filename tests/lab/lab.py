@@ -20,8 +20,9 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 
-from nodes import Node, free_port
+from nodes import Node, eventually, free_port
 
 EXE, WEB, NUMBERS = pathlib.Path(os.environ["ALLOD_BIN"]).resolve(), "203.0.113.1", itertools.count(10)
 HOSTS = [f"{name}.example" for name in ("market", "second", "volt", "watt")]
@@ -184,6 +185,16 @@ class Lab:
         assert node.do("domain", "prove", node.domain)["state"] == "proven"
         node.do("terms", "accept", "SD-BASE-DP")
         return node
+
+    @contextlib.contextmanager
+    def until_kept(self, node):
+        """Waits afterwards until this node has posted a kept message, and then none for longer than it rests."""
+        count = lambda: sum(caller == node.ip and b"\n\n\1\0\6" in sent for caller, _, sent in self.heard)
+        seen = count()
+        yield
+        eventually(lambda: count() > seen, seconds=45, what="a kept message")
+        while seen < (seen := count()):
+            time.sleep(6)
 
     def visited(self, node):
         return {host for caller, host, _ in self.heard if caller == node.ip}

@@ -6,7 +6,6 @@ import json
 import shutil
 import socket
 import subprocess
-import time
 
 from lab import run, socks_proxy
 from nodes import eventually, pair
@@ -136,21 +135,23 @@ def asleep(lab):
     m = lab.market()
     ana, bo, b, a = friends(lab, [m], [m])
     bo.stop()
-    ana.do("set", f"{CITY}=Carcassonne")
-    time.sleep(10)
+    eventually(lambda: not ana.do("peers")[0]["online"], what="the end of the link")
+    with lab.until_kept(ana):
+        ana.do("set", f"{CITY}=Carcassonne")
     ana.stop()
     bo.start()
     reads(bo, a, "Carcassonne")
     bo.stop()
+
     ana.start()
-    assert ana.do("revoke", b, "--yes")["told"][0]["state"] != "delivered"
-    time.sleep(10)
+    with lab.until_kept(ana):
+        assert ana.do("revoke", b, "--yes")["told"][0]["state"] != "delivered"
     ana.stop()
     m.kill()
     m.start()
-    bo.start()
-    lost(bo, a)
-    time.sleep(10)
+    with lab.until_kept(bo):
+        bo.start()
+        lost(bo, a)
     bo.stop()
     ana.start()
     purged(ana)

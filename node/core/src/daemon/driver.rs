@@ -173,7 +173,7 @@ struct Running {
     runtime: Handle,
     tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,
-    /// Orders, the network and the courier take turns to come first, so that none starves another.
+    /// Which of orders, network and courier was asked last. They take turns, so that none starves another.
     source: usize,
     /// Whether the store is still verifying itself after an unclean shutdown.
     counted: Counted,
@@ -471,11 +471,13 @@ impl Running {
 
     /// The next queued input, without blocking.
     fn waiting(&mut self) -> Option<Input> {
-        self.source = (self.source + 1) % 3;
-        (self.source..self.source + 3).find_map(|source| match source % 3 {
-            0 => self.orders.try_recv().ok().map(Input::Order),
-            1 => self.driver.network.try_recv().ok().map(Input::Network),
-            _ => self.driver.bridge.waiting_from_courier().map(Input::Courier),
+        (0..3).find_map(|_| {
+            self.source = (self.source + 1) % 3;
+            match self.source {
+                0 => self.orders.try_recv().ok().map(Input::Order),
+                1 => self.driver.network.try_recv().ok().map(Input::Network),
+                _ => self.driver.bridge.waiting_from_courier().map(Input::Courier),
+            }
         })
     }
 
