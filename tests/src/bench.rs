@@ -25,6 +25,7 @@ pub mod prepared;
 pub mod read;
 pub mod revoke;
 pub mod start;
+pub mod tariffs;
 pub mod through_market;
 pub mod wire;
 
@@ -38,9 +39,10 @@ type Workload = (&'static str, fn());
 
 /// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a
 /// slow disk.
-const WORKLOADS: [Workload; 13] = [
+const WORKLOADS: [Workload; 14] = [
     ("W9", bytes::run),
     ("W10", binary::run),
+    ("TARIFFS", tariffs::run),
     ("W1", read::run),
     ("W3", revoke::run),
     ("W2", change::run),
