@@ -126,7 +126,7 @@ features! {
     rules + page,
     watching + page,
     terms + page,
-    wishes,
+    wishes + page,
     rights + page,
     agents + page,
     mirror,

@@ -1,8 +1,8 @@
 //! Search, SQL queries, and sums of what the person spent and used.
 
-mod chart;
+pub mod chart;
 pub mod commands;
-mod figures;
+pub mod figures;
 pub mod news;
 pub mod page;
 pub mod routes;

@@ -12,6 +12,7 @@ pub mod json;
 mod judging;
 pub mod letter;
 mod offer_commands;
+pub mod page;
 pub mod routes;
 mod telling;
 mod views;

@@ -34,6 +34,7 @@ pub enum Tab {
     Customers,
     Offers,
     Requests,
+    Buy,
     Settings,
 }
 
@@ -42,6 +43,7 @@ impl Tab {
         (Self::Today, "/", "page-place-today"),
         (Self::Data, "/data", "page-place-data"),
         (Self::Companies, "/companies", "page-place-companies"),
+        (Self::Buy, "/buy", "page-place-buy"),
         (Self::Settings, "/settings", "page-place-settings"),
     ];
     const OF_A_COMPANY: &[(Self, &str, &str)] = &[

@@ -109,6 +109,10 @@ impl Reader {
         Self { locale: page.locale(), page: page.clone(), token: String::new() }
     }
 
+    pub const fn page(&self) -> &Page {
+        &self.page
+    }
+
     /// Asks the control API.
     pub async fn get<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
         self.page.0.client.fetch(url).await

@@ -21,19 +21,24 @@ impl PageContext {
 
     /// Links to the pages before and after this one, in a list of at least so many lines.
     pub fn pager(&self, lines: usize) -> Markup {
+        self.pager_by(lines, LINES)
+    }
+
+    /// The same for pages of `each` lines.
+    pub fn pager_by(&self, lines: usize, each: usize) -> Markup {
         let skipped = self.skipped();
         let pairs = self.here.query().into_iter().flat_map(|query| query.split('&'));
         let others: String = pairs.filter(|pair| !pair.starts_with("skip=")).flat_map(|pair| [pair, "&"]).collect();
         html! {
-            @if skipped > 0 || lines > LINES {
+            @if skipped > 0 || lines > each {
                 p.actions {
                     @if skipped > 0 {
-                        a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(LINES)) } {
+                        a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(each)) } {
                             (self.locale.word("page-previous"))
                         }
                     }
-                    @if skipped + LINES < lines {
-                        a rel="next" href={ "?" (others) "skip=" (skipped + LINES) } { (self.locale.word("page-more")) }
+                    @if skipped + each < lines {
+                        a rel="next" href={ "?" (others) "skip=" (skipped + each) } { (self.locale.word("page-more")) }
                     }
                 }
             }

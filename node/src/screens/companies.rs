@@ -190,6 +190,10 @@ async fn one(context: PageContext, name: String) -> Shown {
     } else {
         html! {}
     };
+    let offers = match may_ask && peer.state == "paired" {
+        true => crate::features::wishes::page::sources::of_company(&context, &peer).await?,
+        false => Markup::default(),
+    };
     let held = context.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
     let told = told_us(&context, &name, &held).await?;
     let holding = lent.by_company().pop();
@@ -263,6 +267,7 @@ async fn one(context: PageContext, name: String) -> Shown {
         }
         (crate::features::grants::gift_page::held(locale, &held))
         (requests)
+        (offers)
         @if !events.is_empty() {
             section.part {
                 h2 { (locale.word("page-happened-short")) }

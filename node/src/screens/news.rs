@@ -27,6 +27,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::gifts::page::news(reader).boxed(),
         features::insights::news::news(reader).boxed(),
         crate::features::rights::letters::news(reader).boxed(),
+        features::wishes::page::news::news(reader).boxed(),
         features::terms::page::news(reader).boxed(),
         features::collect::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),

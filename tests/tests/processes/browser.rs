@@ -2,6 +2,7 @@
 
 mod answers;
 mod assistant;
+mod buying;
 mod computed;
 mod counter;
 mod customer;

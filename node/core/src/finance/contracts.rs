@@ -19,6 +19,8 @@ const HABITS: [&str; 4] = ["groceries", "restaurants", "cash", CARD];
 pub struct Contract {
     pub name: String,
     pub currency: String,
+    /// The category of its last payment, which is guessed from the label.
+    pub category: &'static str,
     /// Months between two payments.
     pub months: u8,
     /// The amount of the last payment.
@@ -84,6 +86,7 @@ fn ending(payments: &[&Payment]) -> Option<(Contract, usize)> {
     let contract = Contract {
         name: last.payee.as_ref()?.name.clone(),
         currency: last.currency.clone(),
+        category: last.category,
         months: *months,
         price: last.amount,
         last: last.day,

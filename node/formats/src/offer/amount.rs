@@ -13,7 +13,7 @@ pub struct Amount {
 }
 
 impl Amount {
-    /// Reads a number with a point and two decimals at most, a space, and a currency. It is below 10⁹ and not negative.
+    /// Reads a number with two decimals at most, a space, and a currency. It is below 10⁹ and not negative.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (number, code) = text.trim().split_once(' ')?;

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     client::{ClientError, Url},
     features::records::search::SortedRecordJson,
-    page::{Item, Locale, Rank, Reader, things::named},
+    page::{Item, Locale, Rank, Reader, bdi, things::named},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -103,6 +103,18 @@ pub fn end_it(locale: &Locale, contract: &ContractJson) -> Markup {
     html! { a.button href=(letter.as_str()) { (locale.word("insights-end-it")) } }
 }
 
+/// Leads to a new wish, with what the payments suggest filled in.
+pub fn compare(locale: &Locale, contract: &ContractJson) -> Markup {
+    let category = Some(contract.category.as_str()).filter(|word| *word != "other");
+    let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());
+    let wish = Url::new("/buy/new").with("from", &contract.group).with_some("category", category);
+    html! {
+        a.button.second href=(wish.with_some("currency", currency).as_str()) {
+            (locale.word("wishes-page-compare-offers")) span.unseen { " (" (bdi(&contract.group)) ")" }
+        }
+    }
+}
+
 pub fn renewal(locale: &Locale, contract: &ContractJson) -> Item {
     let amount = money(locale, number(&contract.value), &contract.unit);
     let months = || ("months", u64::from(contract.months).into());
@@ -122,6 +134,7 @@ pub fn rises(locale: &Locale, contracts: &[ContractJson], days: i64) -> Vec<Item
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = locale.say("insights-dearer", [("name", (&contract.group).into())]);
         let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), html! { (rise(locale, contract)?) });
+        let item = item.actions(compare(locale, contract));
         Some(item.end(locale.say("insights-dearer-by", [("amount", money(locale, more, &contract.unit).into())])))
     };
     risen.into_iter().filter_map(item).collect()

@@ -295,7 +295,9 @@ async fn charges(context: PageContext, name: String) -> Shown {
                     }
                 }
             }
-            @if let Some(contract) = contracts.first() { div.actions { (news::end_it(locale, contract)) } }
+            @if let Some(contract) = contracts.first() {
+                div.actions { (news::end_it(locale, contract)) (news::compare(locale, contract)) }
+            }
         }
     };
     Ok(context.screen(Tab::Data, &name, &content))

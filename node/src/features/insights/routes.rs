@@ -206,6 +206,8 @@ pub struct ContractJson {
     pub unit: String,
     /// The company.
     pub group: String,
+    /// Such as `energy` or `other`, guessed from the payments' labels.
+    pub category: String,
     /// Months between two payments.
     pub months: u8,
     /// The price before, if it went up when it last changed.
@@ -223,6 +225,7 @@ impl From<&Contract> for ContractJson {
             value: written(contract.price),
             unit: contract.currency.clone(),
             group: contract.name.clone(),
+            category: contract.category.to_owned(),
             months: contract.months,
             before,
             since,

@@ -257,6 +257,9 @@ pub struct TariffJson {
     pub monthly: String,
     pub kwh: Option<String>,
     pub rates: Vec<TariffRateJson>,
+    /// The time zone of the rates, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub zone: Option<String>,
 }
 
 /// The price of a kWh at some hours.

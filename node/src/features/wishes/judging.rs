@@ -194,5 +194,6 @@ fn stated(price: &Price) -> TariffJson {
         monthly: price.monthly.to_string(),
         kwh: price.kwh.map(|kwh| kwh.to_string()),
         rates: price.rates.iter().map(rate).collect(),
+        zone: Some(price.zone.clone()).filter(|zone| !zone.is_empty()),
     }
 }

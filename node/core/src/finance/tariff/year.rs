@@ -111,7 +111,7 @@ impl Year {
         self.has_daily_readings
     }
 
-    /// The time that the readings cover. Whole days count as such, although a change of the clock adds or takes an hour.
+    /// The time that the readings cover. Whole days count as such, though a change of the clock adds or takes an hour.
     pub(super) fn covered_s(&self) -> i64 {
         let covered_s: i64 = self.months.iter().map(|month| month.covered_s).sum();
         let whole_days_s = (covered_s + DAY_SECONDS / 2) / DAY_SECONDS * DAY_SECONDS;

@@ -1,0 +1,237 @@
+## Le lieu « Acheter ».
+
+page-place-buy = Acheter
+wishes-page-title = { $count ->
+        [0] Dites ce que vous voulez, et comparez les offres chez vous
+        [one] Vous cherchez une chose
+       *[other] Vous cherchez { $count } choses
+    }
+wishes-page-lead = Les prix viennent à vous, et vos propres données les jugent sur cet ordinateur. Vous décidez qui entend parler d’un souhait.
+wishes-page-new = Dire ce que vous voulez
+wishes-page-private = Allod n’a envoyé ce souhait à personne.
+wishes-page-asked = Vous avez demandé une offre à { $peers }.
+wishes-page-public = Tout le monde peut lire ce souhait sur { $markets }.
+wishes-page-back = Retour aux offres
+wishes-page-close = Clore ce souhait
+wishes-page-close-title = Clore ce souhait ?
+wishes-page-close-what = Il ne recevra plus d’offre, et vous ne pourrez plus en choisir.
+wishes-page-close-told = Ceux qui ont reçu le souhait apprennent qu’il a pris fin, sans savoir pourquoi.
+wishes-page-close-choice = Le choix encore en attente est annulé, et rien n’est prêté.
+
+## Un nouveau souhait.
+
+wishes-page-compare-offers = Comparer les offres
+wishes-page-new-title = Que voulez-vous acheter ?
+wishes-page-new-lead = Le souhait reste sur cet ordinateur tant que vous ne l’envoyez nulle part.
+wishes-page-new-markets = Si vous utilisez un marché, Allod y lit les offres de cette catégorie et de ce pays. Le marché le voit, ainsi que votre adresse internet.
+wishes-page-guessed = Ce qui est déjà rempli est deviné d’après vos paiements. Corrigez ce qui est faux.
+wishes-page-less-than = Payer moins que chez { $from }
+wishes-page-text = Avec vos mots
+wishes-page-text-hint = Personne d’autre ne le voit.
+wishes-page-text-wrong = Écrivez quelques mots, pour retrouver ce souhait.
+wishes-page-category = Catégorie
+wishes-page-category-none = À choisir
+wishes-page-category-wrong = Choisissez une catégorie.
+wishes-page-area = Pays
+wishes-page-area-hint = Deux lettres, comme FR. Pour vous en tenir à votre département, ajoutez le début du code postal : FR-69.
+wishes-page-area-wrong = Écrivez le pays en deux lettres, comme FR, ou une zone comme FR-69.
+wishes-page-paid-now = L’entreprise que vous payez aujourd’hui
+wishes-page-paid-now-hint = S’il y en a une. Elle n’en saura rien.
+wishes-page-more = Prix maximal, dernier jour et conditions
+wishes-page-max = Le maximum que vous voulez payer la première année
+wishes-page-max-hint = Personne d’autre ne le voit.
+wishes-page-currency = Devise
+wishes-page-currency-wrong = Écrivez la devise en trois lettres, comme EUR.
+wishes-page-amount-wrong = Écrivez un montant comme 12,50, avec deux décimales au plus.
+wishes-page-until = Dernier jour
+wishes-page-until-hint = Un souhait dure 30 jours, sauf si vous indiquez un jour plus proche.
+wishes-page-until-wrong = Choisissez un jour parmi les 30 prochains.
+wishes-page-terms = Vos conditions
+wishes-page-terms-usual = Vos conditions habituelles
+wishes-page-keep = Garder ce souhait
+wishes-page-kept = Votre souhait est gardé.
+
+## Saisir une offre.
+
+wishes-page-current-title = Que payez-vous aujourd’hui ?
+wishes-page-type-title = Saisir une offre
+wishes-page-type-lead = Recopiez les prix TTC d’une facture ou d’une grille tarifaire, et laissez vide ce qui ne s’applique pas. Ils restent sur cet ordinateur.
+wishes-page-from = Entreprise
+wishes-page-from-wrong = Indiquez l’entreprise.
+wishes-page-name = Nom de l’offre
+wishes-page-name-hint = Si elle en a un.
+wishes-page-monthly = Abonnement par mois
+wishes-page-monthly-hint = Sans ce qui dépend de votre consommation.
+wishes-page-kwh = Prix du kWh d’électricité
+wishes-page-kwh-hint = Par exemple 0,2016, et non en centimes.
+wishes-page-kwh-wrong = Écrivez le prix du kWh, comme 0,2016.
+wishes-page-has-off-peak = Il y a des heures creuses
+wishes-page-off-peak = Prix du kWh en heures creuses
+wishes-page-hours = Heures creuses
+wishes-page-hours-hint = Par exemple 22h-6h. Laissez vide si ce sont celles de votre compteur.
+wishes-page-hours-wrong = Écrivez les heures comme 22h-6h, avec une virgule entre plusieurs plages.
+wishes-page-zone = Fuseau de ces heures
+wishes-page-zone-wrong = Écrivez un fuseau horaire comme Europe/Paris.
+wishes-page-once = À payer une seule fois
+wishes-page-once-hint = Le prix d’un achat, ou des frais de mise en service.
+wishes-page-price-wrong = Indiquez au moins un prix.
+wishes-page-is-current = C’est mon contrat actuel
+wishes-page-is-current-hint = Les autres offres disent alors ce qu’elles font économiser.
+wishes-page-compare = Comparer
+wishes-page-change = Modifier
+wishes-page-remove = Retirer
+wishes-page-meter-hours = Les heures creuses de votre compteur
+wishes-page-meter-hours-hint = Elles figurent sur votre facture, par exemple 22h-6h ou 1h30-7h30, 12h30-14h30. Elles restent sur cet ordinateur.
+wishes-page-meter-needed = Une offre a besoin de vos heures creuses
+wishes-page-meter-known = Vos heures creuses : { $hours }
+
+## Les offres côte à côte.
+
+wishes-page-count = { $count ->
+        [0] Aucune offre à comparer
+        [one] Une offre
+       *[other] { $count } offres
+    }
+wishes-page-saves = { $peer } vous ferait économiser { $saves } la première année
+wishes-page-saves-about = { $peer } vous ferait économiser environ { $saves } la première année
+wishes-page-chosen = Vous avez choisi { $peer }
+wishes-page-waiting = Votre choix attend { $peer }
+wishes-page-your-choice = Votre choix
+wishes-page-see-lent = Voir ce que { $peer } a de vous, ou le reprendre
+wishes-page-outside = Le contrat et le paiement se font en dehors d’Allod. Choisir ici ne conclut aucun achat, et ne résilie aucun de vos contrats.
+wishes-page-about = environ
+wishes-page-lowest = Le prix le plus bas
+wishes-page-first-year = TTC, la première année
+wishes-page-no-price = Pas encore de prix
+wishes-page-needs-readings = Allod a besoin de vos relevés d’électricité.
+wishes-page-needs-hours = Allod a besoin des heures creuses de votre compteur.
+wishes-page-readings-how = Un prix au kWh demande vos propres relevés d’électricité. Téléchargez-les chez votre gestionnaire de réseau ou votre fournisseur, à la demi-heure si possible, puis ajoutez le fichier.
+wishes-page-not-eligible = Vous ne pouvez pas la choisir : un de ses critères n’est pas rempli.
+wishes-page-row-price = Détail du prix
+wishes-page-row-other = Autres indications
+wishes-page-row-criteria = Ses critères
+wishes-page-row-learns = Reçoit, si vous la choisissez
+wishes-page-row-terms = Vos conditions
+wishes-page-row-origin = Provenance
+wishes-page-unstated = non précisé
+wishes-page-no-criteria = aucun
+wishes-page-percent = { $number } %
+wishes-page-met = Rempli
+wishes-page-not-met = Non rempli.
+wishes-page-answer-own = Pour vous : { $value }.
+wishes-page-answer-missing = Allod manque de données pour le savoir.
+wishes-page-answer-unknown = Allod ne sait pas le vérifier.
+wishes-page-learns-nothing = Aucune de vos informations
+wishes-page-keeps = Pendant { $count } { $unit ->
+        [years] { $count ->
+            [one] an
+           *[other] ans
+        }
+       *[days] { $count ->
+            [one] jour
+           *[other] jours
+        }
+    }
+wishes-page-choose = Choisir
+wishes-page-see-terms = Voir ses conditions
+wishes-page-usage = Les prix au kWh viennent de vos propres relevés, qui restent sur cet ordinateur : { $kwh } en { $days ->
+        [one] un jour
+       *[other] { $days } jours
+    }, entre { $from } et { $to }. Votre consommation à venir peut être différente.
+wishes-page-reads = Quand vous ouvrez ce souhait, Allod lit les offres sur { $markets }. Un marché voit votre adresse internet, la catégorie et le pays.
+wishes-page-chart = Ce que cela aurait coûté, mois par mois
+wishes-page-chart-which = Offre du graphique
+wishes-page-chart-sides = Pour chaque mois, <b>{ $left }</b> est à gauche et <b>{ $right }</b> à droite.
+wishes-page-chart-note = Ce qui se paie une seule fois n’y figure pas.
+wishes-page-chart-partial = Certains mois n’ont de relevés que pour une partie de leurs jours.
+wishes-page-part-of = { $month } (en partie)
+wishes-page-ways = Avoir plus à comparer
+wishes-page-way-current = Saisir ce que vous payez aujourd’hui
+wishes-page-way-current-how = Chaque offre dit alors ce qu’elle fait économiser.
+wishes-page-way-type = Saisir une offre
+wishes-page-way-type-how = D’après un prospectus, un site web ou une lettre. Personne n’en sait rien.
+wishes-page-way-ask = Demander à une entreprise
+wishes-page-way-ask-how = En votre nom : par Allod si elle vous est reliée, sinon par lettre.
+wishes-page-way-follow = Voir les offres permanentes de vos entreprises
+wishes-page-way-follow-how = L’entreprise apprend que cette catégorie vous intéresse, jusqu’à ce que vous cessiez de la suivre.
+wishes-page-way-publish = Demander à des entreprises que vous ne connaissez pas
+wishes-page-way-publish-how = Le souhait part sur un marché, sans votre nom. Vous voyez d’abord ce qui part.
+
+## Demander et publier.
+
+wishes-page-ask-title = À quelle entreprise voulez-vous demander ?
+wishes-page-ask-title-lead = Elle apprend que le souhait vient de vous, avec sa catégorie, son pays et son dernier jour. Rien ne part avant l’écran suivant.
+wishes-page-publish-title = Demander à des entreprises que vous ne connaissez pas
+wishes-page-publish-title-lead = Tout le monde peut lire un souhait publié : sa catégorie, son pays, son dernier jour, et ce que vous y ajoutez. Rien ne part avant l’écran suivant.
+wishes-page-who = Une de vos entreprises
+wishes-page-who-none = À choisir
+wishes-page-who-connected = { $peer }, par Allod
+wishes-page-who-letter = { $peer }, par lettre
+wishes-page-who-other = Ou le nom d’une autre
+wishes-page-who-other-hint = Allod l’ajoute à vos entreprises et écrit une lettre, que vous envoyez vous-même.
+wishes-page-tell = Qu’est-ce qui peut partir en plus ?
+wishes-page-tell-how = Seulement ce qui est <mark>surligné</mark>, et { $count } réponses au plus. Les données derrière une réponse restent chez vous.
+wishes-page-tell-none = Allod a trop peu de données pour une réponse arrondie, comme votre consommation annuelle d’électricité. Vous pouvez demander sans.
+wishes-page-tell-wrong = Trop de réponses sont cochées.
+wishes-page-say = Une phrase de votre part
+wishes-page-say-hint = Si vous voulez. Elle part telle que vous l’écrivez.
+wishes-page-look = Voir ce qui partirait
+wishes-page-leaves-allod = Demander une offre à { $peer } ?
+wishes-page-leaves-market = Publier ce souhait ?
+wishes-page-leaves-letter = Votre lettre à { $peer }
+wishes-page-letter-lead = Allod ne l’envoie pas : c’est vous qui le faites, par e-mail ou par la poste. Quand la réponse arrive, saisissez ses prix.
+wishes-page-stays-read = Vous pouvez clore le souhait à tout moment. Qui l’a lu peut s’en souvenir.
+wishes-page-send = Envoyer ce qui est surligné
+wishes-page-publish = Publier ce qui est surligné
+wishes-page-sent = { $peer } a votre souhait. Son offre apparaîtra ici.
+wishes-page-sent-later = { $peer } n’a pas encore votre souhait. Il partira dès que possible.
+wishes-page-no-market = Il faut pour cela un marché que vous puissiez utiliser, et vous n’en avez pas.
+
+## Choisir.
+
+wishes-page-choose-title = Choisir { $peer } ?
+wishes-page-choose-yes = Choisir { $peer }
+wishes-page-goes = Ceci part chez { $peer }, jusqu’au { $day }
+wishes-page-missing = Il lui faut aussi { $things }
+wishes-page-missing-how = Vous pourrez choisir l’offre une fois ceci rempli. Enregistrer ne prête rien.
+wishes-page-delicate = Prêter aussi { $things }
+wishes-page-their-terms = Ses conditions, pas les vôtres
+wishes-page-their-terms-how = { $peer } n’accepte pas vos conditions. En choisissant cette offre, vous prêtez à celles-ci.
+wishes-page-choice-closes = Choisir met fin au souhait. Allod dit seulement aux autres entreprises qu’il a pris fin.
+
+## D’où viennent les offres.
+
+wishes-page-sources = D’où viennent les offres
+wishes-page-markets = Les marchés
+wishes-page-markets-see = Voir ou ajouter vos marchés
+wishes-page-market-how = Un marché est un tableau d’affichage de souhaits et d’offres, que tout le monde peut tenir. Demandez-en l’adresse à une association ou à un proche de confiance. Sans marché, vous pouvez quand même saisir des offres et demander vous-même aux entreprises.
+wishes-page-market-add = Ajouter un marché
+wishes-page-followed = Les entreprises dont vous suivez les offres
+wishes-page-followed-none = Aucune. Vous pouvez commencer sur l’écran d’une entreprise reliée, ou sur celui d’un souhait.
+wishes-page-follow = Suivre { $peer }
+wishes-page-unfollow = Ne plus suivre
+wishes-page-follow-begin = Suivre ses offres
+wishes-page-follow-change = Changer les offres suivies
+wishes-page-follow-which = { $peer } apprend ce que vous cochez. Ne cochez rien pour arrêter.
+wishes-page-following = Vous suivez ses offres permanentes : { $categories }. { $count ->
+        [0] Aucune n’est arrivée.
+        [one] Une est arrivée ; vous la voyez dans un souhait de sa catégorie.
+       *[other] { $count } sont arrivées ; vous les voyez dans un souhait de leur catégorie.
+    }
+wishes-page-block = Bloquer ce site
+wishes-page-block-title = Bloquer { $peer } ?
+wishes-page-block-what = Vous ne verrez plus les offres de ce site web, ni d’aucun nom qui en dépend. Il n’en saura rien, et vous pourrez revenir dessus.
+wishes-page-blocked = Sites web bloqués
+wishes-page-unblock = Débloquer
+
+## Aujourd’hui.
+
+wishes-page-news = { $count ->
+        [one] Une offre
+       *[other] { $count } offres
+    } pour « { $text } »
+wishes-page-news-from = De la part de { $peers }. Rien n’est prêté tant que vous ne choisissez pas.
+wishes-page-news-failed = Votre choix pour « { $text } » n’a pas abouti
+wishes-page-notice = Vous avez une offre.
+wishes-page-notice-failed = Votre choix d’une offre n’a pas abouti.
+wishes-page-notice-line = Rien n’est prêté. Ouvrez Allod pour comparer.

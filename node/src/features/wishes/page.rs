@@ -1,0 +1,94 @@
+//! The place "To buy": the list of wishes, and the way from a wish to a chosen offer.
+
+mod card;
+mod choosing;
+mod comparison;
+mod months;
+mod new;
+pub mod news;
+mod parts;
+pub mod sources;
+mod tariff;
+mod telling;
+mod visits;
+
+use axum::Router;
+use maud::html;
+
+use self::parts::{is_open, path, standing};
+use super::{json::WishJson, wording};
+use crate::{
+    client::Url,
+    page::{Page, PageContext, Shown, Tab, back, bdi, get, get_post, post},
+};
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/buy", get(all))
+        .route("/buy/new", get_post(new::form, new::keep))
+        .route("/buy/sources", get(sources::all))
+        .route("/buy/sources/block", get_post(sources::block_first, sources::block))
+        .route("/buy/sources/follow", post(sources::follow))
+        .route("/buy/{id}", get(comparison::screen))
+        .route("/buy/{id}/hours", post(tariff::keep_hours))
+        .route("/buy/{id}/tariff", get_post(tariff::form, tariff::keep))
+        .route("/buy/{id}/remove", post(tariff::remove))
+        .route("/buy/{id}/tell", get_post(telling::form, telling::step))
+        .route("/buy/{id}/choose", get_post(choosing::question, choosing::choose))
+        .route("/buy/{id}/close", get_post(close_first, close))
+}
+
+async fn all(context: PageContext) -> Shown {
+    let mut wishes: Vec<WishJson> = context.items(&Url::new("/v1/wishes")).await?;
+    wishes.sort_by_key(|wish| !is_open(wish));
+    let (locale, open) = (&context.locale, wishes.iter().filter(|wish| is_open(wish)).count());
+    let content = html! {
+        div.top {
+            h1 { (locale.say("wishes-page-title", [("count", open.into())])) }
+            p.lead { (locale.word("wishes-page-lead")) }
+        }
+        @if !wishes.is_empty() {
+            ul.ledger {
+                @for wish in context.paged(&wishes) {
+                    li {
+                        div.row {
+                            h2.name { a href=(path(&wish.intent).as_str()) { (bdi(&wish.text)) } }
+                            p.end.until {
+                                (wording::category(locale.lang(), &wish.category))
+                                @if is_open(wish) { ", " (locale.until(crate::page::time(&wish.until))) }
+                            }
+                        }
+                        p { (standing(locale, wish)) }
+                    }
+                }
+            }
+        }
+        (context.pager(wishes.len()))
+        div.actions {
+            a.button href="/buy/new" { (locale.word("wishes-page-new")) }
+            a href="/buy/sources" { (locale.word("wishes-page-sources")) }
+        }
+    };
+    Ok(context.screen(Tab::Buy, &locale.text("page-place-buy", []), &content))
+}
+
+async fn close_first(context: PageContext, id: String) -> Shown {
+    let (wish, locale, home) = (parts::wish(&context, &id).await?, &context.locale, path(&id));
+    let content = html! {
+        (back(home.as_str(), bdi(&wish.text)))
+        div.top {
+            h1 { (locale.word("wishes-page-close-title")) }
+            p.lead { (locale.word("wishes-page-close-what")) }
+            @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { p { (locale.word("wishes-page-close-told")) } }
+            @if parts::is_waiting(&wish) { p { b { (locale.word("wishes-page-close-choice")) } } }
+        }
+        @let (action, yes) = (path(&id).word("close"), locale.word("wishes-page-close"));
+        (context.confirm(action.as_str(), &[], yes, home.as_str(), "page-not-now"))
+    };
+    Ok(context.question(Tab::Buy, &locale.text("wishes-page-close-title", []), &content))
+}
+
+async fn close(context: PageContext, id: String) -> Shown {
+    context.post(&parts::route(&id).word("close"), serde_json::json!({})).await?;
+    Ok(context.done("/buy", context.locale.word("wishes-closed")))
+}

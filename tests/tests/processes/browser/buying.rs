@@ -1,0 +1,252 @@
+//! Browser tests of buying: from a contract that became dearer to a chosen offer.
+
+use std::{fmt::Write, fs};
+
+use allod_formats::time_text::{parse_rfc3339, rfc3339};
+use allod_tests::process::{
+    Engine, Node, Running, World,
+    browser::{Browser, Habits},
+    eventually, has_tool, pair, until,
+};
+use serde_json::{Value, json};
+
+use crate::insights::{bring_statement, clock_at, enter};
+
+const NAME: &str = "contact/me/name";
+const SUBMIT: &str = "main form.stack .actions button";
+
+struct Visit {
+    browser: Browser,
+    ana: Node,
+    lumen: Node,
+    brise: Node,
+    world: World,
+}
+
+#[test]
+fn a_person_goes_from_dearer_electricity_to_a_chosen_offer_in_english() {
+    story(super::RUNS[0]);
+}
+
+#[test]
+fn a_person_goes_from_dearer_electricity_to_a_chosen_offer_in_french() {
+    story(super::RUNS[1]);
+}
+
+fn story(habits: u8) {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)).filter(|_| has_tool("faketime")) else {
+        return;
+    };
+    (browser.audits, browser.habits.keyboard) = (true, false);
+    let [ana, lumen, brise] = [("Ana", "person"), ("Lumen", "vendor"), ("Brise", "vendor")].map(|(name, kind)| {
+        let mut node = world.home(name, kind);
+        node.environment = clock_at("2031-01-06");
+        node.started()
+    });
+    let visit = Visit { browser, ana, lumen, brise, world };
+    visit.prepare();
+    visit.present_tariff();
+    visit.standing_offers();
+    visit.ask();
+    visit.publish();
+    visit.choose();
+    visit.close_another();
+}
+
+impl Visit {
+    fn says(&self, english: &'static str, french: &'static str) -> &'static str {
+        if self.browser.habits.french { french } else { english }
+    }
+
+    fn step(&self, selector: &str, name: &str) {
+        self.browser.follow(selector);
+        self.browser.look(name);
+    }
+
+    /// The prices on the screen, in cents.
+    fn prices(&self) -> Vec<u32> {
+        let cents = |text: String| text.replace(|sign: char| !sign.is_ascii_digit(), "").parse().unwrap();
+        self.browser.texts(".offer .price").into_iter().map(cents).collect()
+    }
+
+    fn file(&self, offer: &Value) -> String {
+        let file = self.world.place().join("offer.json");
+        fs::write(&file, offer.to_string()).unwrap();
+        file.display().to_string()
+    }
+
+    /// In her last 100 days she used 0.6 kWh in each hour from 22:00 to 06:00, and 0.2 in the others. That is 1,752 and
+    /// 1,168 kWh a year.
+    fn prepare(&self) {
+        let Self { ana, world, .. } = self;
+        let paid = (1..=12).map(|month| {
+            format!("2030-{month:02}-20;PRLV SEPA ONDELLE ENERGIE;-{},00;EUR\n", if month < 12 { 68 } else { 79 })
+        });
+        bring_statement(world, ana, &paid.collect::<String>());
+        let first = parse_rfc3339("2030-09-23T00:00:00Z").unwrap();
+        let (at, mut used) = (|hour| rfc3339(first.after(std::time::Duration::from_hours(hour))), String::new());
+        for hour in 0..100 * 24 {
+            let kwh = if (6..22).contains(&(hour % 24)) { "0.2" } else { "0.6" };
+            writeln!(used, "{kwh}, {}, {}", at(hour), at(hour + 1)).unwrap();
+        }
+        let file = world.place().join("meter.csv");
+        fs::write(&file, format!("Consumption (kwh), Start, End\n{used}")).unwrap();
+        ana.does(&format!("import {}", file.display()));
+        ana.does("set 'contact/me/name=Ana Martin' contact/me/country=France contact/me/email=ana@example.org");
+        for shop in [&self.lumen, &self.brise] {
+            pair(shop, ana);
+            shop.does("terms accept SD-BASE-DP");
+        }
+        let price = json!({"currency": "EUR", "monthly": "9", "kwh": "0.15"});
+        let large = json!({"name": "Large homes", "category": "energy", "areas": ["FR"], "price": price, "asks": [NAME],
+            "requires": [{"answer": "answer/energy/yearly", "min": 9000}]});
+        self.brise.does(&format!("offer publish {}", self.file(&large)));
+        if self.browser.habits.french {
+            enter(ana).submit("/settings", "/settings/language", "lang=fr");
+        }
+        self.browser.go(ana.does("open")["url"].as_str().unwrap());
+    }
+
+    fn present_tariff(&self) {
+        let browser = &self.browser;
+        browser.go("/buy");
+        browser.look("buy-empty");
+        browser.go("/");
+        browser.awaits(".needs", "Ondelle");
+        browser.look("today-dearer");
+        browser.follow(".needs a[href^='/buy/new']");
+        assert_eq!(browser.run("return [category.value, area.value]"), json!(["energy", "FR"]));
+        browser.click("main summary");
+        browser.look("wish");
+        browser.follow(SUBMIT);
+        browser.fill("#monthly", "12,50");
+        browser.fill("#kwh", "twenty");
+        browser.follow(SUBMIT);
+        browser.find("#kwh[aria-invalid]");
+        browser.click("main summary");
+        browser.look("tariff-wrong");
+        browser.fill("#kwh", "0.2");
+        browser.follow(SUBMIT);
+        browser.follow(".offer a[href*='tariff']");
+        browser.fill("#kwh", "0,27");
+        self.step(SUBMIT, "offers-alone");
+        assert_eq!(self.prices(), [12 * 1_250 + 2_920 * 27]);
+
+        browser.follow(".ledger a[href$='tariff']");
+        browser.click("main summary");
+        for (name, text) in [("#from", "Tilleul"), ("#kwh", "0.30"), ("#off_peak", "0.25"), ("#hours", "22h-6h")] {
+            browser.fill(name, text);
+        }
+        browser.follow(SUBMIT);
+        assert_eq!(self.prices()[0], 1_752 * 25 + 1_168 * 30);
+        browser.follow(".offer:first-child button[name=offer]");
+        assert_eq!(self.prices().len(), 1);
+    }
+
+    /// The cheapest offer stands last, since she does not meet its criterion.
+    fn standing_offers(&self) {
+        let browser = &self.browser;
+        browser.follow("button[name=peer][value=Brise]");
+        browser.awaits(".offer:last-child", "Large homes");
+        assert_eq!(self.prices(), [93_840, 54_600]);
+        browser.find(".offer:last-child .late");
+        assert_eq!(browser.run("return document.querySelector('a[href*=choose]')"), Value::Null);
+    }
+
+    fn ask(&self) {
+        let (browser, lumen) = (&self.browser, &self.lumen);
+        browser.follow("a[href$='tell']");
+        browser.fill("#other", "Tilleul");
+        self.step(SUBMIT, "wish-letter");
+        browser.click("[value=eml]");
+        let letter = self.world.place().join("wish-tilleul.eml");
+        until("the letter is saved", 30, || letter.exists());
+        browser.follow("main a.back");
+
+        browser.follow("a[href$='tell']");
+        assert_eq!(browser.run("return document.querySelector('input:checked')"), Value::Null);
+        browser.run("who.value = 'Lumen'");
+        browser.click("input[value$='yearly']");
+        browser.fill("#say", "Green power");
+        browser.look("wish-ask");
+        self.step(SUBMIT, "wish-leaves");
+        assert!(lumen.items("intents").is_empty());
+        browser.follow("[value=send]");
+        let wish = eventually("the wish arrives", 60, || lumen.items("intents").pop());
+        assert_eq!((&wish["tells"], &wish["says"]), (&json!({"answer/energy/yearly": 3000}), &json!("Green power")));
+        assert!(!wish.to_string().contains("Ondelle"));
+
+        browser.go("/");
+        let night = json!({"name": "Night", "asks": [NAME, "contact/me/phone"], "keeps": "1y",
+            "price": {"currency": "EUR", "once": "20", "monthly": "15", "kwh": "0.27", "zone": "UTC",
+                "rates": [{"hours": "meter", "kwh": "0.12"}]},
+            "requires": [{"answer": "answer/energy/yearly", "min": 2000}],
+            "facts": {"binding_months": 12, "exit_fee": "49.5", "renewable_percent": 100}});
+        lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&night)));
+        browser.awaits(".needs", "Lumen");
+        browser.look("today-offer");
+        self.step(".needs a[href^='/buy/i-']", "offers-no-hours");
+        browser.fill("#hours", "22:00-06:00");
+        browser.follow("form[action*=hours] button");
+        assert_eq!(self.prices(), [2_000 + 12 * 1_500 + 1_752 * 12 + 1_168 * 27, 93_840, 54_600]);
+        browser.awaits("h1", self.says("save you about €212.80", "économiser environ 212,80"));
+        browser.click("#months summary");
+        browser.look("offers");
+        // October has 31 days of 4.8 and 3.2 kWh.
+        assert!(browser.texts("#months tbody tr")[1].contains(self.says("€79.46€59.64", "79,46\u{a0}€59,64")));
+    }
+
+    fn publish(&self) {
+        let (browser, home) = (&self.browser, self.browser.run("return location.pathname"));
+        self.step("a[href$='public=yes']", "wish-no-market");
+        browser.find("a[href='/settings/markets']");
+        let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+        let (url, listen) = (format!("http://127.0.0.1:{port}"), format!("127.0.0.1:{port}"));
+        let serve = ["market", "serve", "--json", "--url", &url, "--listen", &listen];
+        // A market refuses a wish whose last day is far from its own clock.
+        let mut market = Running::start(self.world.nowhere("market").command(&serve).envs(clock_at("2031-01-06")));
+        market.next_json();
+        self.ana.does(&format!("market add {url} --yes"));
+        browser.go(home.as_str().unwrap());
+        self.step("a[href$='public=yes']", "wish-publish");
+        self.step(SUBMIT, "wish-public");
+        browser.awaits(".note", self.says("The market sees your internet address", "votre adresse internet"));
+        assert_eq!(browser.texts(".record mark").len(), 3);
+        self.step("[value=send]", "offers-published");
+        assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
+        browser.go("/buy/sources/block?domain=spam.example&then=/buy/sources");
+        browser.look("offers-block");
+        self.step(super::BUTTON, "offers-sources");
+        browser.follow("[value='spam.example']");
+        browser.go("/companies/Brise");
+        browser.click("#offers summary");
+        browser.look("company-followed");
+        browser.go(home.as_str().unwrap());
+    }
+
+    fn choose(&self) {
+        let (browser, lumen) = (&self.browser, &self.lumen);
+        self.step("a[href*=choose]", "offer-missing");
+        browser.fill("[name$=phone]", "06 39 98 12 34");
+        self.step("form[action*=again] button", "offer-choose");
+        assert_eq!(browser.texts(".record mark"), ["Ana Martin", "06 39 98 12 34"]);
+        assert!(lumen.reads(NAME, "Ana").is_err());
+        browser.follow("form[action*=choose] button");
+        lumen.awaits("contact/me/phone", "Ana", "06 39 98 12 34");
+        browser.awaits("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
+        browser.look("offer-chosen");
+        assert!(lumen.reads("contact/me/email", "Ana").is_err() && self.brise.reads(NAME, "Ana").is_err());
+    }
+
+    fn close_another(&self) {
+        let browser = &self.browser;
+        browser.go("/buy/new");
+        browser.fill("#text", "<img src=x> A desk lamp");
+        browser.run("category.value = 'shopping'");
+        self.step(SUBMIT, "offers-none");
+        self.step("a[href$=close]", "wish-close");
+        self.step(super::BUTTON, "buy");
+        assert_eq!(self.ana.items("intent list")[0]["state"], "closed");
+    }
+}
