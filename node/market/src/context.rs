@@ -2,15 +2,11 @@
 
 use std::{hash::Hash, sync::Arc};
 
+use allod_core::domain_file;
 use allod_protocol::peer::domain::{Claim, Found};
+use futures::future::BoxFuture;
 
-use crate::{
-    config::Config,
-    lookups::{Lookup, Lookups},
-    outside::Outside,
-    refusal::Answer,
-    store::Store,
-};
+use crate::{config::Config, lookups::Lookups, outside::Outside, refusal::Answer, store::Store};
 
 pub(crate) struct Context {
     pub(crate) config: Config,
@@ -18,22 +14,25 @@ pub(crate) struct Context {
     pub(crate) store: Store,
 }
 
-/// The fetches of sellers' files, by domain and key.
-pub(crate) type Proofs = Lookups<(String, [u8; 32]), Found>;
+/// The keys in sellers' files, by domain.
+pub(crate) type Proofs = Lookups<String, Option<Arc<[String]>>>;
 
 impl Context {
     /// Asks a seller's domain about its key, on behalf of `asker`. A yes is in the database before it is returned.
-    pub(crate) fn prove(&self, proofs: &Proofs, claim: &Claim, asker: impl Hash) -> Answer<Lookup<Found>> {
-        let (outside, store, asked) = (Arc::clone(&self.outside), self.store.clone(), claim.clone());
-        let fetch = async move {
-            match outside.domain(asked.clone()).await {
+    pub(crate) fn prove(&self, proofs: &Proofs, claim: &Claim, asker: impl Hash) -> Answer<BoxFuture<'static, Found>> {
+        let (outside, domain) = (Arc::clone(&self.outside), claim.domain.clone());
+        let fetch = async move { outside.keys(domain).await.map(Arc::from) };
+        let keys = proofs.start((claim.domain.clone(), &claim.domain), asker, self.outside.now(), fetch)?;
+        let (store, claim) = (self.store.clone(), claim.clone());
+        Ok(Box::pin(async move {
+            let keys = keys.await.flatten();
+            match domain_file::found(keys.as_deref(), &claim.key) {
                 Found::Named => {
-                    let noted = store.change(move |ledger| ledger.note_proof(&asked, Found::Named)).await;
+                    let noted = store.change(move |ledger| ledger.note_proof(&claim, Found::Named)).await;
                     noted.map_or(Found::NoAnswer, |()| Found::Named)
                 }
                 other => other,
             }
-        };
-        proofs.start(((claim.domain.clone(), claim.key), &claim.domain), asker, self.outside.now(), fetch)
+        }))
     }
 }

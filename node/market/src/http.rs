@@ -33,7 +33,7 @@ use tokio::{
 use crate::{
     context::{Context, Proofs},
     limits::{self, CLIENT_DEADLINE, HEAD_MAX_BYTES, Limit, SMALL_BODY_BYTES},
-    quota::{Address, Pool, Share},
+    quota::{Address, Pool, Share, Turns},
     refusal::{Answer, Refusal},
     store::Watchers,
 };
@@ -52,6 +52,7 @@ pub(crate) struct Server {
     requests: Pool,
     watched: Pool,
     bodies: Pool,
+    turns: Turns,
 }
 
 /// A body, with its share of the memory for large ones.
@@ -88,6 +89,7 @@ impl Server {
             requests: Pool::new(limits::REQUESTS),
             watched: Pool::new(limits::WATCHED_BOXES),
             bodies: Pool::new(limits::BODY_BYTES),
+            turns: Turns::new(),
         }
     }
 

@@ -28,9 +28,14 @@ listed! {
     BOXES_A_DAY: "boxes_a_day" = 500;
     /// The bytes that one address posts in one UTC day.
     BYTES_A_DAY: "bytes_a_day" = 256 << 20;
+    /// The same for one IPv6 /48, which a single customer can get.
+    NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
+    /// The items that one address reads in one minute, by their size in the answer.
+    READ_BYTES_A_MINUTE: "read_bytes_a_minute" = 256 << 20;
     /// The domains' files that one address makes the market fetch in one UTC day.
     CHECKS_A_DAY: "checks_a_day" = 100;
-    /// The fetches from one registered domain in one minute, so that nobody can aim a market at a third party.
+    /// The fetches from the hosts below one registered domain in one minute, and again those from that domain itself,
+    /// so that nobody can aim a market at a third party.
     CHECKS_A_MINUTE: "checks_a_minute" = 10;
     /// The fetches that run at once.
     CHECKS_AT_ONCE: "checks_at_once" = 32;
@@ -38,11 +43,19 @@ listed! {
     OFFERS_A_BOARD: "offers_a_board" = 20;
     /// The names of one registered domain on one board, with those that are withdrawn and still remembered.
     NAMES_A_BOARD: "names_a_board" = 1_000;
+    /// The offers of one name on one board that have ended within [`GONE_KEPT`].
+    VERSIONS_A_NAME: "versions_a_name" = 100;
     /// The quotes of one registered domain for one wish.
     QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
     QUOTES_A_BOX: "quotes_a_box" = 100;
     /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
     BOX_BYTES: "box_bytes" = 4 << 20;
+    /// The slots of kept messages in one box.
+    SLOTS_A_BOX: "slots_a_box" = 256;
+    /// The unread frames of one address in one box.
+    SENDER_FRAMES: "sender_frames" = 128;
+    /// Their bytes. Two of the largest fit, and leave room for another address's.
+    SENDER_FRAME_BYTES: "sender_frame_bytes" = 5 << 19;
     /// The unread frames of all boxes. One address gets an eighth of this, and of the next three.
     FRAME_BYTES: "frame_bytes" = 48 << 20;
     /// The requests that are being answered, with the reads that wait.
@@ -59,6 +72,12 @@ pub const SIZE_BYTES: &str = "size_bytes";
 pub const SHARES: u64 = 8;
 /// A stored message or a frame weighs at least this, which bounds their number too.
 pub const WEIGHT_MIN_BYTES: usize = 512;
+/// A kept message may be this much larger than the room that its slot was given, since it may be a taking back.
+pub const KEPT_GRACE_BYTES: usize = 32 * 1_024;
+/// The items in the answer to one read.
+pub const ITEMS_AN_ANSWER: usize = 256;
+/// The reads of one address that the database's thread has before it. Further ones wait their turn.
+pub const READS_AT_ONCE: usize = 4;
 /// The space that stays free on the disk, so that closings can still be written.
 pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
 
@@ -70,6 +89,8 @@ pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 /// A box that nobody reads or renews for this many days is removed.
 pub const BOX_UNREAD_DAYS: i64 = 90;
+/// A board tells for this long that an item is gone. A reader that was last up to date before yesterday starts over.
+pub const GONE_KEPT: Duration = Duration::from_secs(2 * 86_400);
 /// How far another computer's clock may be ahead.
 pub const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
 /// The longest round. A longer one would hold up the database while it is released.

@@ -52,8 +52,10 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
             return Ok(lookup.clone());
         }
         let running = tables.running.take(None, 1)?;
-        tables.by_asker.charge(asker, 1, now)?;
-        tables.by_domain.charge(registered(host), 1, now)?;
+        // A refused fetch counts for neither, and invented hosts below a domain do not use up the domain's own.
+        tables.by_asker.check(&asker, 1, now)?;
+        tables.by_domain.charge((registered(host), registered(host) == host), 1, now)?;
+        tables.by_asker.add(&asker, 1, now);
         tables.recent.retain(|_, (at, _)| is_recent(at));
         let task = tokio::spawn(async move {
             let _running = running;

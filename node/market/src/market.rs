@@ -2,11 +2,12 @@
 
 use std::{io, net::SocketAddr, sync::Arc, thread::JoinHandle, time::Duration};
 
-use allod_core::market::json::About;
+use allod_core::{domain_file, market::json::About};
 use allod_platform::{
     home::{self, Home, HomeError},
     process,
 };
+use allod_protocol::peer::domain::Claim;
 use tokio::{
     net::{TcpListener, TcpSocket},
     task::JoinSet,
@@ -148,8 +149,9 @@ async fn sweep(context: Arc<Context>) {
 }
 
 async fn check_sellers_again(context: Arc<Context>) {
-    let check = async |claim| {
-        let found = context.outside.domain(Clone::clone(&claim)).await;
+    let check = async |claim: Claim| {
+        let keys = context.outside.keys(claim.domain.clone()).await;
+        let found = domain_file::found(keys.as_deref(), &claim.key);
         context.store.change(move |ledger| ledger.note_proof(&claim, found)).await
     };
     let due = context.store.change(|ledger| ledger.sellers_due(RECHECKS_AT_ONCE)).await.unwrap_or_default();

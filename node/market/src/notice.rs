@@ -4,7 +4,7 @@ use allod_crypto::{SigningIdentity, VerifyKey, sha256};
 use allod_protocol::{
     model::{
         codec::Coded,
-        limits::{OFFER_MAX_BYTES, WISH_LIFETIME_MAX},
+        limits::{OFFER_LIFETIME_MAX, OFFER_MAX_BYTES, WISH_LIFETIME_MAX},
         market::{Board, BoardKind, MarketUrl},
         time::Timestamp,
     },
@@ -127,6 +127,11 @@ impl Entry {
 
     pub(crate) fn is_open(&self) -> bool {
         self.rank % 2 == 0
+    }
+
+    /// Until when something that it ends could still be valid, and so be replayed.
+    pub(crate) fn kept_until(&self) -> Timestamp {
+        self.issued.map_or(self.until, |issued| issued.after(OFFER_LIFETIME_MAX))
     }
 
     /// Refuses what lies so far ahead that it would stay too long, or outrank its seller's later word.

@@ -4,9 +4,9 @@ use allod_core::{
     domain_file,
     market::{client::Client, json::About},
 };
-use allod_protocol::{
-    model::{market::MarketAccess, time::Timestamp},
-    peer::domain::{Claim, Found},
+use allod_protocol::model::{
+    market::{MarketAccess, MarketUrl},
+    time::Timestamp,
 };
 use futures::future::BoxFuture;
 
@@ -14,8 +14,11 @@ use futures::future::BoxFuture;
 pub trait Outside: Send + Sync {
     fn now(&self) -> Timestamp;
 
-    /// Whether the domain's file names the key.
-    fn domain(&self, claim: Claim) -> BoxFuture<'static, Found>;
+    /// The keys that a domain's file names, as [`domain_file::keys`] gives them.
+    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>>;
+
+    /// Whether another market is on this machine, and so may be dialled at an address that is not public.
+    fn is_here(&self, market: &MarketUrl) -> bool;
 
     /// What another market says about itself, if it answers.
     fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>>;
@@ -29,8 +32,12 @@ impl Outside for Internet {
         allod_formats::time_text::now()
     }
 
-    fn domain(&self, claim: Claim) -> BoxFuture<'static, Found> {
-        Box::pin(async move { domain_file::fetch(&claim).await.0 })
+    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
+        Box::pin(async move { domain_file::keys(&domain).await })
+    }
+
+    fn is_here(&self, market: &MarketUrl) -> bool {
+        matches!(market.host(), "localhost" | "127.0.0.1")
     }
 
     fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {

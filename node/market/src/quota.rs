@@ -2,16 +2,17 @@
 
 use std::{
     collections::HashMap,
-    hash::{BuildHasher, Hash},
+    hash::{BuildHasher, Hash, RandomState},
     net::IpAddr,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::Duration,
 };
 
 use allod_protocol::model::time::Timestamp;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::{
-    limits::{KEYS_MAX, Limit, SHARES},
+    limits::{KEYS_MAX, Limit, READS_AT_ONCE, SHARES},
     refusal::{Answer, Refusal},
 };
 
@@ -31,6 +32,30 @@ impl From<IpAddr> for Address {
     }
 }
 
+impl Address {
+    /// The /48 of an IPv6 address.
+    pub(crate) fn network(self) -> Option<u128> {
+        if let Self::V6(prefix) = self { Some(prefix >> 8) } else { None }
+    }
+}
+
+/// Lets each address do a few things at once, and makes the rest wait. Addresses share a fixed number of queues, by a
+/// hash that they can't foresee.
+pub(crate) struct Turns(RandomState, Vec<Arc<Semaphore>>);
+
+impl Turns {
+    const QUEUES: usize = 4_096;
+
+    pub(crate) fn new() -> Self {
+        Self(RandomState::new(), (0..Self::QUEUES).map(|_| Arc::new(Semaphore::new(READS_AT_ONCE))).collect())
+    }
+
+    pub(crate) async fn take(&self, by: Address) -> Answer<OwnedSemaphorePermit> {
+        let queue = &self.1[(self.0.hash_one(by) % Self::QUEUES as u64) as usize];
+        Arc::clone(queue).acquire_owned().await.map_err(|_| Refusal::Fault(None))
+    }
+}
+
 /// What each key has used in the present period.
 pub(crate) struct Tally {
     limit: Limit,
@@ -46,6 +71,27 @@ impl Tally {
 
     /// Counts the amount, unless that would pass the limit.
     pub(crate) fn charge(&mut self, key: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+        self.check(&key, amount, now)?;
+        self.add(&key, amount, now);
+        Ok(())
+    }
+
+    /// Refuses an amount that would pass the limit, and counts nothing.
+    pub(crate) fn check(&mut self, key: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+        let key = self.key(key, now);
+        let used = self.used.get(&key).copied().unwrap_or_default();
+        self.limit.allows(used.saturating_add(amount))
+    }
+
+    /// Counts the amount, whatever the limit is.
+    pub(crate) fn add(&mut self, key: impl Hash, amount: u64, now: Timestamp) {
+        let key = self.key(key, now);
+        let used = self.used.entry(key).or_default();
+        *used = used.saturating_add(amount);
+    }
+
+    /// Where a key is counted in the present period.
+    fn key(&mut self, key: impl Hash, now: Timestamp) -> u64 {
         let period = u128::from(now.as_millis()) / self.period.as_millis();
         if period != self.present {
             (self.present, self.used) = (period, HashMap::new());
@@ -55,10 +101,7 @@ impl Tally {
         if self.used.len() >= KEYS_MAX && !self.used.contains_key(&key) {
             key %= KEYS_MAX as u64;
         }
-        let used = self.used.entry(key).or_default();
-        self.limit.allows(used.saturating_add(amount))?;
-        *used += amount;
-        Ok(())
+        key
     }
 }
 
@@ -118,7 +161,19 @@ pub(crate) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 #[cfg(test)]
 mod tests {
+    use futures::FutureExt;
+
     use super::*;
+
+    #[test]
+    fn an_address_waits_behind_its_own_reads_and_others_do_not() {
+        let turns = Turns::new();
+        let take = |address| turns.take(Address::V4(address)).now_or_never();
+        let held: Vec<_> = (0..READS_AT_ONCE).map(|_| take(0).unwrap()).collect();
+        assert!(take(0).is_none() && (1..10).any(|other| take(other).is_some()));
+        drop(held);
+        assert!(take(0).is_some());
+    }
 
     #[test]
     fn a_full_tally_stops_growing_and_forgets_nobody() {

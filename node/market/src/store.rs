@@ -11,6 +11,8 @@ mod ledger;
 mod links;
 mod origins;
 mod sellers;
+#[cfg(test)]
+mod tests;
 mod wishes;
 
 use std::{io, thread::JoinHandle};

@@ -13,13 +13,16 @@ use std::{
     time::Duration,
 };
 
-use allod_core::market::json::{About, BoardPage, Mail};
+use allod_core::{
+    domain_file::key_text,
+    market::json::{About, BoardPage, Mail},
+};
 use allod_protocol::{
     model::{
         market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
         time::Timestamp,
     },
-    peer::domain::{Claim, Found},
+    peer::domain::Found,
 };
 use data_encoding::HEXLOWER;
 use futures::{FutureExt, future::BoxFuture};
@@ -45,6 +48,8 @@ pub(crate) struct World {
     pub(crate) markets: Mutex<HashMap<MarketUrl, About>>,
     /// The markets that were asked as strangers, and so at a public address alone.
     pub(crate) strangers: Mutex<HashSet<String>>,
+    /// The markets that count as being on another machine.
+    pub(crate) far: Mutex<HashSet<MarketUrl>>,
 }
 
 impl Outside for World {
@@ -52,11 +57,18 @@ impl Outside for World {
         START.after(*locked(&self.passed))
     }
 
-    fn domain(&self, claim: Claim) -> BoxFuture<'static, Found> {
-        let is_own = claim.key == posts::key(&claim.domain).public().to_bytes();
-        let found = locked(&self.sites).get(&claim.domain).copied().unwrap_or(Found::Named);
-        locked(&self.fetches).push(claim.domain);
-        std::future::ready(if is_own { found } else { Found::NotNamed }).boxed()
+    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
+        let keys = match locked(&self.sites).get(&domain) {
+            Some(Found::NoAnswer) => None,
+            Some(Found::NotNamed) => Some(Vec::new()),
+            _ => Some(vec![key_text(&posts::key(&domain).public().to_bytes())]),
+        };
+        locked(&self.fetches).push(domain);
+        std::future::ready(keys).boxed()
+    }
+
+    fn is_here(&self, market: &MarketUrl) -> bool {
+        !locked(&self.far).contains(market)
     }
 
     fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {

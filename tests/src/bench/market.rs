@@ -8,19 +8,16 @@ mod load;
 
 use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
 
-use allod_core::market::json::About;
+use allod_core::{domain_file::key_text, market::json::About};
 use allod_market::{Carried, Config, Internet, Market, Outside};
-use allod_protocol::{
-    model::{
-        market::{MarketAccess, MarketUrl, NamedBy},
-        time::Timestamp,
-    },
-    peer::domain::{Claim, Found},
+use allod_protocol::model::{
+    market::{MarketAccess, MarketUrl, NamedBy},
+    time::Timestamp,
 };
 use futures::{FutureExt, future::BoxFuture};
 
 use super::{machine, node::Dir};
-use crate::process::Running;
+use crate::process::{Running, market::seller_key};
 
 /// The first arguments that [`run`] takes.
 pub const NAMES: [&str; 3] = ["MARKET", "LINKED", CHILD];
@@ -70,8 +67,12 @@ impl Outside for ThisMachine {
         Internet.now()
     }
 
-    fn domain(&self, _: Claim) -> BoxFuture<'static, Found> {
-        std::future::ready(Found::Named).boxed()
+    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
+        std::future::ready(Some(vec![key_text(&seller_key(&domain).public().to_bytes())])).boxed()
+    }
+
+    fn is_here(&self, _: &MarketUrl) -> bool {
+        true
     }
 
     fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {

@@ -90,10 +90,16 @@ pub fn wish(number: u32, market: &MarketUrl) -> Vec<u8> {
 #[must_use]
 pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
     let (wish, envelope) = (Post::hash(wish), Envelope { ciphertext: Vec::new(), sealed: Vec::new() });
-    let key = SigningIdentity::from_bytes(&sha256(&[domain.as_bytes()]));
+    let key = seller_key(domain);
     let signature = key.sign(Quote::SIGNED_AS, &Seller::statement(domain, &(&wish, &envelope))).to_vec();
     let seller = Seller { domain: domain.to_owned(), key: key.public().to_bytes(), signature };
     Post::Quote(Quote { wish, envelope, seller }).encode()
+}
+
+/// The key with which a domain signs each [`quote`].
+#[must_use]
+pub fn seller_key(domain: &str) -> SigningIdentity {
+    SigningIdentity::from_bytes(&sha256(&[domain.as_bytes()]))
 }
 
 fn secret(number: u32) -> BoxSecret {

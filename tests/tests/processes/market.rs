@@ -23,6 +23,9 @@ async fn post(address: String, first: u32, acknowledged: mpsc::UnboundedSender<(
     let (mut caller, url) = (Caller::to(&address).await?, MarketUrl::parse("market.example").unwrap());
     for number in first..first + 1_000 {
         let _ = acknowledged.send((number, caller.wish(number, &wish(number, &url)).await?["id"].take()));
+        // A wish's box takes only quotes.
+        let number = number + 1_000_000;
+        caller.open(number).await?;
         let kept = Post::Kept { slot: [1; 16], sealed: number.to_le_bytes().to_vec() }.encode();
         let _ = acknowledged.send((number, caller.post(number, &kept).await?["id"].take()));
     }

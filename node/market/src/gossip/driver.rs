@@ -10,7 +10,7 @@ use allod_protocol::model::{codec::Coded, market::MarketUrl};
 use futures::StreamExt;
 use libp2p::{
     Multiaddr, PeerId, Swarm,
-    gossipsub::{self, MessageAcceptance, MessageId},
+    gossipsub::{self, MessageAcceptance, MessageId, TopicHash},
     request_response::{self, Message, OutboundFailure, OutboundRequestId, ResponseChannel},
     swarm::{SwarmEvent, dial_opts::DialOpts},
 };
@@ -56,6 +56,7 @@ pub(super) struct Signals {
 pub(super) struct Heard {
     pub(super) id: MessageId,
     pub(super) from: PeerId,
+    pub(super) topic: TopicHash,
     pub(super) bytes: Vec<u8>,
 }
 
@@ -167,7 +168,9 @@ impl Driver {
                 propagation_source,
                 message_id,
                 message,
-            })) => self.hear(Heard { id: message_id, from: propagation_source, bytes: message.data }),
+            })) => {
+                self.hear(Heard { id: message_id, from: propagation_source, topic: message.topic, bytes: message.data })
+            }
             SwarmEvent::Behaviour(BehaviourEvent::CatchUp(event)) => self.exchange(event),
             _ => {}
         }

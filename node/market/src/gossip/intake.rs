@@ -50,6 +50,8 @@ impl Seen {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
     Stored,
+    /// It was stored before.
+    Known,
     /// It is over, banned, not carried here, or of a later version. An honest market may send such.
     Dropped,
     Invalid,
@@ -80,7 +82,7 @@ impl Intake {
     /// Returns a verdict for each, once those that hold are durable.
     pub(super) async fn take(&self, batch: &[&[u8]]) -> Answer<Vec<Verdict>> {
         let hashes: Vec<[u8; 32]> = batch.iter().map(|bytes| sha256(&[bytes])).collect();
-        let (mut verdicts, mut checked) = (vec![Verdict::Stored; batch.len()], Vec::new());
+        let (mut verdicts, mut checked) = (vec![Verdict::Known; batch.len()], Vec::new());
         for (index, bytes) in batch.iter().enumerate() {
             if !locked(&self.seen.0).contains(&hashes[index]) {
                 match self.check(bytes) {
@@ -93,9 +95,13 @@ impl Intake {
         let unproven = self.store(vouched, &mut verdicts).await?;
         let claims = unproven.iter().filter_map(|(.., entry)| entry.seller.as_ref());
         let fetches: Vec<_> = claims.filter_map(|claim| self.context.prove(&self.proofs, claim, ()).ok()).collect();
-        let _ = timeout(LINK_CHECK_WAIT, join_all(fetches)).await;
+        if !fetches.is_empty() {
+            // The task goes on after the wait, so that a slow site's yes is there for the next try.
+            let _ = timeout(LINK_CHECK_WAIT, tokio::spawn(join_all(fetches))).await;
+        }
         self.store(unproven, &mut verdicts).await?;
-        let stored = hashes.iter().zip(&verdicts).filter(|(_, verdict)| **verdict == Verdict::Stored);
+        let stored =
+            hashes.iter().zip(&verdicts).filter(|(_, verdict)| matches!(verdict, Verdict::Stored | Verdict::Known));
         stored.for_each(|(hash, _)| self.seen.add(*hash));
         Ok(verdicts)
     }
@@ -169,7 +175,8 @@ impl Intake {
         let mut unproven = Vec::new();
         for (outcome, checked) in outcomes.await? {
             verdicts[checked.0] = match &outcome {
-                Ok(_) => Verdict::Stored,
+                Ok(true) => Verdict::Stored,
+                Ok(false) => Verdict::Known,
                 Err(Refusal::Over | Refusal::Banned) => Verdict::Dropped,
                 Err(why) => {
                     Verdict::PutOff { origin: checked.1.statement.origin.clone(), is_all: *why == Refusal::FULL }

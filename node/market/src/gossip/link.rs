@@ -7,7 +7,11 @@
 use std::{sync::Arc, time::Duration};
 
 use allod_core::daemon::logging::Seldom;
-use allod_protocol::model::market::{MarketAccess, MarketUrl, NamedBy};
+use allod_protocol::model::{
+    address::is_public,
+    codec::Coded,
+    market::{MarketAccess, MarketUrl, NamedBy},
+};
 use libp2p::{Multiaddr, PeerId, gossipsub::MessageAcceptance, request_response::OutboundFailure};
 use tokio::{
     net::lookup_host,
@@ -18,7 +22,7 @@ use tokio::{
 use super::{
     driver::{Command, Heard, Seat, Signals},
     intake::{Intake, Seen, Verdict, introduce},
-    swarm::{multiaddr_of, socket_of},
+    swarm::{multiaddr_of, socket_of, topic},
 };
 use crate::{
     catch_up::{Page, Request},
@@ -28,6 +32,7 @@ use crate::{
         CATCH_UP_EVERY, CUT_OFF, GOSSIP_WAITING, INVALID_MAX, NOTICE_PACE, NOTICES_A_PAGE, PAGE_PACE, PROOF_FRESH,
         REDIAL_MAX,
     },
+    notice::Notice,
     refusal::Refusal,
     store::LinkState,
 };
@@ -125,12 +130,14 @@ impl Link {
         let access = MarketAccess { url: self.url.clone(), named_by: NamedBy::Us { proxy: None } };
         let (peer, address) = introduce(&self.context, access, self.url.clone()).await?;
         let socket = socket_of(&address)?;
-        if !socket.ip().is_unspecified() {
-            return Some((peer, vec![multiaddr_of(socket)]));
+        let mut sockets = vec![socket];
+        if socket.ip().is_unspecified() {
+            // It listens on all of its addresses, so its own name leads there.
+            sockets = lookup_host((self.url.host(), socket.port())).await.ok()?.collect();
         }
-        // It listens on all of its addresses, so its own name leads there.
-        let sockets = lookup_host((self.url.host(), socket.port())).await.ok()?;
-        Some((peer, sockets.take(ADDRESSES_MAX).map(multiaddr_of).collect()))
+        // The other market chose these, and must not aim us at this machine or its network.
+        sockets.retain(|socket| is_public(socket.ip()) || self.context.outside.is_here(&self.url));
+        (!sockets.is_empty()).then(|| (peer, sockets.into_iter().take(ADDRESSES_MAX).map(multiaddr_of).collect()))
     }
 
     async fn catch_up(&mut self, place: &Place) -> Result<(), Broken> {
@@ -198,8 +205,15 @@ impl Link {
         Ok((page, verdicts))
     }
 
-    /// Lets gossipsub forward what we have stored. What is put off comes again with catching up.
+    /// Lets gossipsub forward what is newly stored. What is put off comes again with catching up.
     async fn judge(&mut self, batch: Vec<Heard>) -> Result<(), Broken> {
+        let (astray, batch): (Vec<_>, Vec<_>) = batch.into_iter().partition(|heard| {
+            Notice::decode(&heard.bytes).is_ok_and(|notice| topic(&notice.statement.board).hash() != heard.topic)
+        });
+        self.invalid += astray.len();
+        for heard in astray {
+            self.tell(Command::Judge(heard.id, heard.from, MessageAcceptance::Ignore)).await?;
+        }
         let verdicts = self.take(&batch.iter().map(|heard| heard.bytes.as_slice()).collect::<Vec<_>>()).await?;
         for (heard, verdict) in batch.into_iter().zip(verdicts) {
             let verdict =

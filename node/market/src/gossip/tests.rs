@@ -19,13 +19,18 @@ use libp2p::{
 };
 use tokio::sync::mpsc;
 
-use super::swarm::{BehaviourEvent, Topics, peer_of, swarm, topic};
+use super::{
+    intake::{Intake, Verdict},
+    swarm::{BehaviourEvent, Topics, peer_of, swarm, topic},
+};
 use crate::{
     LinkState,
     catch_up::{Page, Request},
+    context::Context,
     limits::{DAY, INVALID_MAX, NOTICES_A_PAGE, ORIGINS_A_DOMAIN},
     notice::{Content, Notice, Statement},
     quota::locked,
+    store::{Ledger, Store},
     tests::{
         HOME, ROUND, Stall, World, link,
         posts::{OFFERS, START, WISHES, key, offer, secret, wish, wish_with, withdrawal},
@@ -132,11 +137,44 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
     until("our own wish", async || evil.has_heard(&ours)).await;
     evil.orders.send(Some(posted("evil", WISHES, &theirs))).unwrap();
     two.shows(WISHES, &[&ours, &theirs]).await;
-    // Catching up may be quicker for one wish, and then the middle market still forwards the gossip.
-    let onward = wish(3, &["two"]);
-    two.wish(&secret(3), &onward, HOME).await.unwrap();
+    // Catching up may be quicker for one wish, which is then not forwarded.
+    let mut onward = Vec::new();
+    let is_forwarded = async || {
+        let number = 3 + onward.len();
+        onward.push(wish(number, &["two"]));
+        two.wish(&secret(number), &onward[number - 3], &format!("2001:db8:{number}::")).await.unwrap();
+        world.pass(ROUND);
+        onward.iter().any(|post| evil.has_heard(post))
+    };
+    until("a wish from two links away", is_forwarded).await;
+}
+
+#[tokio::test]
+async fn only_the_first_copy_of_a_notice_counts_as_stored() {
+    let (world, home) = (Arc::<World>::default(), tempfile::tempdir().unwrap());
+    let config = world.market("one").await.config.clone();
+    let ledger = Ledger::open(home.path(), Some(&config.url), Arc::<World>::clone(&world)).unwrap().unwrap();
+    register(&world, "evil", "");
+    let store = Store::start(ledger).unwrap().0;
+    let intake = Intake::new(Arc::new(Context { config, outside: world, store }), url("evil"), Arc::default());
+    let bytes = posted("evil", WISHES, &wish(1, &["evil"]));
+    assert_eq!(intake.take(&[&bytes, &bytes]).await.unwrap(), [Verdict::Stored, Verdict::Known]);
+    assert_eq!(intake.take(&[&bytes]).await.unwrap(), [Verdict::Known]);
+}
+
+#[tokio::test]
+async fn gossip_under_another_boards_topic_is_invalid() {
+    let world = Arc::<World>::default();
+    let one = world.market("one").await;
+    let (evil, ours) = (Evil::linked_with(&world, &one).await, wish(1, &["one"]));
+    one.wish(&secret(1), &ours, HOME).await.unwrap();
     world.pass(ROUND);
-    until("a wish from two links away", async || evil.has_heard(&onward)).await;
+    until("our own wish", async || evil.has_heard(&ours)).await;
+    for number in 0..INVALID_MAX {
+        evil.orders.send(Some(posted("evil", OFFERS, &offer("volt.example", &number.to_string(), 0)))).unwrap();
+    }
+    one.awaits_link(&url("evil"), LinkState::Unreachable).await;
+    assert!(one.board(OFFERS).await.is_empty());
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! The routes of a market (`docs/PROTOCOL.md` §25).
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::HashSet, sync::Arc, time::Duration};
 
 use allod_core::market::json::{BOXES_PER_READ_MAX, Mail, Opened, Posted, Read, WAIT_MAX_S};
 use allod_protocol::{
@@ -58,7 +58,7 @@ impl Server {
                 let mut query = head.uri.query().unwrap_or_default().split('&');
                 let after = query.find_map(|pair| pair.strip_prefix("after=")).unwrap_or_default().to_owned();
                 let (board, bodies) = (self.carried(board)?, self.bodies.clone());
-                store.look(move |ledger| Held::json(&ledger.board(&board, &after)?, &bodies, from)).await
+                self.look(from, move |ledger| Held::json(&ledger.board(&board, &after, from)?, &bodies, from)).await
             }
             (&Method::POST, ("read", "")) => {
                 let (boxes, wait) = parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
@@ -110,7 +110,7 @@ impl Server {
         let again = Arc::clone(&work);
         match self.context.store.change(move |ledger| work(ledger)).await {
             Err(Refusal::Unproven(claim)) => match self.context.prove(&self.proofs, &claim, from)?.await {
-                Some(Found::Named) => self.context.store.change(move |ledger| again(ledger)).await,
+                Found::Named => self.context.store.change(move |ledger| again(ledger)).await,
                 _ => Err(Refusal::Unproven(claim)),
             },
             outcome => outcome,
@@ -123,8 +123,8 @@ impl Server {
         let watch = self.watchers.watch(boxes.iter().map(|(name, _)| *name).collect());
         loop {
             let (asked, bodies) = (Arc::clone(&boxes), self.bodies.clone());
-            let look = self.context.store.look(move |ledger| {
-                let mail = ledger.read(&asked)?;
+            let look = self.look(from, move |ledger| {
+                let mail = ledger.read(&asked, from)?;
                 Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
             });
             let (is_empty, answer) = look.await?;
@@ -132,6 +132,20 @@ impl Server {
                 return Ok(answer);
             }
         }
+    }
+
+    /// Reads in an address's turn. The turn goes with the work, so that hanging up does not end it early.
+    async fn look<T: Send + 'static>(
+        &self,
+        from: Address,
+        work: impl FnOnce(&mut Ledger) -> Answer<T> + Send + 'static,
+    ) -> Answer<T> {
+        let turn = self.turns.take(from).await?;
+        let in_turn = move |ledger: &mut Ledger| {
+            let _turn = turn;
+            work(ledger)
+        };
+        self.context.store.look(in_turn).await
     }
 
     fn carried(&self, board: &str) -> Answer<Board> {
@@ -150,10 +164,10 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
     if read.boxes.len() > BOXES_PER_READ_MAX {
         return Err(Refusal::TooLarge);
     }
-    let mut boxes = Vec::with_capacity(read.boxes.len());
+    let (mut boxes, mut named) = (Vec::with_capacity(read.boxes.len()), HashSet::new());
     for asked in read.boxes {
         let name = name_of(&asked.secret).ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
-        if boxes.iter().all(|(other, _)| *other != name) {
+        if named.insert(name) {
             boxes.push((name, asked.after.unwrap_or_default().chars().take(CURSOR_MAX_LETTERS).collect()));
         }
     }

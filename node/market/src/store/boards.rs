@@ -2,7 +2,7 @@
 //!
 //! A wish is listed while the copy of any of its origins is open, and only an origin's own closing ends its copy. Of a
 //! seller's offers and withdrawals of one name, the latest counts, whichever origin brought it. What ended a message
-//! is kept until that message would have expired.
+//! is kept until that message would have expired, which for a seller means the longest life of any offer.
 
 use allod_core::market::json::{BoardPage, PAGE_MAX};
 use allod_protocol::model::{
@@ -17,7 +17,7 @@ use super::{
     ledger::{Ledger, millis, registered},
 };
 use crate::{
-    limits::{NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, WEIGHT_MIN_BYTES},
+    limits::{GONE_KEPT, NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, VERSIONS_A_NAME, WEIGHT_MIN_BYTES},
     notice::{Content, Entry, Notice, Statement},
     quota::Address,
     refusal::{Answer, Refusal},
@@ -31,7 +31,7 @@ impl Ledger {
     pub(crate) fn post_offer(&mut self, entry: &Entry, body: &[u8], from: Address) -> Answer<()> {
         let notice = self.sign(entry.board.to_string(), Content::Post(body.to_vec()));
         if self.take(&notice, entry, None)? {
-            self.daily.bytes.charge(from, body.len() as u64, self.now())?;
+            self.daily.charge_bytes(from, body.len().max(WEIGHT_MIN_BYTES), self.now())?;
         }
         Ok(())
     }
@@ -47,19 +47,25 @@ impl Ledger {
         rivals.retain(|rival| entry.seller.is_some() || rival.1 == origin);
         let standing = |rival: &Rival| (rival.2, rival.3).cmp(&(entry.rank, entry.id));
         // An expired message still ends an earlier one that would outlive it.
-        if rivals.iter().any(|rival| standing(rival).is_gt()) || (entry.until <= now && rivals.is_empty()) {
+        if rivals.iter().any(|rival| standing(rival).is_gt()) || (entry.kept_until() <= now && rivals.is_empty()) {
             return Err(Refusal::Over);
         }
         if rivals.iter().any(|rival| standing(rival).is_eq() && rival.1 == origin && rival.5) {
             return Ok(false);
         }
-        let (mut kept_until, mut replaces) = (millis(entry.until), false);
+        let (mut kept_until, mut replaces) = (millis(entry.kept_until()), false);
         for rival in rivals.iter().filter(|rival| standing(rival).is_lt() || rival.1 == origin) {
             (kept_until, replaces) = (kept_until.max(rival.4), true);
             self.run("DELETE FROM notices WHERE seq = ?", [rival.0])?;
         }
         let signed = notice.encode();
-        let weight = signed.len() + WEIGHT_MIN_BYTES;
+        // A notice also bears the rows by which readers learn that its forerunners are gone.
+        let gone = "SELECT count(*) FROM listings WHERE board = ? AND slot = ? AND is_gone AND until > ?";
+        let gone = self.number(gone, params![board, entry.slot, millis(now)])?;
+        if entry.is_open() {
+            VERSIONS_A_NAME.allows(gone + 1)?;
+        }
+        let weight = signed.len() + (1 + gone as usize) * WEIGHT_MIN_BYTES;
         // What ends a held message needs no room, and a wish of our own had its room when it was posted.
         if (entry.is_open() || !replaces) && (via.is_some() || entry.seller.is_some()) {
             self.check_room()?;
@@ -77,15 +83,20 @@ impl Ledger {
         Ok(true)
     }
 
-    /// Reads one page of a board.
-    pub(crate) fn board(&self, board: &Board, after: &str) -> Answer<BoardPage> {
-        let known = self.positions(after)?;
-        let [mut seq] = known.unwrap_or([0]);
-        let listed = "SELECT seq, id, iif(is_gone, NULL, (SELECT signed FROM notices WHERE board = listings.board
+    /// Reads one page of a board. A cursor holds a position, and the day on which its reader was last up to date.
+    pub(crate) fn board(&mut self, board: &Board, after: &str, by: Address) -> Answer<BoardPage> {
+        self.reads.check(by, 0, self.now())?;
+        let known = self.positions::<2>(after)?.filter(|[_, day]| *day >= self.today() - 1);
+        let [mut seq, mut day] = known.unwrap_or([0, self.today()]);
+        let listed = format!(
+            "SELECT seq, id, iif(is_gone, NULL, (SELECT signed FROM notices WHERE board = listings.board
                 AND slot = listings.slot AND rank % 2 = 0 AND signed IS NOT NULL))
-            FROM listings WHERE board = ? AND seq > ? AND until > ? AND (? OR NOT is_gone) ORDER BY seq LIMIT ?";
-        let values = params![board.to_string(), seq, millis(self.now()), known.is_some(), PAGE_MAX as i64 + 1];
-        let listed: Vec<(i64, [u8; 16], Option<Vec<u8>>)> = self.rows(listed, values)?;
+            FROM listings WHERE board = ? AND seq > ? AND until > ? {} ORDER BY seq LIMIT {}",
+            if known.is_some() { "" } else { "AND NOT is_gone" },
+            PAGE_MAX + 1
+        );
+        let listed: Vec<(i64, [u8; 16], Option<Vec<u8>>)> =
+            self.rows(&listed, params![board.to_string(), seq, millis(self.now())])?;
         let restarted = known.is_none() && !after.is_empty();
         let mut page = BoardPage { more: listed.len() > PAGE_MAX, restarted, ..BoardPage::default() };
         for (position, id, signed) in listed.into_iter().take(PAGE_MAX) {
@@ -98,9 +109,10 @@ impl Ledger {
         if !page.more {
             // A first page leaves out what is gone, and the next need not bring it.
             let last = self.number("SELECT max(seq) FROM listings WHERE board = ?", [board.to_string()])?;
-            seq = seq.max(last.cast_signed());
+            (seq, day) = (seq.max(last.cast_signed()), self.today());
         }
-        Ok(BoardPage { next: self.cursor(&[seq]), ..page })
+        self.count_read(by, page.items.iter(), page.gone.len());
+        Ok(BoardPage { next: self.cursor(&[seq, day]), ..page })
     }
 
     pub(super) fn sign(&self, board: String, content: Content) -> Notice {
@@ -129,7 +141,8 @@ impl Ledger {
             return Ok(());
         }
         if let Some((seq, _)) = listed {
-            self.run("UPDATE listings SET seq = ?, is_gone = TRUE WHERE seq = ?", [self.next_seq()?, seq])?;
+            let gone = "UPDATE listings SET seq = ?, is_gone = TRUE, until = min(until, ?) WHERE seq = ?";
+            self.run(gone, [self.next_seq()?, millis(self.now().after(GONE_KEPT)), seq])?;
         }
         if let Some((id, until)) = open {
             let row = params![self.next_seq()?, board, slot, id, until];

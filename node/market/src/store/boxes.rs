@@ -16,13 +16,19 @@ use tokio::sync::Notify;
 
 use super::ledger::{Ledger, millis, registered};
 use crate::{
-    limits::{BOX_BYTES, CHOICE_LIFE, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX, QUOTES_A_WISH, WEIGHT_MIN_BYTES},
+    limits::{
+        BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX, QUOTES_A_WISH,
+        SLOTS_A_BOX, WEIGHT_MIN_BYTES,
+    },
     notice::claim,
     quota::{Address, locked},
     refusal::{Answer, Refusal},
 };
 
 pub(super) const NO_BOX: Refusal = Refusal::NotFound("No box of this name is open here.");
+
+/// The `read_day` of a box that its owner has closed, and that takes quotes until the round tells of the closing.
+pub(super) const CLOSING: i64 = i64::MAX;
 
 const QUOTE: i64 = 0;
 const CHOICE: i64 = 1;
@@ -36,23 +42,29 @@ impl Ledger {
         }
         self.check_room()?;
         self.daily.boxes.charge(from, 1, self.now())?;
-        self.run("INSERT INTO boxes VALUES (?, ?)", params![name.0, self.today()])?;
+        self.run("INSERT OR REPLACE INTO boxes VALUES (?, ?)", params![name.0, self.today()])?;
         Ok(true)
     }
 
-    /// Removes a box with all that it holds, and closes its wish.
+    /// Removes a box with all that it holds, and closes its wish. The box of a listed wish answers others as before
+    /// until the round, or anybody could find the second of the closing by posting to it.
     pub(crate) fn close_box(&mut self, name: BoxName) -> Answer<()> {
-        self.run("DELETE FROM boxes WHERE name = ?", [name.0])?;
         self.close_wish_of(name)?;
+        if self.number("SELECT count(*) FROM wishes WHERE box = ? AND state = 'closing'", [name.0])? > 0 {
+            self.run("UPDATE boxes SET read_day = ? WHERE name = ?", params![CLOSING, name.0])?;
+        } else {
+            self.run("DELETE FROM boxes WHERE name = ?", [name.0])?;
+        }
         self.frames.remove(name);
         self.watchers.wake(name);
         Ok(())
     }
 
     pub(crate) fn post_frame(&mut self, to: BoxName, from: Address, id: [u8; 16], body: Vec<u8>) -> Answer<()> {
+        self.check_not_of_a_wish(to)?;
         self.check_box(to)?;
         let (now, follows) = (self.now(), self.last_seq()?);
-        self.daily.bytes.charge(from, body.len() as u64, now)?;
+        self.daily.charge_bytes(from, body.len(), now)?;
         self.frames.add((to, from), (id, body), follows, now)?;
         self.watchers.wake(to);
         Ok(())
@@ -67,6 +79,9 @@ impl Ledger {
             Post::Kept { slot, .. } => (KEPT, *slot, now.after(KEPT_LIFE), None),
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
+        if kind != QUOTE {
+            self.check_not_of_a_wish(to)?;
+        }
         self.check_box(to)?;
         let held = "SELECT seq, id, until, weight FROM messages WHERE box = ? AND kind = ? AND slot = ? AND until > ?";
         let held: Option<(i64, [u8; 16], i64, i64)> = self.rows(held, params![to.0, kind, slot, millis(now)])?.pop();
@@ -78,14 +93,14 @@ impl Ledger {
             }
             return Ok(());
         }
-        let weight = body.len().max(WEIGHT_MIN_BYTES) as i64;
-        // A full market still takes a replacement that is no larger, since it may be a taking back.
-        if held.is_none_or(|held| weight > held.3) {
-            self.check_room()?;
-        }
         self.run("DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?", params![to.0, kind, slot])?;
-        let others = "SELECT sum(weight) FROM messages WHERE box = ? AND kind = ? AND until > ?";
-        BOX_BYTES.allows(self.number(others, params![to.0, kind, millis(now)])? + weight.cast_unsigned())?;
+        let weight = body.len().max(WEIGHT_MIN_BYTES) as i64;
+        let weight = match (self.check_room_in(to, kind, weight), held) {
+            (Ok(()), _) => weight,
+            // A replacement may be a taking back. It keeps the weight that had room, so it can't grow step by step.
+            (Err(Refusal::Limit(_)), Some((.., had))) if weight <= had + KEPT_GRACE_BYTES as i64 => had,
+            (Err(refusal), _) => return Err(refusal),
+        };
         if let Post::Quote(quote) = post {
             self.check_quote(to, quote)?;
         }
@@ -97,26 +112,29 @@ impl Ledger {
     }
 
     /// Reads boxes after their cursors.
-    pub(crate) fn read(&mut self, boxes: &[(BoxName, String)]) -> Answer<Mail> {
-        let (mut mail, mut room_bytes) = (Mail::default(), ANSWER_BODIES_BYTES);
+    pub(crate) fn read(&mut self, boxes: &[(BoxName, String)], by: Address) -> Answer<Mail> {
+        self.reads.check(by, 0, self.now())?;
+        let (mut mail, mut room) = (Mail::default(), Room { bytes: ANSWER_BODIES_BYTES, items: ITEMS_AN_ANSWER });
         for (name, after) in boxes {
             if !self.touch(*name)? {
                 mail.missing.push(HEXLOWER.encode(&name.0));
-            } else if room_bytes > 0 {
-                mail.boxes.extend(self.read_box(*name, after, &mut room_bytes)?);
+            } else if room.is_left() {
+                mail.boxes.extend(self.read_box(*name, after, &mut room)?);
             }
         }
+        self.count_read(by, mail.boxes.iter().flat_map(|page| &page.items), 0);
         Ok(mail)
     }
 
-    fn read_box(&mut self, name: BoxName, after: &str, room_bytes: &mut usize) -> Answer<Option<BoxPage>> {
+    fn read_box(&mut self, name: BoxName, after: &str, room: &mut Room) -> Answer<Option<BoxPage>> {
         let ([mut stored_seq, mut frame_seq], now) = (self.positions(after)?.unwrap_or([0, 0]), self.now());
         self.frames.acknowledge(name, frame_seq);
         let stored = "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ? ORDER BY seq";
-        let stored: Vec<(i64, [u8; 16])> = self.rows(stored, params![name.0, stored_seq, millis(now)])?;
+        let stored = format!("{stored} LIMIT {ITEMS_AN_ANSWER}");
+        let stored: Vec<(i64, [u8; 16])> = self.rows(&stored, params![name.0, stored_seq, millis(now)])?;
         let (mut stored, mut frames) = (stored.into_iter().peekable(), self.frames.of(name, now).peekable());
         let mut items = Vec::new();
-        while *room_bytes > 0 {
+        while room.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
             let (id, body) = if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
                 frame_seq = frame.seq;
@@ -127,7 +145,7 @@ impl Ledger {
             } else {
                 break;
             };
-            *room_bytes = room_bytes.saturating_sub(body.len().max(WEIGHT_MIN_BYTES));
+            *room = Room { bytes: room.bytes.saturating_sub(body.len()), items: room.items - 1 };
             items.push(item(id, &body));
         }
         let page =
@@ -139,20 +157,37 @@ impl Ledger {
         self.value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?.map(drop).ok_or(NO_BOX)
     }
 
+    /// The answer is the same whether the wish is open or closed.
+    fn check_not_of_a_wish(&self, name: BoxName) -> Answer<()> {
+        let is_free = self.number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
+        if is_free { Ok(()) } else { Err(Refusal::Malformed("A wish's box takes only quotes.")) }
+    }
+
+    fn check_room_in(&self, name: BoxName, kind: i64, weight: i64) -> Answer<()> {
+        self.check_room()?;
+        let others = "SELECT count(*), ifnull(sum(weight), 0) FROM messages WHERE box = ? AND kind = ? AND until > ?";
+        let (count, held): (i64, i64) =
+            self.rows(others, params![name.0, kind, millis(self.now())])?.pop().unwrap_or_default();
+        if kind == KEPT {
+            SLOTS_A_BOX.allows(count.cast_unsigned() + 1)?;
+        }
+        BOX_BYTES.allows((held + weight).cast_unsigned())
+    }
+
     /// Notes that a box's owner was here today. Returns whether it is open.
     fn touch(&mut self, name: BoxName) -> Answer<bool> {
         let day: Option<i64> = self.value("SELECT read_day FROM boxes WHERE name = ?", [name.0])?;
         if day.is_some_and(|day| day < self.today()) {
             self.touched.insert(name);
         }
-        Ok(day.is_some())
+        Ok(day.is_some_and(|day| day != CLOSING))
     }
 
     fn charge(&mut self, from: Address, kind: i64, body: &[u8]) -> Answer<()> {
         if kind == CHOICE {
             self.daily.choices.charge(from, 1, self.now())?;
         }
-        self.daily.bytes.charge(from, body.len() as u64, self.now())
+        self.daily.charge_bytes(from, body.len().max(WEIGHT_MIN_BYTES), self.now())
     }
 
     fn quoted_until(&self, to: BoxName, quote: &Quote) -> Answer<Timestamp> {
@@ -167,6 +202,18 @@ impl Ledger {
         QUOTES_A_WISH.allows(own.count() as u64 + 1)?;
         QUOTES_A_BOX.allows(sellers.len() as u64 + 1)?;
         self.check_proven(&claim(&quote.seller))
+    }
+}
+
+/// What an answer can still take.
+struct Room {
+    bytes: usize,
+    items: usize,
+}
+
+impl Room {
+    fn is_left(&self) -> bool {
+        self.bytes > 0 && self.items > 0
     }
 }
 

@@ -8,7 +8,7 @@ use allod_protocol::model::{market::BoxName, time::Timestamp};
 
 use super::ledger::micros;
 use crate::{
-    limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, WEIGHT_MIN_BYTES},
+    limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, SENDER_FRAME_BYTES, SENDER_FRAMES, WEIGHT_MIN_BYTES},
     quota::{Address, Pool, Share},
     refusal::Answer,
 };
@@ -25,6 +25,7 @@ pub(super) struct Frame {
     pub(super) follows: i64,
     pub(super) id: [u8; 16],
     pub(super) body: Vec<u8>,
+    from: Address,
     until: Timestamp,
     _share: Share,
 }
@@ -46,10 +47,13 @@ impl Frames {
         let weight = |body: &[u8]| body.len().max(WEIGHT_MIN_BYTES);
         let held: usize = self.of(to, now).map(|frame| weight(&frame.body)).sum();
         BOX_BYTES.allows((held + weight(&body)) as u64)?;
+        let own = || self.of(to, now).filter(|frame| frame.from == from).map(|frame| weight(&frame.body));
+        SENDER_FRAMES.allows(own().count() as u64 + 1)?;
+        SENDER_FRAME_BYTES.allows((own().sum::<usize>() + weight(&body)) as u64)?;
         let share = self.room.take(Some(from), weight(&body))?;
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);
-        let frame = Frame { seq: self.last_seq, follows, id, body, until: now.after(FRAME_LIFE), _share: share };
+        let frame = Frame { seq: self.last_seq, follows, id, body, from, until: now.after(FRAME_LIFE), _share: share };
         self.boxes.entry(to).or_default().push_back(frame);
         Ok(())
     }

@@ -7,6 +7,7 @@ use std::{
     time::Duration,
 };
 
+use allod_core::market::json::Item;
 use allod_crypto::SigningIdentity;
 use allod_formats::text::registered_domain;
 use allod_platform::{disk, file, rng};
@@ -20,9 +21,9 @@ use tokio::sync::Notify;
 
 use super::{boxes::Watchers, frames::Frames};
 use crate::{
-    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS},
+    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES},
     outside::Outside,
-    quota::Tally,
+    quota::{Address, Tally},
     refusal::{Answer, Refusal},
 };
 
@@ -51,6 +52,8 @@ pub(crate) struct Ledger {
     /// The boxes whose day of reading is not yet written.
     pub(super) touched: HashSet<BoxName>,
     pub(super) daily: Daily,
+    /// What each address has read in this minute.
+    pub(super) reads: Tally,
     /// Is notified when a notice was stored.
     pub(crate) news: Arc<Notify>,
 }
@@ -60,7 +63,19 @@ pub(super) struct Daily {
     pub(super) wishes: Tally,
     pub(super) choices: Tally,
     pub(super) boxes: Tally,
-    pub(super) bytes: Tally,
+    bytes: Tally,
+    network_bytes: Tally,
+}
+
+impl Daily {
+    /// Counts bytes for an address and for its /48, or for neither.
+    pub(super) fn charge_bytes(&mut self, from: Address, bytes: usize, now: Timestamp) -> Answer<()> {
+        self.bytes.check(from, bytes as u64, now)?;
+        if let Some(network) = from.network() {
+            self.network_bytes.charge(network, bytes as u64, now)?;
+        }
+        self.bytes.charge(from, bytes as u64, now)
+    }
 }
 
 impl Ledger {
@@ -90,6 +105,7 @@ impl Ledger {
             choices: Tally::new(limits::CHOICES_A_DAY, DAY),
             boxes: Tally::new(limits::BOXES_A_DAY, DAY),
             bytes: Tally::new(limits::BYTES_A_DAY, DAY),
+            network_bytes: Tally::new(limits::NETWORK_BYTES_A_DAY, DAY),
         };
         Ok(Some(Self {
             db,
@@ -104,6 +120,7 @@ impl Ledger {
             watchers: Watchers::default(),
             touched: HashSet::new(),
             daily,
+            reads: Tally::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
         }))
     }
@@ -143,7 +160,7 @@ impl Ledger {
         let (now, today) = (millis(self.now()), self.today());
         self.frames.expire(self.now());
         for name in std::mem::take(&mut self.touched) {
-            self.run("UPDATE boxes SET read_day = ? WHERE name = ?", params![today, name.0])?;
+            self.run("UPDATE boxes SET read_day = max(read_day, ?) WHERE name = ?", params![today, name.0])?;
         }
         let mut is_more = false;
         for (table, key, column, bound) in [
@@ -170,6 +187,14 @@ impl Ledger {
 
     pub(super) fn check_room(&self) -> Answer<()> {
         if self.is_full { Err(Refusal::FULL) } else { Ok(()) }
+    }
+
+    /// Counts what an address has read. Only its next read is refused, since this one's work is done.
+    pub(super) fn count_read<'a>(&mut self, by: Address, items: impl Iterator<Item = &'a Item>, gone: usize) {
+        let bytes = items.map(|item| item.body.len().max(WEIGHT_MIN_BYTES)).sum::<usize>() + gone * WEIGHT_MIN_BYTES;
+        if bytes > 0 {
+            self.reads.add(by, bytes as u64, self.now());
+        }
     }
 
     /// The next position. It follows the clock, so that a cursor does not tell how much others have posted.

@@ -88,6 +88,7 @@ CREATE TABLE listings (
     until INTEGER NOT NULL
 );
 CREATE INDEX listings_by_board ON listings (board, seq);
+CREATE INDEX listings_open ON listings (board, seq) WHERE NOT is_gone;
 CREATE UNIQUE INDEX listings_by_slot ON listings (board, slot, id);
 CREATE INDEX listings_by_until ON listings (until);
 

@@ -43,9 +43,9 @@ impl Ledger {
         let (now, mut claims) = (self.now(), Vec::new());
         let due = "SELECT domain, key FROM sellers WHERE due <= ? ORDER BY due LIMIT ?";
         for (domain, key) in self.rows::<(String, [u8; 32])>(due, [millis(now), most])? {
-            let offers =
-                format!("SELECT count(*) FROM notices WHERE rank % 2 = 0 AND signed IS NOT NULL AND {OF_SELLER}");
-            if self.number(&offers, params![registered(&domain), domain, key])? == 0 {
+            let open = "rank % 2 = 0 AND signed IS NOT NULL AND until > ?";
+            let offers = format!("SELECT count(*) FROM notices WHERE {open} AND {OF_SELLER}");
+            if self.number(&offers, params![millis(now), registered(&domain), domain, key])? == 0 {
                 self.run("DELETE FROM sellers WHERE domain = ? AND key = ?", params![domain, key])?;
             } else {
                 let later = params![millis(now.after(ASK_AGAIN)), domain, key];

@@ -14,7 +14,10 @@ use allod_protocol::{
 use rand_core::Rng as _;
 use rusqlite::params;
 
-use super::ledger::{Ledger, millis, timestamp};
+use super::{
+    boxes::CLOSING,
+    ledger::{Ledger, millis, timestamp},
+};
 use crate::{
     notice::{Content, Entry},
     quota::Address,
@@ -47,13 +50,14 @@ impl Ledger {
         }
         self.check_room()?;
         self.daily.wishes.charge(from, 1, self.now())?;
-        self.daily.bytes.charge(from, body.len() as u64, self.now())?;
+        self.daily.charge_bytes(from, body.len(), self.now())?;
         let row = params![entry.id, owned.0, entry.board.to_string(), millis(entry.until), body];
         self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row).map(drop)
     }
 
     /// Puts the new wishes and closings on their boards, in a random order.
     pub(crate) fn release(&mut self) -> Answer<()> {
+        self.run("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
         let due = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
         let (mut due, mut rng): (Vec<([u8; 16], String, i64)>, _) = (self.rows(due, [])?, rng());
         due.sort_by_cached_key(|_| rng.next_u64());
@@ -79,9 +83,9 @@ impl Ledger {
         self.run(&format!("{CLOSE} id = ?"), [id]).map(drop)
     }
 
-    /// The end of the open wish that has this box and this hash.
+    /// The end of the wish that has this box and this hash, unless a round has told of its closing.
     pub(super) fn open_until(&self, name: BoxName, hash: &[u8; 32]) -> Answer<Timestamp> {
-        let wish = "SELECT until, state IN ('waiting', 'released') FROM wishes WHERE id = ? AND box = ?";
+        let wish = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
         match self.rows::<(i64, bool)>(wish, params![&hash[..16], name.0])?.pop() {
             Some((until, true)) if timestamp(until) > self.now() => Ok(timestamp(until)),
             Some(_) => Err(Refusal::Over),

@@ -3,7 +3,7 @@
 use allod_protocol::{model::market::Category, wire::post::Post};
 
 use super::{
-    posts::{offer, offer_for, secret, wish, wish_with, withdrawal},
+    posts::{forgery, offer, offer_for, secret, wish, wish_with, withdrawal},
     *,
 };
 use crate::{Ban, limits::DAY};
@@ -127,10 +127,47 @@ async fn nobody_can_aim_the_market_at_a_site() {
     }
     assert_eq!(denied("www.victim.example".to_owned()).await, refused("checks_a_minute"));
     assert_eq!(locked(&world.fetches).len(), 10);
-    for number in 11..100 {
+    for number in 10..100 {
         assert_eq!(denied(format!("s{number}.example")).await, refused("unproven"));
     }
     assert_eq!(denied("last.example".to_owned()).await, refused("checks_a_day"));
+}
+
+#[tokio::test]
+async fn strangers_cannot_use_up_a_domains_checks() {
+    let world = Arc::<World>::default();
+    let market = world.market("one").await;
+    for number in 0..10 {
+        for domain in ["volt.example".to_owned(), format!("h{number}.volt.example")] {
+            assert_eq!(market.offer(&forgery(&domain, number)).await, refused("unproven"));
+        }
+    }
+    market.offer(&offer("volt.example", "Night", 0)).await.unwrap();
+    assert_eq!(locked(&world.fetches).len(), 11);
+}
+
+#[tokio::test]
+async fn a_name_leaves_few_gone_rows_and_a_reader_that_missed_them_starts_over() {
+    let world = Arc::<World>::default();
+    let market = world.market("one").await;
+    let version = |number| offer("volt.example", "Night", number);
+    market.offer(&version(0)).await.unwrap();
+    let old = market.page(OFFERS, "").await.next;
+    for number in 1..=100 {
+        market.offer(&version(number)).await.unwrap();
+    }
+    assert_eq!(market.offer(&version(101)).await, refused("versions_a_name"));
+    market.offer(&withdrawal("volt.example", "Night", 101)).await.unwrap();
+    world.pass(DAY);
+    let first = market.page(OFFERS, &old).await;
+    assert!(first.more && first.gone.contains(&id(&version(0))));
+    let last = market.page(OFFERS, &first.next).await;
+    world.pass(DAY);
+    market.offer(&version(102)).await.unwrap();
+    for (cursor, restarted) in [(&old, true), (&first.next, true), (&last.next, false)] {
+        let page = market.page(OFFERS, cursor).await;
+        assert_eq!((page.restarted, page.items.len(), page.gone.len()), (restarted, 1, 0));
+    }
 }
 
 #[tokio::test]

@@ -137,7 +137,7 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
     market.open(&secret(1), HOME).await.unwrap();
     for slot in 0..4 {
         market.post(&mine, &kept(slot, &large), HOME).await.unwrap();
-        market.post(&secret(1), &frame(&large), HOME).await.unwrap();
+        market.post(&secret(1), &frame(&large), if slot < 2 { HOME } else { "192.0.2.3" }).await.unwrap();
     }
     assert_eq!(market.post(&mine, &kept(4, &large), HOME).await, refused("box_bytes"));
     assert_eq!(market.post(&secret(1), &frame(&large), HOME).await, refused("box_bytes"));
@@ -145,8 +145,15 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
     for _ in 0..2 {
         market.post(&mine, &frame(&large), HOME).await.unwrap();
     }
-    assert_eq!(market.post(&mine, &frame(&large), HOME).await, refused("frame_bytes"));
+    assert_eq!(market.post(&mine, &frame(&large), HOME).await, refused("sender_frame_bytes"));
     market.post(&mine, &frame(&large), "192.0.2.2").await.unwrap();
+    for (number, said) in [(2, None), (3, None), (4, Some("frame_bytes".to_owned()))] {
+        market.open(&secret(number), HOME).await.unwrap();
+        assert_eq!(market.post(&secret(number), &frame(&large), HOME).await.err(), said);
+    }
+    for bytes in [30_000, 60_000] {
+        market.post(&mine, &kept(5, &vec![0; bytes]), HOME).await.unwrap();
+    }
     let (first, cursor) = market.read(&secret(1), "").await;
     assert_eq!((first.len(), market.read(&secret(1), &cursor).await.0.len()), (3, 1));
     market.post(&secret(1), &frame(&large), HOME).await.unwrap();
@@ -175,7 +182,8 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
     assert_eq!(market.post(&mine, &kept(2, b"more"), HOME).await, refused("size_bytes"));
     assert_eq!(market.offer(&posts::offer("volt.example", "Night", 0)).await, refused("size_bytes"));
     assert_eq!(market.read(&mine, "").await.0, [kept(1, b"lent")]);
-    market.post(&mine, &kept(1, b"taken back"), HOME).await.unwrap();
+    market.post(&mine, &kept(1, &vec![0; 30_000]), HOME).await.unwrap();
+    assert_eq!(market.post(&mine, &kept(1, &vec![0; 60_000]), HOME).await, refused("size_bytes"));
     world.pass(ROUND);
     market.shows(WISHES, &[&wish(1, &["one"])]).await;
     market.close(&secret(1)).await;
@@ -206,6 +214,33 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
     assert_eq!(market.read(&mine, "").await.0.len(), 97);
     market.close(&mine).await;
     assert_eq!(market.post(&mine, &quote("last.example", &wished, 0), HOME).await, refused("over"));
+}
+
+#[tokio::test]
+async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_closing() {
+    let world = Arc::<World>::default();
+    let (market, mine, wished) = (world.market("one").await, secret(1), wish(1, &["one"]));
+    market.wish(&mine, &wished, HOME).await.unwrap();
+    world.pass(ROUND);
+    market.shows(WISHES, &[&wished]).await;
+    for number in 0..3 {
+        market.post(&mine, &quote("volt.example", &wished, number), HOME).await.unwrap();
+    }
+    let probe = async |number| {
+        for post in [frame(b"x"), kept(1, b"a"), choice(1)] {
+            assert_eq!(market.post(&mine, &post, HOME).await, refused("malformed"));
+        }
+        assert_eq!(market.post(&mine, &quote("volt.example", &wished, 3), HOME).await, refused("quotes_a_wish"));
+        market.post(&mine, &quote("watt.example", &wished, number), HOME).await.unwrap();
+    };
+    probe(0).await;
+    market.close(&mine).await;
+    probe(1).await;
+    assert_eq!(market.mail(&mine, "", 0).await, Mail { boxes: Vec::new(), missing: vec![name(&mine)] });
+    world.pass(ROUND);
+    market.shows(WISHES, &[]).await;
+    assert_eq!(market.post(&mine, &quote("watt.example", &wished, 2), HOME).await, refused("over"));
+    assert_eq!(market.operator().ban(&crate::Ban::Domain("volt.example".to_owned())).unwrap(), 0);
 }
 
 #[tokio::test]

@@ -142,3 +142,13 @@ async fn a_market_that_lost_its_disk_is_linked_again_under_its_new_key() {
     world.pass(ROUND);
     two.shows(WISHES, &[]).await;
 }
+
+#[tokio::test]
+async fn a_market_elsewhere_is_not_dialled_at_an_address_of_this_machine() {
+    let world = Arc::<World>::default();
+    let (one, two) = (world.market("one").await, world.market("two").await);
+    locked(&world.far).insert(two.config.url.clone());
+    one.operator().link(&url("two")).unwrap();
+    // A dial would reach it, and end as `OneSided`.
+    one.awaits_link(&url("two"), LinkState::Unreachable).await;
+}

@@ -85,6 +85,16 @@ pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
     Post::Quote(Quote { wish, envelope, seller }).encode()
 }
 
+/// A withdrawal in a domain's name, under a key that is not the domain's.
+pub(crate) fn forgery(domain: &str, number: usize) -> Vec<u8> {
+    let Ok(Post::Withdrawal(mut it)) = Post::read(&withdrawal(domain, "Night", 0)) else { panic!("no withdrawal") };
+    let statement = Seller::statement(domain, &(&it.name, it.category, &it.countries, it.at, it.until));
+    let key = key(&number.to_string());
+    (it.seller.key, it.seller.signature) =
+        (key.public().to_bytes(), key.sign(Withdrawal::SIGNED_AS, &statement).to_vec());
+    Post::Withdrawal(it).encode()
+}
+
 pub(crate) fn choice(number: usize) -> Vec<u8> {
     Post::Choice(envelope(number)).encode()
 }

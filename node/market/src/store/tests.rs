@@ -1,0 +1,100 @@
+//! Limits that take too many calls to reach through the port.
+
+use std::{sync::Arc, time::Duration};
+
+use allod_protocol::{model::market::BoxName, peer::domain::Found, wire::post::Post};
+use tempfile::TempDir;
+
+use super::Ledger;
+use crate::{
+    limits::{BYTES_A_DAY, DAY, READ_BYTES_A_MINUTE},
+    notice::{Content, Statement},
+    quota::Address,
+    refusal::{Answer, Refusal},
+    tests::{
+        World,
+        posts::{OFFERS, START, choice, kept, key, offer_for, withdrawal},
+        url,
+    },
+};
+
+const BOX: BoxName = BoxName([1; 16]);
+const ONE: Address = Address::V4(1);
+
+/// A ledger with one box, inside a transaction.
+fn ledger() -> (Arc<World>, Ledger, TempDir) {
+    let (world, home) = (Arc::<World>::default(), tempfile::tempdir().unwrap());
+    let mut ledger = Ledger::open(home.path(), Some(&url("one")), Arc::<World>::clone(&world)).unwrap().unwrap();
+    ledger.begin().unwrap();
+    ledger.open_box(BOX, ONE).unwrap();
+    (world, ledger, home)
+}
+
+fn post(ledger: &mut Ledger, from: Address, body: &[u8]) -> Answer<()> {
+    ledger.attempt(|ledger| ledger.post(BOX, from, &Post::read(body).unwrap(), body))
+}
+
+/// Takes a proven seller's post from a link.
+fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> Answer<bool> {
+    let (signer, board, content) = (key(origin), OFFERS.to_owned(), Content::Post(post));
+    let notice = Statement { origin: url(origin), key: signer.public().to_bytes(), board, content }.signed(&signer);
+    let entry = notice.statement.entry()?;
+    ledger.note_proof(entry.seller.as_ref().unwrap(), Found::Named)?;
+    ledger.attempt(|ledger| ledger.take(&notice, &entry, Some(&url("two"))))
+}
+
+#[test]
+fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_bounded() {
+    let (world, mut ledger, _home) = ledger();
+    for slot in 0..=u8::MAX {
+        post(&mut ledger, ONE, &kept(slot, b"a")).unwrap();
+    }
+    let more = Post::Kept { slot: *b"yet another slot", sealed: Vec::new() };
+    assert_eq!(ledger.post(BOX, ONE, &more, b""), Err(Refusal::Limit("slots_a_box")));
+    post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
+    post(&mut ledger, ONE, &choice(0)).unwrap();
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most, START);
+    let first = ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes.remove(0);
+    let rest = [(BOX, first.next)];
+    assert_eq!(ledger.read(&rest, ONE), Err(Refusal::Limit("read_bytes_a_minute")));
+    world.pass(Duration::from_secs(60));
+    assert_eq!((first.items.len(), ledger.read(&rest, ONE).unwrap().boxes[0].items.len()), (256, 1));
+}
+
+#[test]
+fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
+    let (_, mut ledger, _home) = ledger();
+    for home in 0..4 {
+        ledger.daily.charge_bytes(Address::V6(home), BYTES_A_DAY.most as usize - 100, START).unwrap();
+    }
+    let tiny = kept(0, b"a");
+    assert_eq!(post(&mut ledger, Address::V6(0), &tiny), Err(Refusal::Limit("bytes_a_day")));
+    assert_eq!(post(&mut ledger, Address::V6(255), &tiny), Err(Refusal::Limit("network_bytes_a_day")));
+    post(&mut ledger, Address::V6(256), &tiny).unwrap();
+}
+
+#[test]
+fn one_address_leaves_room_for_the_frames_of_others() {
+    let (_, mut ledger, _home) = ledger();
+    let mut frame = |from| ledger.post_frame(BOX, from, [0; 16], Vec::new());
+    (0..128).for_each(|_| frame(ONE).unwrap());
+    assert_eq!((frame(ONE), frame(Address::V4(2))), (Err(Refusal::Limit("sender_frames")), Ok(())));
+}
+
+#[test]
+fn copies_of_a_withdrawal_under_many_origins_stay_within_the_links_share() {
+    let (_, mut ledger, _home) = ledger();
+    ledger.size_max_bytes = 16 * 1_024;
+    let mut copies = (0..20).map(|number| take(&mut ledger, &format!("m{number}"), withdrawal("volt.example", "A", 0)));
+    assert_eq!((copies.next(), copies.find(Result::is_err)), (Some(Ok(true)), Some(Err(Refusal::FULL))));
+}
+
+#[test]
+fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
+    let (world, mut ledger, _home) = ledger();
+    world.pass(2 * DAY);
+    assert_eq!(take(&mut ledger, "two", offer_for(DAY, "volt.example", "A", 1)), Ok(true));
+    world.pass(360 * DAY);
+    ledger.sweep().unwrap();
+    assert_eq!(take(&mut ledger, "two", offer_for(365 * DAY, "volt.example", "A", 0)), Err(Refusal::Over));
+}
