@@ -1,8 +1,9 @@
-//! A demonstration with two real daemons, which uses only the public commands.
+//! A demonstration with three real daemons, which uses only the public commands.
 //!
-//! Each step is announced, run with this binary, and checked. A failed check ends the demo with its reason. Both homes
+//! Each step is announced, run with this binary, and checked. A failed check ends the demo with its reason. All homes
 //! are in a temporary directory, which is removed unless the nodes are kept.
 
+mod buying;
 pub(crate) mod customer;
 
 use std::{
@@ -26,7 +27,7 @@ const CONTACT_NAME: &str = "ana.vcf";
 /// How long a step waits for its result.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Whether both nodes keep running afterwards.
+/// Whether the nodes keep running afterwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Afterwards {
     Stop,
@@ -42,26 +43,29 @@ pub struct DemoFailed {
     pub why: String,
 }
 
-/// Shows pairing, lending, reading and revoking.
+/// Shows pairing, lending, reading and revoking, and then a wish with two offers and a choice.
 pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Result<(), DemoFailed> {
     let mut show = Show { messages, out, step: String::new(), number: 0 };
-    on_two_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
+    on_own_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
 }
 
 type Why = Box<dyn std::error::Error>;
 
-fn on_two_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> {
+fn on_own_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> {
     let place = tempfile::Builder::new().prefix("allod-demo-").tempdir()?;
     let began = Instant::now();
     let mut ana = Node::new(place.path(), "ana")?;
     let mut shop = Node::new(place.path(), "shop")?;
-    act(show, &mut ana, &mut shop, place.path())?;
+    let mut mover = Node::new(place.path(), "mover")?;
+    let (called, calls_ana) = act(show, &mut ana, &mut shop, place.path())?;
+    let known = buying::Company { node: &shop, called: &called, calls_ana: &calls_ana };
+    buying::act(show, &ana, known, &mut mover, place.path())?;
     show.end(began.elapsed());
     if afterwards == Afterwards::Keep {
         let link = ana.json(&["open"])?["url"].as_str().unwrap_or_default().to_owned();
         show.plain("demo-kept-page", Facts::none().text("link", link));
         show.plain("demo-kept", Facts::none());
-        for node in [&mut ana, &mut shop] {
+        for node in [&mut ana, &mut shop, &mut mover] {
             let home = node.home.display().to_string();
             show.plain("demo-kept-node", Facts::none().text("name", node.name).text("home", home));
             node.keep();
@@ -72,7 +76,8 @@ fn on_two_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> 
     Ok(())
 }
 
-fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(), Why> {
+/// Returns what Ana calls the shop, and what it calls her.
+fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(String, String), Why> {
     for (node, kind) in [(&mut *ana, "person"), (&mut *shop, "vendor")] {
         let facts = Facts::none().text("name", node.name).text("home", node.home.display().to_string());
         show.step("demo-start", facts);
@@ -97,19 +102,8 @@ fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Re
     show.note("demo-imported", Facts::none().text("record", &*record).text("city", &*first_city));
 
     show.step("demo-pair", Facts::none());
-    let picture = place.join("invitation.png");
-    let mut waiting = ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)])?;
-    let mut lines = BufReader::new(waiting.stdout.take().expect("its output is piped"));
-    let invitation = next_json(&mut lines)?;
-    check(invitation["invitation"].as_str().is_some_and(|text| text.starts_with("ALLOD:")), "no invitation")?;
-    let accepted = shop.json(&["accept", "--image", text(&picture), "--yes"])?;
-    let invited = next_json(&mut lines)?;
-    let _ = waiting.wait();
-    check(accepted["words"] == invited["words"] && invited["confirmed"] == true, "the words differ")?;
-    let words: Vec<&str> = invited["words"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    show.note("demo-words", Facts::none().text("words", words.join(" ")));
-    let the_shop = invited["peer"].as_str().unwrap_or_default().to_owned();
-    let ana_there = accepted["peer"].as_str().unwrap_or_default().to_owned();
+    let (the_shop, ana_there, words) = pair(ana, shop, place)?;
+    show.note("demo-words", Facts::none().text("words", words));
     show.refused(shop, &city, &ana_there)?;
 
     show.step("demo-ask", Facts::none());
@@ -168,7 +162,23 @@ fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Re
         check(shown.status.success(), "the log is not shown")?;
         show.raw(&String::from_utf8_lossy(&shown.stdout));
     }
-    Ok(())
+    Ok((the_shop, ana_there))
+}
+
+/// Pairs by a QR picture. Returns what Ana calls the company, what it calls her, and the six words.
+fn pair(ana: &Node, company: &Node, place: &Path) -> Result<(String, String, String), Why> {
+    let picture = place.join(format!("invitation-{}.png", company.name));
+    let mut waiting = ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)])?;
+    let mut lines = BufReader::new(waiting.stdout.take().expect("its output is piped"));
+    let invitation = next_json(&mut lines)?;
+    check(invitation["invitation"].as_str().is_some_and(|text| text.starts_with("ALLOD:")), "no invitation")?;
+    let accepted = company.json(&["accept", "--image", text(&picture), "--yes"])?;
+    let invited = next_json(&mut lines)?;
+    let _ = waiting.wait();
+    check(accepted["words"] == invited["words"] && invited["confirmed"] == true, "the words differ")?;
+    let words: Vec<&str> = invited["words"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let name = |side: &Value| side["peer"].as_str().unwrap_or_default().to_owned();
+    Ok((name(&invited), name(&accepted), words.join(" ")))
 }
 
 fn text(path: &Path) -> &str {

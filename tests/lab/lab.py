@@ -8,6 +8,7 @@ import contextlib
 import http.client
 import http.server
 import itertools
+import json
 import os
 import pathlib
 import select
@@ -25,7 +26,7 @@ import time
 from nodes import Node, eventually, free_port
 
 EXE, WEB, NUMBERS = pathlib.Path(os.environ["ALLOD_BIN"]).resolve(), "203.0.113.1", itertools.count(10)
-HOSTS = [f"{name}.example" for name in ("market", "second", "volt", "watt")]
+HOSTS = [f"{name}.example" for name in ("market", "second", "third", "fourth", "volt", "watt", "ohm", "market.volt")]
 
 
 def sh(script, stdin=None):
@@ -104,6 +105,7 @@ class Market(Node):
                 f"127.0.0.1:{self.port}",
                 "--round",
                 self.round,
+                *self.more,
                 "--json",
             ),
             stdout=subprocess.PIPE,
@@ -114,6 +116,11 @@ class Market(Node):
             f"market serve -> exit {self.process.wait()} {open(f'{self.home}.log').read()}"
         )
         return self
+
+    def board(self, name):
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=30)) as line:
+            line.request("GET", f"/v1/boards/{name}")
+            return [base64.b64decode(item["body"]) for item in json.load(line.getresponse())["items"]]
 
 
 class Home(Node):
@@ -160,9 +167,10 @@ class Lab:
             self,
         )
 
-    def market(self, name="market", round="1s"):
+    def market(self, name="market", round="1s", gossip=False):
         m = self.markets[f"{name}.example"] = Market(EXE, self.base, name)
         m.url, m.port, m.round = f"https://{name}.example", free_port(), round
+        m.more = ["--gossip", f"/ip4/{WEB}/tcp/{free_port()}"] * gossip
         self.nodes.append(m)
         return m.start()
 
@@ -178,12 +186,14 @@ class Lab:
             node.do("market", "add", m.url, "--yes")
         return node
 
-    def company(self, name, router=None):
+    def company(self, name, *markets, sells=None, router=None):
         node = self.node(name, "vendor", router, "0.0.0.0" if router else WEB)
         node.domain = f"{name}.example"
         self.sites[node.domain] = node.do("domain", "prove", node.domain)["file"]
         assert node.do("domain", "prove", node.domain)["state"] == "proven"
         node.do("terms", "accept", "SD-BASE-DP")
+        for m in markets:
+            node.do("market", "add", m.url, "--sell", sells, "--area", "FR", "--yes")
         return node
 
     @contextlib.contextmanager
@@ -253,7 +263,7 @@ def run(stories):
     if not os.environ.get("ALLOD_LAB"):
         env = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
         inside = ["unshare", "--net", "--mount", "--pid", "--kill-child", "--mount-proc", sys.executable, "-B"]
-        os.execvpe("unshare", inside + sys.argv, {**env, "ALLOD_LAB": "1", "LC_ALL": "C.UTF-8"})
+        os.execvpe("unshare", inside + sys.argv, {**env, "ALLOD_LAB": "1", "LC_ALL": "C.UTF-8", "TZ": "Europe/Paris"})
     # The first process of a namespace ignores this signal otherwise.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     BASE = pathlib.Path(tempfile.mkdtemp(prefix="allod-lab-"))

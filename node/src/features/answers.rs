@@ -12,7 +12,6 @@ use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
 
 use self::routes::ComputedAnswerJson;
 use super::records::computed;
-pub use crate::messages::answers::{json_value, label, unproven_label, value};
 use crate::{api::Api, cli::notes::Notes};
 
 super::commands! {

@@ -27,5 +27,5 @@ super::commands! {
             .or::<WishSentJson>("send")
             .example("allod intent add 'Cheaper electricity' --category energy --area FR");
     Offer(offer_commands::OfferArgs) => offer_commands::offer,
-        Notes::items::<ComparedJson>().or::<ChoiceJson>("accept").example("allod offer list WISH");
+        Notes::items::<ComparedJson>().or::<ChoiceJson>("accept");
 }

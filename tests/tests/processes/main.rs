@@ -17,6 +17,7 @@ mod answering;
 mod arriving;
 mod backup;
 mod browser;
+mod buying;
 mod computed;
 mod contract;
 mod counter;

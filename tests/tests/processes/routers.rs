@@ -5,6 +5,11 @@ use std::process::Command;
 use allod_tests::process::{Outcome, binary, has_tool, root};
 
 fn holds(story: &str) {
+    holds_in("reach.py", story);
+}
+
+/// Runs one story of a file in `tests/lab`.
+pub fn holds_in(file: &str, story: &str) {
     if !["unshare", "ip", "nft", "openssl", "python3"].into_iter().all(has_tool) {
         return;
     }
@@ -13,7 +18,7 @@ fn holds(story: &str) {
         return;
     }
     let mut lab = Command::new("python3");
-    let ended = lab.arg("-B").arg(root().join("tests/lab/reach.py")).arg(story).env("ALLOD_BIN", binary()).output();
+    let ended = lab.arg("-B").arg(root().join("tests/lab").join(file)).arg(story).env("ALLOD_BIN", binary()).output();
     let ended = ended.unwrap();
     assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
 }

@@ -8,7 +8,7 @@ use std::{
 
 use allod_core::failure::Failure;
 use allod_formats::offer::{self, FILE_MAX_BYTES};
-use clap::{ArgGroup, Args, Subcommand};
+use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
 use super::{
@@ -50,13 +50,12 @@ pub enum SellerCommand {
 }
 
 #[derive(Args, Debug)]
-#[command(group(ArgGroup::new("cost").required(true)))]
 pub struct MakeArgs {
     #[arg(value_name = "WISH")]
     intent: String,
-    #[arg(long, value_name = "AMOUNT", group = "cost")]
+    #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
     price: Option<String>,
-    #[arg(long, value_name = "FILE", group = "cost")]
+    #[arg(long, value_name = "FILE")]
     file: Option<PathBuf>,
     #[arg(long, value_name = "NAME")]
     name: Option<String>,

@@ -99,7 +99,7 @@ fn check(wish: &WishView, found: &Found) -> Result<(), Refusal> {
         }
         Origin::Typed { from, .. } => Err(Refusal::OfferIsTyped { from: from.clone() }),
         _ if found.has_ended() => Err(Refusal::OfferEnded { id }),
-        _ if !can_choose(wish) => Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent list".to_owned() }),
+        _ if !can_choose(wish) => Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent".to_owned() }),
         _ if !found.view.offer.purpose.is_known() => Err(Refusal::OfferPurposeUnknown { id }),
         _ => Ok(()),
     }

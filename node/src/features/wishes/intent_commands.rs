@@ -20,7 +20,7 @@ use crate::{
 #[derive(Args, Debug)]
 pub struct IntentArgs {
     #[command(subcommand)]
-    action: Action,
+    action: Option<Action>,
 }
 
 #[derive(Subcommand, Debug)]
@@ -74,7 +74,7 @@ struct SendArgs {
 }
 
 pub async fn intent(session: &Session, args: IntentArgs) -> Done {
-    match args.action {
+    match args.action.unwrap_or(Action::List(Page::default())) {
         Action::Add(args) => add(session, args).await,
         Action::List(page) => list(session, &page).await,
         Action::Publish(args) => publish(session, args).await,

@@ -124,7 +124,7 @@ pub struct WishPreviewJson {
 pub struct MarketUseJson {
     pub market: String,
     /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows her runs it, so it
-    /// is not contacted; it did not answer; it said no; one of its limits is reached; only a part of its board was read.
+    /// is not contacted; it did not answer; it said no; one of its limits is reached; it was only read in part.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
     /// The company that runs it, if that is the problem.

@@ -226,7 +226,8 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     let mut lines = wording::offer(screen, offer);
     lines.push(screen.text(if preview.values.is_empty() { "wishes-lends-nothing" } else { "wishes-lends" }, &facts));
     lines.extend(preview.values.iter().map(|field| {
-        wording::row(screen, &forms::thing(screen, &field.path), &forms::text(&forms::leaving_value(screen, field)))
+        let (_, value) = wording::answer(screen.lang(), &field.path, &field.value);
+        wording::row(screen, &forms::thing(screen, &field.path), &value)
     }));
     lines.extend(wording::clauses(screen, &preview.clauses));
     if let Some(name) = &preview.introduced_as {

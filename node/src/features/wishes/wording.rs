@@ -12,18 +12,13 @@ use allod_protocol::model::{
 use serde_json::Value;
 
 use super::json::{ChoiceJson, ComparedJson, MarketUseJson, RequirementJson, TariffJson, UsageJson};
+pub use crate::features::offers::wording::category;
 use crate::{
     api::json::ClauseJson,
     cli::{Screen, forms},
-    features::answers,
-    messages::{Facts, Lang, Messages, plain},
+    messages::{Facts, Lang, answers, plain},
     typed,
 };
-
-/// The name of a category, such as "Energy".
-pub fn category(lang: Lang, word: &str) -> String {
-    Category::parse(word).map_or_else(|| plain(word), |_| Messages::of(lang).word(&format!("wishes-category-{word}")))
-}
 
 /// What an answer is about, and its value in words.
 pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
@@ -126,7 +121,7 @@ pub fn offer(screen: &Screen, offer: &ComparedJson) -> Vec<String> {
     lines.extend(offer.requires.iter().map(|one| requirement(screen, one)));
     lines.extend(offer.facts.iter().map(|(name, value)| fact(screen, offer, name, value)));
     lines.extend(those(&[
-        ("wishes-offer-asks", !offer.asks.is_empty()),
+        ("wishes-offer-asks", !offer.asks.is_empty() && !is_typed),
         ("wishes-offer-against-terms", offer.takes_terms == Some(false)),
         ("wishes-offer-takes-terms", offer.takes_terms == Some(true)),
         ("wishes-offer-typed", is_typed),
@@ -146,7 +141,10 @@ fn tariff(screen: &Screen, tariff: &TariffJson) -> Option<String> {
     if tariff.kwh.is_none() && is_zero(&tariff.monthly) {
         return None;
     }
-    let price = |number: &str| Facts::none().text("price", figure(screen, &format!("{number} {}", tariff.currency)));
+    let price = |number: &str| {
+        let (whole, part) = number.split_once('.').unwrap_or((number, ""));
+        Facts::none().text("price", figure(screen, &format!("{whole}.{part:0<2} {}", tariff.currency)))
+    };
     let fixed = [("wishes-price-once", &tariff.once), ("wishes-price-monthly", &tariff.monthly)];
     let fixed = fixed.into_iter().filter(|(_, number)| !is_zero(number));
     let parts = fixed.chain(tariff.kwh.iter().map(|kwh| ("wishes-price-kwh", kwh)));
@@ -157,7 +155,7 @@ fn tariff(screen: &Screen, tariff: &TariffJson) -> Option<String> {
         let when = Vec::from_iter(rate.days.iter().filter_map(day).chain([hours.as_str()])).join(" ");
         screen.text("wishes-price-rate", &price(&rate.kwh).text("when", when))
     });
-    Some(parts.map(|(id, number)| screen.text(id, &price(number))).chain(rates).collect::<Vec<_>>().join(" + "))
+    Some(parts.map(|(id, number)| screen.text(id, &price(number))).chain(rates).collect::<Vec<_>>().join(", "))
 }
 
 fn requirement(screen: &Screen, one: &RequirementJson) -> String {

@@ -74,7 +74,7 @@ impl PeerWish {
         terms: Vec<Clause>,
     ) -> Result<IntentId, StepError> {
         if Self::open_with(tx, peer.id)?.len() >= OPEN_MAX {
-            let (peer, verb) = (peer.petname.clone(), "intent list".to_owned());
+            let (peer, verb) = (peer.petname.clone(), "intent".to_owned());
             return Err(Refusal::TooManyCases { peer, most: OPEN_MAX as u64, verb }.into());
         }
         let (id, Need { category, area, last_day, tells, says }) = (IntentId::random(&mut *tx.rng), need.clone());

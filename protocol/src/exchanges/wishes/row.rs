@@ -37,7 +37,7 @@ use crate::{
 /// How long a wish is kept after its end.
 pub(super) const KEPT: Duration = Duration::from_secs(90 * 86_400);
 /// The command that lists wishes, which refusals mention.
-const VERB: &str = "intent list";
+const VERB: &str = "intent";
 
 /// A sum of money.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

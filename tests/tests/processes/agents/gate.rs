@@ -69,8 +69,9 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
     let lines = commands(&ana, "", &max.ask(&[CITY]));
     assert!(lines.len() > 50, "{lines:?}");
     let mut unasked = Vec::new();
-    // `demo` makes homes of its own. `lock` and `stop` come last.
-    for line in lines.iter().filter(|line| !["demo", "demo customer 1", "lock", "stop"].contains(&line.as_str())) {
+    // `demo` and a market have homes of their own. `lock` and `stop` come last.
+    let apart = ["demo", "demo customer 1", "market serve --url 1 --listen 1", "lock", "stop"];
+    for line in lines.iter().filter(|line| !apart.contains(&line.as_str())) {
         let run = |line: &str| {
             Outcome::of(
                 desktop.command(binary()).current_dir(world.place()).arg("--home").arg(&ana.home).args(line.split(' ')),
