@@ -22,6 +22,11 @@ pub(crate) const REST: Duration = Duration::from_secs(5);
 const RETRIED_WITHIN: Duration = Duration::from_secs(900);
 /// Posts in flight to all peers. Each may have most of a megabyte.
 const IN_FLIGHT_MAX: usize = 8;
+/// What each KiB that is stored for a peer costs of its share. That allows 17 MiB a day, of the 256 that a market gives
+/// our address, so a peer that never acknowledges can't use up what revocations to others need.
+const SHARE_PER_KIB: Duration = Duration::from_secs(5);
+/// How far a peer may draw on its share in advance, which is about 4 MiB.
+const SHARE_AHEAD: Duration = Duration::from_secs(6 * 3_600);
 
 /// A post in flight.
 #[derive(Clone, Copy, Debug)]
@@ -31,6 +36,7 @@ pub(crate) struct Flight {
     pub(crate) at: Timestamp,
     /// The newest entry of the peer that it acknowledges.
     pub(crate) acknowledges: Hash,
+    pub(crate) size_bytes: usize,
 }
 
 #[derive(Debug, Default)]
@@ -50,11 +56,14 @@ pub(crate) struct Keeper {
     /// The times of the plans that have no post in flight.
     queue: BTreeSet<(Duration, RelationshipId)>,
     flights: BTreeMap<OutboundId, Flight>,
+    /// Until when each peer's share is spent.
+    spent: BTreeMap<RelationshipId, Duration>,
 }
 
 impl Keeper {
     pub(crate) fn new(running: Duration) -> Self {
-        Self { started: running, plans: BTreeMap::new(), queue: BTreeSet::new(), flights: BTreeMap::new() }
+        let (plans, flights, spent) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        Self { started: running, plans, queue: BTreeSet::new(), flights, spent }
     }
 
     /// Looks at a peer by this time, or when its rest is over.
@@ -104,6 +113,10 @@ impl Keeper {
     ) -> Option<(Flight, u32)> {
         let flight = self.flights.remove(&outbound_id)?;
         let failures = if is_stored { 0 } else { self.plans.get(&flight.peer)?.failures.saturating_add(1) };
+        if is_stored {
+            let spent = self.spent.entry(flight.peer).or_default();
+            *spent = running.max(*spent) + SHARE_PER_KIB * u32::try_from(flight.size_bytes / 1_024).unwrap_or(u32::MAX);
+        }
         self.change(flight.peer, |plan| (plan.is_in_flight, plan.failures) = (false, failures));
         self.plan(flight.peer, running + (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN));
         Some((flight, failures))
@@ -119,7 +132,8 @@ impl Keeper {
     }
 
     fn rests_until(&self, peer: RelationshipId) -> Duration {
-        self.plans.get(&peer).map_or(Duration::ZERO, |plan| plan.rests_until).max(self.started + REST)
+        let has_share = self.spent.get(&peer).map_or(Duration::ZERO, |spent| spent.saturating_sub(SHARE_AHEAD));
+        self.plans.get(&peer).map_or(Duration::ZERO, |plan| plan.rests_until).max(self.started + REST).max(has_share)
     }
 
     /// Whether this peer is looked at as soon as its last post has ended.
@@ -133,5 +147,28 @@ impl Keeper {
 
     pub(crate) fn next_at(&self) -> Option<Duration> {
         self.queue.first().filter(|_| self.flights.len() < IN_FLIGHT_MAX).map(|(at, _)| *at)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_peer_that_always_calls_for_a_large_post_gets_its_share_and_a_revocation_still_goes_at_once() {
+        let (peer, mut keeper) = (RelationshipId::from_bytes([1; 16]), Keeper::new(Duration::ZERO));
+        let (at, size_bytes) = (Timestamp::default(), 768 * 1_024);
+        let flight = Flight { peer, digest: [0; 32], at, acknowledges: [0; 32], size_bytes };
+        let (mut posted_bytes, day) = (0, Duration::from_secs(86_400));
+        keeper.plan(peer, Duration::ZERO);
+        while let Some(now) = keeper.next_at().filter(|at| *at < day) {
+            keeper.take_due(now).unwrap();
+            keeper.posting(OutboundId(1), flight, 0, now);
+            keeper.ended(OutboundId(1), true, now);
+            posted_bytes += size_bytes;
+        }
+        assert!((16 << 20..24 << 20).contains(&posted_bytes), "{posted_bytes}");
+        keeper.hurry(peer, day);
+        assert_eq!(keeper.next_at(), Some(day));
     }
 }

@@ -43,13 +43,30 @@ pub struct Office {
     dials: Dials,
     /// How many markets have yet to answer for each kept post that none has stored.
     keeping: BTreeMap<OutboundId, usize>,
+    /// The kept posts that are on their way to a box, or wait for the one before them.
+    uploads: Vec<Upload>,
     rng: Box<dyn CryptoRng + Send>,
+}
+
+/// One kept post for one box. An older post that arrived later would replace a revocation, so they go in turn.
+struct Upload {
+    outbound_id: OutboundId,
+    market: MarketAccess,
+    to: BoxName,
+    /// Its bytes, until it is sent.
+    waiting: Option<Vec<u8>>,
+}
+
+impl Upload {
+    fn is_for(&self, market: &MarketUrl, to: BoxName) -> bool {
+        self.market.url == *market && self.to == to
+    }
 }
 
 impl Office {
     pub fn new(rng: Box<dyn CryptoRng + Send>) -> Self {
         let (out, places, keeping) = (Output::default(), BTreeMap::new(), BTreeMap::new());
-        Self { out, places, links: Links::default(), dials: Dials::default(), keeping, rng }
+        Self { out, places, links: Links::default(), dials: Dials::default(), keeping, uploads: Vec::new(), rng }
     }
 
     pub fn order(&mut self, order: Order, now: Instant) {
@@ -87,15 +104,41 @@ impl Office {
             }
             Errand::Keep { outbound_id, boxes, post } => {
                 self.keeping.insert(outbound_id, boxes.len());
-                let call = |to| Call::Post { to, post: post.clone(), sender: Sender::Keep(outbound_id) };
-                self.out.calls.extend(boxes.into_iter().map(|(market, to)| (market, call(to))));
+                for (market, to) in boxes {
+                    let is_replaced = |older: &mut Upload| older.is_for(&market.url, to) && older.waiting.is_some();
+                    for older in Vec::from_iter(self.uploads.extract_if(.., is_replaced)) {
+                        self.kept(older.outbound_id, false);
+                    }
+                    self.uploads.push(Upload { outbound_id, market: market.clone(), to, waiting: Some(post.clone()) });
+                    self.upload(&market.url, to);
+                }
             }
+        }
+    }
+
+    /// Sends the oldest post for this box, unless it is on its way.
+    fn upload(&mut self, market: &MarketUrl, to: BoxName) {
+        if let Some(first) = self.uploads.iter_mut().find(|upload| upload.is_for(market, to))
+            && let Some(post) = first.waiting.take()
+        {
+            let sender = Sender::Keep(first.outbound_id);
+            self.out.calls.push((first.market.clone(), Call::Post { to, post, sender }));
+        }
+    }
+
+    /// Tells the engine of the first market that stored a kept post, or that none did.
+    fn kept(&mut self, outbound_id: OutboundId, is_stored: bool) {
+        match self.keeping.remove(&outbound_id) {
+            None => {}
+            Some(_) if is_stored => self.out.events.push_back(Event::Stored { outbound_id }),
+            Some(1) => self.out.events.push_back(Event::Failed { outbound_id }),
+            Some(left) => self.keeping.extend([(outbound_id, left - 1)]),
         }
     }
 
     pub fn outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
         match (outcome, self.places.get_mut(market)) {
-            (Outcome::Posted { sender, posted }, _) => self.posted(sender, &posted, now),
+            (Outcome::Posted { sender, posted }, _) => self.posted(market, sender, &posted, now),
             (Outcome::Opened { name, opened }, Some(place)) => place.opened(name, &opened, now),
             (Outcome::Read { number, mail }, Some(place)) => match place.was_read(number, mail, now) {
                 Ok(pages) => {
@@ -113,18 +156,20 @@ impl Office {
         }
     }
 
-    fn posted(&mut self, sender: Sender, posted: &Result<(), MarketError>, now: Instant) {
+    fn posted(&mut self, market: &MarketUrl, sender: Sender, posted: &Result<(), MarketError>, now: Instant) {
         match (sender, posted) {
             (Sender::Link(link), _) => {
                 self.links.0.get_mut(&link).into_iter().for_each(|link| link.posted(posted.is_ok(), &mut self.out));
             }
             (Sender::Dial(end), Err(error)) => self.dials.not_posted(end, error, now),
-            (Sender::Keep(outbound_id), _) => match (self.keeping.remove(&outbound_id), posted) {
-                (None, _) => {}
-                (Some(_), Ok(())) => self.out.events.push_back(Event::Stored { outbound_id }),
-                (Some(1), Err(_)) => self.out.events.push_back(Event::Failed { outbound_id }),
-                (Some(left), Err(_)) => self.keeping.extend([(outbound_id, left - 1)]),
-            },
+            (Sender::Keep(outbound_id), _) => {
+                self.kept(outbound_id, posted.is_ok());
+                let is_this = |upload: &Upload| upload.outbound_id == outbound_id && upload.market.url == *market;
+                if let Some(index) = self.uploads.iter().position(is_this) {
+                    let done = self.uploads.remove(index);
+                    self.upload(market, done.to);
+                }
+            }
             (Sender::Dial(_) | Sender::Nobody, _) => {}
         }
     }

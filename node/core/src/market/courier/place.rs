@@ -135,7 +135,10 @@ impl Place {
 
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
         let mut opening = self.boxes.values().filter(|mailbox| mailbox.state == State::Opening).count();
-        for mailbox in self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing) {
+        let mut missing = Vec::from_iter(self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing));
+        // A market opens only so many a day. A company's counter must not wait behind all its customers' boxes.
+        missing.sort_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))));
+        for mailbox in missing {
             if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
                 (mailbox.state, mailbox.open_at, mailbox.is_disposable) = (State::Opening, now + REOPEN_AFTER, true);
                 out.calls.push((self.access.clone(), Call::Open(mailbox.secret.clone())));

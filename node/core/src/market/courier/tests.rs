@@ -212,3 +212,20 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
     world.pass(2 * REOPEN_AFTER);
     assert_eq!((world.boxes.len(), world.waiting.len()), (30, 1));
 }
+
+#[test]
+fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
+    let (mut office, now) = (Office::new(Box::new(allod_platform::rng())), Instant::now());
+    let (slow, to) = (access("slow"), route("slow").to);
+    let sent = |office: &mut Office| -> Vec<Vec<u8>> {
+        let posts = office.out.calls.drain(..);
+        posts.filter_map(|(_, call)| if let Call::Post { post, .. } = call { Some(post) } else { None }).collect()
+    };
+    for number in 1..=3 {
+        let (outbound_id, boxes) = (OutboundId(number.into()), vec![(slow.clone(), to)]);
+        office.order(Order::Errand(Errand::Keep { outbound_id, boxes, post: kept(number) }), now);
+    }
+    assert_eq!(sent(&mut office), [kept(1)]);
+    office.outcome(&slow.url, Outcome::Posted { sender: Sender::Keep(OutboundId(1)), posted: Ok(()) }, now);
+    assert_eq!(sent(&mut office), [kept(3)]);
+}
