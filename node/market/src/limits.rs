@@ -28,7 +28,9 @@ listed! {
     BOXES_A_DAY: "boxes_a_day" = 500;
     /// The bytes that one address posts in one UTC day.
     BYTES_A_DAY: "bytes_a_day" = 256 << 20;
-    /// The same for one IPv6 /48, which a single customer can get.
+    /// The frames among them. Others can make a node answer frames, and must not use up what its revocations need.
+    FRAME_BYTES_A_DAY: "frame_bytes_a_day" = 192 << 20;
+    /// All that is posted from one IPv6 /48, which a single customer can get.
     NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
     /// The items that one address reads in one minute, by their size in the answer.
     READ_BYTES_A_MINUTE: "read_bytes_a_minute" = 256 << 20;

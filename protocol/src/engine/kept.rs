@@ -167,7 +167,8 @@ impl Live {
         let binding = Binding { tag, writer, writers_log: own.log, readers_log: their.log };
         let slot = crate::peer::boxes::slot(&relationship.box_seed());
         let (outbound_id, post) = (self.outbound_id(), kept.seal(key, &binding, slot, &mut *tx.rng));
-        let flight = Flight { peer: relationship.id, digest, at: kept.at, acknowledges: their.last, size_bytes: post.len() };
+        let flight =
+            Flight { peer: relationship.id, digest, at: kept.at, acknowledges: their.last, size_bytes: post.len() };
         self.keeper.posting(outbound_id, flight, failures, tx.now.running);
         tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes: relationship.boxes.shared().collect(), post }));
         Ok(())

@@ -64,6 +64,7 @@ impl Ledger {
         self.check_not_of_a_wish(to)?;
         self.check_box(to)?;
         let (now, follows) = (self.now(), self.last_seq()?);
+        self.daily.frame_bytes.charge(from, body.len() as u64, now)?;
         self.daily.charge_bytes(from, body.len(), now)?;
         self.frames.add((to, from), (id, body), follows, now)?;
         self.watchers.wake(to);

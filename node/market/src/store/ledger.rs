@@ -63,6 +63,7 @@ pub(super) struct Daily {
     pub(super) wishes: Tally,
     pub(super) choices: Tally,
     pub(super) boxes: Tally,
+    pub(super) frame_bytes: Tally,
     bytes: Tally,
     network_bytes: Tally,
 }
@@ -104,6 +105,7 @@ impl Ledger {
             wishes: Tally::new(limits::WISHES_A_DAY, DAY),
             choices: Tally::new(limits::CHOICES_A_DAY, DAY),
             boxes: Tally::new(limits::BOXES_A_DAY, DAY),
+            frame_bytes: Tally::new(limits::FRAME_BYTES_A_DAY, DAY),
             bytes: Tally::new(limits::BYTES_A_DAY, DAY),
             network_bytes: Tally::new(limits::NETWORK_BYTES_A_DAY, DAY),
         };

@@ -7,7 +7,7 @@ use tempfile::TempDir;
 
 use super::Ledger;
 use crate::{
-    limits::{BYTES_A_DAY, DAY, READ_BYTES_A_MINUTE},
+    limits::{BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE},
     notice::{Content, Statement},
     quota::Address,
     refusal::{Answer, Refusal},
@@ -59,6 +59,14 @@ fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_b
     assert_eq!(ledger.read(&rest, ONE), Err(Refusal::Limit("read_bytes_a_minute")));
     world.pass(Duration::from_secs(60));
     assert_eq!((first.items.len(), ledger.read(&rest, ONE).unwrap().boxes[0].items.len()), (256, 1));
+}
+
+#[test]
+fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_back() {
+    let (_, mut ledger, _home) = ledger();
+    ledger.daily.frame_bytes.add(ONE, FRAME_BYTES_A_DAY.most, START);
+    assert_eq!(ledger.post_frame(BOX, ONE, [0; 16], vec![0; 99]), Err(Refusal::Limit("frame_bytes_a_day")));
+    post(&mut ledger, ONE, &kept(0, b"a")).unwrap();
 }
 
 #[test]

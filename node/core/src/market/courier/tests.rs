@@ -2,7 +2,7 @@
 
 mod world;
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use allod_network::NetworkCommand;
 use allod_protocol::{
@@ -18,7 +18,12 @@ use allod_protocol::{
 };
 
 use self::world::{ANA, BO, World, access, own_box, route};
-use super::{Order, limits::*};
+use super::{
+    Order,
+    limits::*,
+    office::Office,
+    work::{Call, Outcome, Sender},
+};
 
 const DIAL: OutboundId = OutboundId(1);
 const PEER: Serves = Serves::Peer(RelationshipId::from_bytes([7; 16]));
