@@ -130,6 +130,7 @@ mod contract {
             "get /v1/wishes",
             "post /v1/wishes",
             "get /v1/wishes/{id}",
+            "post /v1/wishes/{id}/cancel",
             "post /v1/wishes/{id}/close",
             "post /v1/wishes/{id}/preview",
             "post /v1/wishes/{id}/publish",

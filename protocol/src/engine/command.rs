@@ -253,8 +253,8 @@ impl Live {
                 self.waits.tell(tx, ticket, command::ReportUse::output(()), vec![telling]);
                 return Ok(());
             }
-            AnyCommand::ChooseOffer { wish, offer, only, terms } => {
-                return self.choose(tx, ticket, command::ChooseOffer { wish, offer, only, terms });
+            AnyCommand::ChooseOffer { wish, offer, only, terms, shunned } => {
+                return self.choose(tx, ticket, command::ChooseOffer { wish, offer, only, terms, shunned });
             }
             AnyCommand::TakeChoice { post } => command::TakeChoice::output(self.take_choice(tx, &post)?),
             AnyCommand::AccessField { path } => command::AccessField::output(view::access(tx, &path)?),

@@ -6,17 +6,19 @@
 
 mod compared;
 mod deal;
+mod plan;
 mod publication;
 mod row;
 mod sending;
 
 use std::time::Duration;
 
-pub use compared::{AddOffer, Blocked, OfferView, Offers, Origin, RemoveOffer, TermsFor, takes_terms};
+pub use compared::{AddOffer, Blocked, OfferView, Offers, Origin, RemoveOffer, TermsFor};
 pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, restored, tend};
+pub use plan::{Plan, Preview};
 pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
 use row::WishRow;
-pub use row::{Amount, DealState, Failure};
+pub use row::{Amount, DealState, Failure, Route};
 pub use sending::{Draft, Follow, FollowView, Follows, SendTo};
 
 use crate::{
@@ -99,6 +101,7 @@ pub struct DealView {
     pub offer: OfferView,
     pub at: Timestamp,
     pub lends: Vec<FieldPath>,
+    pub route: Route,
     /// The seller's petname, once she is connected with it.
     pub peer: Option<String>,
     pub state: DealState,
@@ -124,7 +127,14 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> Result<WishView, StepError> {
     let deal = wish.deal.map(|deal| {
         let peer = deal.peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten().map(|peer| peer.petname);
         let offer = deal.offer.view(tx, true)?;
-        Ok::<_, StepError>(DealView { offer, at: deal.at, lends: deal.lends, peer, state: deal.state })
+        Ok::<_, StepError>(DealView {
+            offer,
+            at: deal.at,
+            lends: deal.lends,
+            route: deal.route,
+            peer,
+            state: deal.state,
+        })
     });
     let WishRow { id, text, category, area, most, added, until, terms, ended, published, .. } = wish;
     let deal = deal.transpose()?;
@@ -214,6 +224,26 @@ impl Task for Show {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
         view(tx, WishRow::named(tx, &self.0)?)
+    }
+}
+
+/// Cancels a choice that still waits, and leaves its wish as it was. It is refused once something is lent.
+#[derive(Debug)]
+pub struct Cancel(pub String);
+
+impl Task for Cancel {
+    type Output = WishView;
+
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+        let mut wish = WishRow::named(tx, &self.0)?;
+        if wish.deal.as_ref().is_some_and(|deal| matches!(deal.state, DealState::Lent(_))) {
+            return Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent list".to_owned() }.into());
+        }
+        deal::give_up(tx, &mut wish, Failure::Cancelled)?;
+        wish.save(tx);
+        view(tx, wish)
     }
 }
 

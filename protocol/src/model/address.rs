@@ -84,6 +84,13 @@ fn is_public_host(host: &Host) -> bool {
     }
 }
 
+/// The domain in what a person typed, such as `https://Shop.example/`.
+#[must_use]
+pub fn read_domain(typed: &str) -> Option<String> {
+    let domain = typed.trim().trim_start_matches("https://").trim_end_matches(['/', '.']).to_ascii_lowercase();
+    is_domain(&domain).then_some(domain)
+}
+
 /// Whether this is a host name with at least two labels, and no IP address.
 #[must_use]
 pub fn is_domain(name: &str) -> bool {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub use crate::step::answer::{DomainState as State, DomainView as Standing};
 use crate::{
     model::{
-        address::{dial_address, is_domain, multiaddr},
+        address::{dial_address, is_domain, multiaddr, read_domain},
         codec::Coded,
         id::RelationshipId,
         limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX},
@@ -125,10 +125,7 @@ impl Task for Ours {
             Self::Show => {}
             Self::Prove(_) if !about::is_companys(tx)? => return Err(Refusal::OnlyCompaniesProve {}.into()),
             Self::Prove(name) => {
-                let domain = name.trim_start_matches("https://").trim_end_matches(['/', '.']).to_ascii_lowercase();
-                if !is_domain(&domain) {
-                    return Err(Refusal::BadDomain { name }.into());
-                }
+                let Some(domain) = read_domain(&name) else { return Err(Refusal::BadDomain { name }.into()) };
                 let seed = match own(tx)? {
                     Some(own) => own.seed,
                     None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.rng).to_bytes()),

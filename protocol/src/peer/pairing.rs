@@ -203,7 +203,7 @@ impl Pairings {
             }
         }
         let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
-        let wished = chosen.name.clone().unwrap_or_else(|| their_profile.name.clone());
+        let wished = chosen.name.clone().or(by_offer::petname(tx, id)?).unwrap_or_else(|| their_profile.name.clone());
         let petname = free_petname(tx, &wished)?;
         let new = NewRelationship {
             side: Side::of(paired.role),

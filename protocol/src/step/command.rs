@@ -14,7 +14,7 @@ use crate::{
     model::{
         answer::MonthlyAnswers,
         id::{AgentId, InvitationId, RelationshipId},
-        market::{IntentId, OfferId},
+        market::{IntentId, MarketUrl, OfferId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -353,6 +353,8 @@ commands! {
         only: Option<Vec<FieldPath>>,
         /// Defaults to the wish's terms.
         terms: Option<String>,
+        /// The markets that other companies of hers run. One is used only where she or the seller has no other.
+        shunned: Vec<MarketUrl>,
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
     TakeChoice { post: Vec<u8> } -> ChoiceIs;

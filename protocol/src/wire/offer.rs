@@ -97,6 +97,14 @@ pub struct Criterion {
     pub is: Option<Scalar>,
 }
 
+impl Offer {
+    /// Whether it was issued later than any wrong clock explains. It could then last for ever, and outrank its successors.
+    #[must_use]
+    pub fn is_postdated(&self, now: Timestamp) -> bool {
+        self.issued.since(now).as_secs() > 86_400
+    }
+}
+
 impl WithinLimits for Offer {
     fn is_within_limits(&self) -> bool {
         let lists = [self.areas.len(), self.requires.len(), self.facts.len(), self.asks.len(), self.terms.len()];

@@ -58,6 +58,8 @@ allod_protocol::words! {
         /// A rate uses the meter's off-peak hours, and the person has not entered them.
         NoOffPeak = "no_off_peak",
         UnknownZone = "unknown_zone",
+        /// It has both the meter's hours and hours by another clock than the person's.
+        TwoClocks = "two_clocks",
         /// The numbers are beyond any real price or meter.
         OutOfRange = "out_of_range",
     }
@@ -75,9 +77,20 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
         return Err(Unpriced::NoOffPeak);
     }
     let bands = bands(price, kwh, off_peak).ok_or(Unpriced::OutOfRange)?;
-    let zone = if price.rates.is_empty() { "UTC" } else { &price.zone };
+    let zone = other_zone(price, year);
     let buckets = year.buckets(zone).ok_or(Unpriced::UnknownZone)?;
+    if zone.is_some() && price.rates.iter().any(|rate| rate.hours == Hours::Meter) {
+        return Err(Unpriced::TwoClocks);
+    }
     buckets.costs(&bands).and_then(|energy| add_up(price, year, &energy)).ok_or(Unpriced::OutOfRange)
+}
+
+/// The zone of a price's hours, unless its clock is the person's. The meter's hours are always by her own clock, or a
+/// seller could move them into her daytime.
+#[must_use]
+pub fn other_zone<'p>(price: &'p Price, year: &Year) -> Option<&'p str> {
+    let has_hours = price.rates.iter().any(|rate| rate.hours != Hours::Meter);
+    (has_hours && !year.is_local(&price.zone)).then_some(&price.zone)
 }
 
 /// Cuts the week into bands with one price each.

@@ -15,7 +15,9 @@ use ureq::{
     http::{Method, Request},
 };
 
-use super::json::{About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S};
+use super::json::{
+    About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
+};
 use crate::{
     failure::{Failure, NodeRefusal},
     http_client::{self, Reach},
@@ -169,7 +171,7 @@ impl Client {
     /// Reads one page of a board.
     pub async fn board(&self, board: &Board, after: Option<&str>) -> Result<BoardPage, MarketError> {
         let after = after.unwrap_or_default();
-        if after.len() > 128 || !after.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte)) {
+        if !is_cursor(after) {
             return Err(MarketError::NotAMarket);
         }
         self.call(Method::GET, format!("boards/{board}?after={after}"), None, Vec::new(), 0).await

@@ -13,6 +13,15 @@ pub const PAGE_MAX: usize = 100;
 /// A market adds no further item to an answer whose bodies have this many bytes.
 pub const ANSWER_BODIES_BYTES: usize = 2 << 20;
 
+/// The longest cursor that a client sends back.
+pub const CURSOR_MAX_BYTES: usize = 128;
+
+/// Whether a market's cursor can be put into a URL as it is.
+#[must_use]
+pub fn is_cursor(text: &str) -> bool {
+    text.len() <= CURSOR_MAX_BYTES && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte))
+}
+
 /// The answer to `GET /v1/market`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {

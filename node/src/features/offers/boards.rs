@@ -9,7 +9,7 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use allod_core::market::json::{BoardPage, PAGE_MAX};
+use allod_core::market::json::{BoardPage, PAGE_MAX, is_cursor};
 use allod_protocol::{
     model::{
         limits::WISH_LIFETIME_MAX,
@@ -27,8 +27,6 @@ const BYTES_MAX: usize = 48 << 20;
 const WISH_BYTES: usize = 400;
 /// How many wishes keep their key. That is 3 MiB.
 const KEYS_MAX: usize = 2_000;
-/// The longest cursor that the client sends back.
-const CURSOR_MAX_BYTES: usize = 128;
 /// A wish is open for the rest of its last day, and its owner's clock may be a day ahead.
 const LIFETIME_SLACK: Duration = Duration::from_secs(2 * 86_400);
 
@@ -122,9 +120,7 @@ impl Boards {
         page: &BoardPage,
         now: Timestamp,
     ) -> Result<Vec<IntentId>, BadPage> {
-        let is_cursor = page.next.len() <= CURSOR_MAX_BYTES
-            && page.next.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte));
-        if page.items.len() > PAGE_MAX || !is_cursor || page.more && page.next == after {
+        if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || page.more && page.next == after {
             return Err(BadPage);
         }
         let Some(Followed { areas, boards }) = self.markets.get_mut(market) else { return Ok(Vec::new()) };

@@ -125,7 +125,7 @@ impl Cached {
             let Ok(Post::Offer(signed)) = Post::read(&bytes) else { continue };
             let offer = &signed.offer;
             let belongs = offer.category == board.category && offer.areas.iter().any(|at| at.overlaps(&board.country));
-            if !belongs || offer.until <= now {
+            if !belongs || offer.until <= now || offer.is_postdated(now) {
                 continue;
             }
             let Some(left) = room.checked_sub(bytes.len()) else {

@@ -1,22 +1,26 @@
 //! Chooses an offer. All that can be checked at home comes first, and only then is the seller's web site asked.
 
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
 use allod_core::{
     domain_file,
     failure::{Failure, NodeRefusal},
 };
-use allod_formats::time_text::now;
+use allod_formats::{text::registered_domain, time_text::now};
 use allod_protocol::{
-    exchanges::wishes::{self, DealState, Origin, Show, TermsFor, WishState, WishView, takes_terms},
+    exchanges::wishes::{self, DealState, Origin, Plan, Show, WishState, WishView},
     model::{
         id::some_of,
-        market::{IntentId, OfferId},
+        market::{IntentId, MarketUrl, OfferId},
         path::{FieldPath, Selector},
         refusal::Refusal,
     },
-    peer::domain::{self, Claim, State},
-    step::command::{self, ChooseOffer, Missing, PeerState, PeerView, Picked, WithAnswers},
+    peer::{
+        domain::{self, Claim, State},
+        markets::Markets,
+    },
+    step::command::{self, ChooseOffer, Missing, Picked, WithAnswers},
+    wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
 use serde_json::json;
@@ -25,7 +29,7 @@ use tokio::time::{Instant, sleep};
 use super::{
     errands,
     gathering::{Contact, Found, gather},
-    json::{ChoiceJson, ChoicePreviewJson, ChoiceRequest},
+    json::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, MarketUseJson},
     judging::Judge,
     views,
 };
@@ -41,6 +45,7 @@ const LOOK_EVERY: Duration = Duration::from_millis(50);
 pub struct Previewed {
     wish: WishView,
     found: Found,
+    choice: ChooseOffer,
     lends: Vec<FieldPath>,
     /// What the seller's web site has to confirm.
     claim: Option<Claim>,
@@ -90,30 +95,18 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishV
     Ok((wish, found))
 }
 
-/// Refuses a wish for which nothing more can be chosen, and an offer that can't be chosen by anybody.
-fn check(wish: &WishView, found: &Found) -> Result<(), Refusal> {
-    let id = found.view.id.to_string();
-    match &found.view.origin {
-        _ if wish.deal.as_ref().is_some_and(|deal| deal.state.is_waiting()) => {
-            Err(Refusal::ChoiceWaits { id: wish.id.to_string() })
-        }
-        Origin::Typed { from, .. } => Err(Refusal::OfferIsTyped { from: from.clone() }),
-        _ if found.has_ended() => Err(Refusal::OfferEnded { id }),
-        _ if !can_choose(wish) => Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent".to_owned() }),
-        _ if !found.view.offer.purpose.is_known() => Err(Refusal::OfferPurposeUnknown { id }),
-        _ => Ok(()),
-    }
-}
-
-/// What the offer asks for, or the part of it that she named.
-fn lends(found: &Found, only: Option<&Vec<String>>) -> Result<Vec<FieldPath>, Failure> {
-    let asks = &found.view.offer.asks;
-    let Some(only) = only else { return Ok(asks.clone()) };
-    let only: Vec<FieldPath> = only.iter().map(|path| field_path(path)).collect::<Result<_, _>>()?;
-    if let Some(other) = only.iter().find(|path| !asks.contains(path)) {
-        return Err(Refusal::OfferDoesNotAsk { path: other.to_string() }.into());
-    }
-    Ok(asks.iter().filter(|path| only.contains(path)).cloned().collect())
+/// The choice in the engine's form.
+fn to_choose(
+    wish: IntentId,
+    found: &Found,
+    request: &ChoiceRequest,
+    shunned: Vec<MarketUrl>,
+) -> Result<ChooseOffer, Failure> {
+    let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
+    let offer = found.signed.as_deref().map_or(Picked::Held(found.view.id), board);
+    let paths = |only: &Vec<String>| only.iter().map(|path| field_path(path)).collect::<Result<Vec<_>, _>>();
+    let only = request.only.as_ref().map(paths).transpose()?;
+    Ok(ChooseOffer { wish, offer, only, terms: request.terms.clone(), shunned })
 }
 
 async fn values(api: &Api, lends: &[FieldPath]) -> Result<Vec<FieldJson>, Failure> {
@@ -127,46 +120,43 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Result<Vec<FieldJson>, Failur
     Ok(views.into_iter().map(Into::into).collect())
 }
 
-/// The claim that has to be confirmed, and the markets that get the choice. A connected company needs neither, unless
-/// its own web site has denied it.
-async fn route(api: &Api, origin: &Origin) -> Result<(Option<Claim>, Vec<String>), Failure> {
-    Ok(match origin {
-        Origin::Market { seller, markets } => {
-            let is_seller = |peer: &PeerView| {
-                let is_same = |one: &domain::Standing| (&one.domain, one.key) == (&seller.domain, seller.key);
-                matches!(peer.state, PeerState::Paired | PeerState::Restored)
-                    && peer.domain.as_ref().is_some_and(is_same)
-            };
-            let is_connected = api.run(command::Peers {}).await?.0.iter().any(is_seller);
-            (Some(seller.clone()), markets.iter().filter(|_| !is_connected).map(ToString::to_string).collect())
-        }
+/// The claim that has to be confirmed. A connected company's offer has none, unless its own web site has denied it.
+fn claim(origin: &Origin) -> Option<Claim> {
+    match origin {
+        Origin::Market { seller, .. } => Some(seller.clone()),
         Origin::Peer { domain: Some(claim), .. } if matches!(claim.state, State::NotNamed | State::Gone) => {
-            (Some(Claim { domain: claim.domain.clone(), key: claim.key }), Vec::new())
+            Some(Claim { domain: claim.domain.clone(), key: claim.key })
         }
-        Origin::Peer { .. } | Origin::Typed { .. } => (None, Vec::new()),
-    })
+        Origin::Peer { .. } | Origin::Typed { .. } => None,
+    }
+}
+
+/// Those of her markets and of the seller's that another company of hers runs.
+async fn shunned(api: &Api, origin: &Origin) -> Result<Vec<(MarketUrl, MarketUseJson)>, Failure> {
+    let Origin::Market { seller, markets } = origin else { return Ok(Vec::new()) };
+    let ((ours, _), (peers, _)) = (api.run(Markets::List).await?, api.run(command::Peers {}).await?);
+    let all = BTreeSet::from_iter(ours.into_iter().map(|market| market.url).chain(markets.iter().cloned()));
+    let others = all.iter().filter(|url| registered_domain(url.host()) != registered_domain(&seller.domain));
+    let each = others.map(|url| (url.clone(), views::market_use(&peers, url)));
+    Ok(each.filter(|(_, usage)| usage.peer.is_some()).collect())
 }
 
 /// Checks all that can be checked at home. Nothing leaves, and nothing is stored.
 pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Previewed, Failure> {
     let (wish, found) = find(api, id, request.wish.clone()).await?;
-    check(&wish, &found)?;
     let (view, id) = (&found.view, found.view.id.long());
+    let mut watched = shunned(api, &view.origin).await?;
+    let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
+    let (planned, choice) = (wishes::Preview(choice()?), choice()?);
+    let (Plan { lends, terms, takes_terms, route }, _) = api.run(planned).await?;
     let (mut offer, _) = Judge::of(api, &wish).await?.judge(view);
     if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
         return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
     }
-    let (lends, named) = (lends(&found, request.only.as_ref())?, request.terms.clone().or(wish.terms.clone()));
-    let (terms, _) = api.run(TermsFor { named: named.clone(), purpose: view.offer.purpose.clone() }).await?;
-    if named != wish.terms {
-        offer.takes_terms = Some(takes_terms(&view.offer, &terms));
-    }
-    // A connected company may have signed other terms earlier, which the engine knows.
-    let may_have_signed = named != wish.terms && matches!(view.origin, Origin::Peer { .. });
-    if !lends.is_empty() && offer.takes_terms != Some(true) && !may_have_signed {
-        return Err(Refusal::OfferAgainstTerms { id, name: terms.name }.into());
-    }
-    let (values, (claim, markets)) = (values(api, &lends).await?, route(api, &view.origin).await?);
+    offer.takes_terms = Some(takes_terms);
+    watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
+    let (values, claim) = (values(api, &lends).await?, claim(&view.origin));
+    let markets = Vec::from_iter(route.theirs.iter().map(ToString::to_string));
     let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
     let mut json = ChoicePreviewJson {
         wish: wish.id.long(),
@@ -180,11 +170,13 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Pre
         terms: Some(terms.name).filter(|_| !lends.is_empty()),
         site: claim.as_ref().map(|claim| claim.domain.clone()),
         markets,
+        watched: watched.into_iter().map(|(_, usage)| usage).collect(),
         digest: String::new(),
     };
     let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
-    json.digest = views::digest(&json!([id, values, json.introduced_as, json.clauses, json.site, json.markets]));
-    Ok(Previewed { wish, found, lends, claim, json })
+    let shown = json!([id, values, json.introduced_as, json.clauses, json.site, json.markets, json.watched]);
+    json.digest = views::digest(&shown);
+    Ok(Previewed { wish, found, choice, lends, claim, json })
 }
 
 /// Refuses unless she has seen and allowed all that would leave.
@@ -206,7 +198,7 @@ fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result
 pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoiceJson, Failure> {
     let seen = preview(api, id, request).await?;
     check_consent(&seen.json, request)?;
-    let Previewed { wish, found, lends, claim, json } = seen;
+    let Previewed { wish, found, claim, json, .. } = seen;
     if found.signed.is_some() {
         let there = gather(api, &wish, Contact::Markets).await?.offers;
         if there.iter().all(|other| other.view.id != found.view.id) {
@@ -222,12 +214,11 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Choi
     }
     // Those calls took time, in which a value or her terms may have changed.
     let again = ChoiceRequest { wish: Some(json.wish), digest: Some(json.digest), ..request.clone() };
-    check_consent(&preview(api, &json.offer.offer, &again).await?.json, &again)?;
-    let answers = computed::leaving(api, &Vec::from_iter(lends.iter().cloned().map(Selector::Field))).await?;
-    let offer = found.signed.map_or(Picked::Held(found.view.id), |signed| Picked::Board(Box::new((*signed).clone())));
-    let (only, end) = (request.only.as_ref().map(|_| lends), Instant::now() + WAIT_MAX);
-    let (_, peers) =
-        api.run(WithAnswers(answers, ChooseOffer { wish: wish.id, offer, only, terms: again.terms })).await?;
+    let Previewed { choice, lends, json, .. } = preview(api, &json.offer.offer, &again).await?;
+    check_consent(&json, &again)?;
+    let answers = computed::leaving(api, &Vec::from_iter(lends.into_iter().map(Selector::Field))).await?;
+    let end = Instant::now() + WAIT_MAX;
+    let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
     let mut choice = outcome(api, wish.id, end).await?;
     if choice.state == "lent" && told(peers).iter().any(|peer| peer.because.as_deref() == Some("offline")) {
         (choice.state, choice.because) = ("queued".to_owned(), Some("away".to_owned()));

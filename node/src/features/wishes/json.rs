@@ -6,6 +6,7 @@
 //! | `POST /v1/wishes` | [`WishRequest`] | [`WishJson`] |
 //! | `GET /v1/wishes/{id}` | | [`WishJson`] |
 //! | `POST /v1/wishes/{id}/close` | | [`WishJson`] |
+//! | `POST /v1/wishes/{id}/cancel` | | [`WishJson`]; ends a choice that waits, and keeps the wish |
 //! | `POST /v1/wishes/{id}/preview` | [`TellRequest`] | [`WishPreviewJson`]; nothing leaves |
 //! | `POST /v1/wishes/{id}/publish` | [`TellRequest`] | [`WishJson`] |
 //! | `POST /v1/wishes/{id}/send` | [`TellRequest`] with `who` | [`WishSentJson`] |
@@ -215,7 +216,7 @@ pub struct ComparedJson {
     pub checked_by: Option<String>,
     /// The cost of the first year, with taxes. Null if it can't be computed.
     pub price: Option<String>,
-    /// `no_readings`, `no_off_peak`, `unknown_zone` or `out_of_range`: why there is no price.
+    /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there is no price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unpriced_because: Option<String>,
     /// What it costs less than her present offer, which is negative if it costs more. Both have one currency.
@@ -257,7 +258,7 @@ pub struct TariffJson {
     pub monthly: String,
     pub kwh: Option<String>,
     pub rates: Vec<TariffRateJson>,
-    /// The time zone of the rates, if there are any.
+    /// The time zone of the rates' hours, if its clock differs from hers. It is a stranger's text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub zone: Option<String>,
 }
@@ -340,6 +341,8 @@ pub struct ChoicePreviewJson {
     pub site: Option<String>,
     /// The seller's markets, at which the choice is left. They see her internet address.
     pub markets: Vec<String>,
+    /// The markets that the choice can't avoid, although another company that knows her runs them.
+    pub watched: Vec<MarketUseJson>,
     pub digest: String,
 }
 

@@ -124,7 +124,7 @@ impl Judge {
             saves: None,
             estimated: cost.as_ref().is_some_and(Cost::is_estimated),
             estimated_because: reasons.iter().filter(|(_, is)| *is).map(|(word, _)| (*word).to_owned()).collect(),
-            tariff: stated(&offer.price),
+            tariff: stated(&offer.price, tariff::other_zone(&offer.price, self.books.year())),
             months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
             other_currency: false,
             over_max: room.is_some_and(|room| room.cents < 0),
@@ -178,7 +178,7 @@ fn commonest(offers: &[OfferView]) -> Option<&String> {
     counts.into_iter().rev().max_by_key(|(_, count)| *count).map(|(currency, _)| currency)
 }
 
-fn stated(price: &Price) -> TariffJson {
+fn stated(price: &Price, zone: Option<&str>) -> TariffJson {
     let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
     let rate = |rate: &Rate| TariffRateJson {
         hours: match rate.hours {
@@ -194,6 +194,6 @@ fn stated(price: &Price) -> TariffJson {
         monthly: price.monthly.to_string(),
         kwh: price.kwh.map(|kwh| kwh.to_string()),
         rates: price.rates.iter().map(rate).collect(),
-        zone: Some(price.zone.clone()).filter(|zone| !zone.is_empty()),
+        zone: zone.map(str::to_owned),
     }
 }

@@ -32,6 +32,10 @@ enum Action {
         offer: String,
     },
     Accept(AcceptArgs),
+    Cancel {
+        #[arg(value_name = "WISH")]
+        intent: String,
+    },
     Follow {
         #[arg(value_name = "WHO")]
         who: String,
@@ -98,6 +102,9 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         Action::List(args) => list(session, args).await,
         Action::Add(args) => add(session, args).await,
         Action::Accept(args) => accept(session, args).await,
+        Action::Cancel { intent } => {
+            session.order(&wish_url(&intent).word("cancel"), json!({}), "wishes-cancelled", &Facts::none()).await
+        }
         Action::Remove { offer } => {
             session.order(&offer_url(&offer).word("remove"), json!({}), "wishes-removed", &Facts::none()).await
         }
@@ -239,5 +246,10 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
         ("wishes-asks-markets", !preview.markets.is_empty()),
     ];
     lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(id, &facts)));
+    lines.extend(preview.watched.iter().map(|one| {
+        let facts = Facts::none().text("market", &one.market).text("peer", one.peer.clone().unwrap_or_default());
+        screen.text("wishes-watched", &facts)
+    }));
+    lines.push(screen.word("wishes-waits"));
     lines
 }

@@ -10,7 +10,11 @@ use allod_formats::{
 };
 use allod_protocol::{
     exchanges::wishes::{self, AddOffer, Blocked, DealState, Follow, FollowView, Follows, RemoveOffer, Show},
-    model::market::{Area, Category},
+    model::{
+        address::read_domain,
+        market::{Area, Category},
+        refusal::Refusal,
+    },
     step::command,
 };
 use axum::Json;
@@ -40,6 +44,7 @@ pub fn routes() -> Routes {
             add_wish,
             show_wish,
             close_wish,
+            cancel_choice,
             preview_wish,
             publish_wish,
             send_wish,
@@ -102,6 +107,12 @@ async fn close_wish(api: Api, PathPart(id): PathPart) -> Reply<WishJson> {
     let (wish, _) = api.run(wishes::Close(id)).await?;
     errands::hurry(&api, wish.id, Instant::now() + WAIT_MAX).await?;
     Ok(Json(views::wish(&api, wish).await?))
+}
+
+/// Cancels a choice that still waits. The wish stays, with its offers.
+#[utoipa::path(post, path = "/v1/wishes/{id}/cancel", responses((status = 200, body = WishJson)))]
+async fn cancel_choice(api: Api, PathPart(id): PathPart) -> Reply<WishJson> {
+    Ok(Json(views::wish(&api, api.run(wishes::Cancel(id)).await?.0).await?))
 }
 
 /// Shows all that would leave with a wish. Nothing leaves.
@@ -187,14 +198,14 @@ async fn list_blocked(api: Api) -> Reply<Items<BlockedJson>> {
     Ok(Json(Items::all(domains.into_iter().map(|domain| BlockedJson { domain }).collect())))
 }
 
-fn written(domain: &str) -> String {
-    domain.trim().trim_start_matches("https://").trim_end_matches(['/', '.']).to_ascii_lowercase()
+fn written(name: &str) -> Result<String, Refusal> {
+    read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.chars().take(253).collect() })
 }
 
-/// Hides the offers of a domain, and of every name under it.
+/// Hides the offers of a domain, and of every name under it. A choice that waits for it is cancelled.
 #[utoipa::path(post, path = "/v1/blocked", request_body = BlockRequest, responses((status = 200, body = BlockedJson)))]
 async fn block_domain(api: Api, Body(request): Body<BlockRequest>) -> Reply<BlockedJson> {
-    let domain = written(&request.domain);
+    let domain = written(&request.domain)?;
     api.run(Blocked::Add(domain.clone())).await?;
     Ok(Json(BlockedJson { domain }))
 }
@@ -203,9 +214,9 @@ async fn block_domain(api: Api, Body(request): Body<BlockRequest>) -> Reply<Bloc
 #[utoipa::path(post, path = "/v1/blocked/remove", request_body = BlockRequest,
     responses((status = 200, body = BlockedJson)))]
 async fn unblock_domain(api: Api, Body(request): Body<BlockRequest>) -> Reply<BlockedJson> {
-    let domain = written(&request.domain);
+    let domain = written(&request.domain)?;
     if !api.run(Blocked::List).await?.0.contains(&domain) {
-        return Err(NodeRefusal::NotBlocked { domain: domain.chars().take(253).collect() }.into());
+        return Err(NodeRefusal::NotBlocked { domain }.into());
     }
     api.run(Blocked::Remove(domain.clone())).await?;
     Ok(Json(BlockedJson { domain }))

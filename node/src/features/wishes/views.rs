@@ -24,20 +24,25 @@ impl MarketUseJson {
     }
 }
 
-/// Her markets. One under the domain of somebody who knows her has no client, since it could tell that she is behind
-/// an address. A claim that the domain itself denied does not count, or any peer could shut a market out.
+/// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer could shut one out.
+fn runs(domain: &Standing, market: &MarketUrl) -> bool {
+    let site = registered_domain(market.host());
+    domain.checked.is_some() && site.is_some() && registered_domain(&domain.domain) == site
+}
+
+/// A market, with the problem `of_peer` if one of these peers runs it.
+pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
+    let peer = peers.iter().find(|peer| peer.domain.as_ref().is_some_and(|domain| runs(domain, market)));
+    MarketUseJson { peer: peer.map(|peer| peer.peer.clone()), ..MarketUseJson::new(market, peer.map(|_| "of_peer")) }
+}
+
+/// Her markets. One that somebody who knows her runs has no client, since it could tell that she is behind an address.
 pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, Failure> {
     let (ours, (peers, _)) = (markets::clients(api).await?, api.run(command::Peers {}).await?);
     let each = ours.into_iter().map(|(market, client)| {
-        let site = registered_domain(market.url.host());
-        let runs_it = |peer: &&PeerView| {
-            let claim = peer.domain.as_ref().filter(|claim| claim.state != State::NotNamed);
-            claim.is_some_and(|claim| site.is_some() && registered_domain(&claim.domain) == site)
-        };
-        let peer = peers.iter().find(runs_it).map(|peer| peer.peer.clone());
-        let usage = MarketUseJson::new(&market.url, peer.as_ref().map(|_| "of_peer"));
-        let client = peer.is_none().then_some(client);
-        (MarketUseJson { peer, ..usage }, client)
+        let usage = market_use(&peers, &market.url);
+        let client = usage.peer.is_none().then_some(client);
+        (usage, client)
     });
     Ok(each.collect())
 }
@@ -96,18 +101,20 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Result<Vec<WishJson>, F
 }
 
 fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
-    let (state, because) = match (&deal.state, &deal.offer.origin) {
-        (DealState::Lent(_), _) => ("lent", None),
-        (DealState::AwaitsSeller, Origin::Market { markets, .. }) if unposted.len() == markets.len() => {
+    let (state, because) = match &deal.state {
+        DealState::Lent(_) => ("lent", None),
+        DealState::AwaitsSeller if !unposted.is_empty() && unposted.len() == deal.route.theirs.len() => {
             ("queued", Some("unposted"))
         }
-        (DealState::AwaitsSeller, _) => ("queued", Some("seller")),
-        (DealState::AwaitsTerms(_), _) => ("queued", Some("terms")),
-        (DealState::Failed(wishes::Failure::Cancelled), _) => ("failed", Some("cancelled")),
-        (DealState::Failed(wishes::Failure::OfferEnded), _) => ("failed", Some("ended")),
-        (DealState::Failed(wishes::Failure::TermsDeclined), _) => ("failed", Some("declined")),
-        (DealState::Failed(wishes::Failure::SellerGone), _) => ("failed", Some("gone")),
-        (DealState::Failed(wishes::Failure::CannotLend), _) => ("failed", Some("impossible")),
+        DealState::AwaitsSeller => ("queued", Some("seller")),
+        DealState::AwaitsTerms(_) => ("queued", Some("terms")),
+        DealState::Failed(wishes::Failure::Cancelled) => ("failed", Some("cancelled")),
+        DealState::Failed(wishes::Failure::OfferEnded) => ("failed", Some("ended")),
+        DealState::Failed(wishes::Failure::TermsDeclined) => ("failed", Some("declined")),
+        DealState::Failed(wishes::Failure::SellerGone) => ("failed", Some("gone")),
+        DealState::Failed(wishes::Failure::CannotLend) => ("failed", Some("impossible")),
+        DealState::Failed(wishes::Failure::TimedOut) => ("failed", Some("late")),
+        DealState::Failed(wishes::Failure::Unproven) => ("failed", Some("unproven")),
     };
     ChoiceJson {
         offer: deal.offer.id.long(),
@@ -117,5 +124,21 @@ fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
         peer: deal.peer.clone(),
         grant: if let DealState::Lent(grants) = &deal.state { grants.first().map(|id| id.long()) } else { None },
         because: because.map(str::to_owned),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_formats::time_text::now;
+
+    use super::*;
+
+    #[test]
+    fn only_a_domain_that_was_proven_shuts_a_market_out() {
+        let market = MarketUrl::parse("https://www.market.example").unwrap();
+        let domain = "nope.market.example".to_owned();
+        let claimed = Standing { domain, key: [0; 32], state: State::Unchecked, checked: None, moved: None };
+        assert!(!runs(&claimed, &market));
+        assert!(runs(&Standing { state: State::Gone, checked: Some(now()), ..claimed }, &market));
     }
 }

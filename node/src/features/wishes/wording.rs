@@ -153,9 +153,16 @@ fn tariff(screen: &Screen, tariff: &TariffJson) -> Option<String> {
         let day = |day: &u8| names.split('|').nth(usize::from(day.checked_sub(1)?));
         let hours = if rate.hours == "meter" { screen.word("wishes-price-meter") } else { plain(&rate.hours) };
         let when = Vec::from_iter(rate.days.iter().filter_map(day).chain([hours.as_str()])).join(" ");
+        let when = with_zone(screen.lang(), when, tariff.zone.as_deref().filter(|_| rate.hours != "meter"));
         screen.text("wishes-price-rate", &price(&rate.kwh).text("when", when))
     });
     Some(parts.map(|(id, number)| screen.text(id, &price(number))).chain(rates).collect::<Vec<_>>().join(", "))
+}
+
+/// Adds the zone to hours that are not by her own clock.
+pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
+    let Some(zone) = zone else { return when };
+    format!("{when}, {} {}", crate::messages::Messages::of(lang).word("wishes-price-zone"), plain(zone))
 }
 
 fn requirement(screen: &Screen, one: &RequirementJson) -> String {

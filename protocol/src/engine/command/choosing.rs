@@ -6,7 +6,10 @@ use crate::{
         offers,
         wishes::{self, Means},
     },
-    model::id::{GrantId, InvitationId},
+    model::{
+        id::{GrantId, InvitationId},
+        market::MarketUrl,
+    },
     peer::{log, pairing::invitation::Awaited, relationship::Relationship},
     sharing::grant::Terms,
     step::{
@@ -16,8 +19,13 @@ use crate::{
 };
 
 impl Means for Live {
-    fn invite_seller(&mut self, tx: &mut Tx<'_>, awaited: Awaited) -> Result<(InvitationId, Vec<u8>), StepError> {
-        self.pairings.invite_seller(tx, awaited)
+    fn invite_seller(
+        &mut self,
+        tx: &mut Tx<'_>,
+        awaited: Awaited,
+        at: &[MarketUrl],
+    ) -> Result<(InvitationId, Vec<u8>), StepError> {
+        self.pairings.invite_seller(tx, awaited, at)
     }
 
     fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError> {

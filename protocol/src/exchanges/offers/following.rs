@@ -82,7 +82,9 @@ impl Following {
         if !row.is_ours || row.categories == categories {
             return Ok(());
         }
-        log::append(tx, peer, &Followed { categories: categories.clone() }, None)?;
+        let told = log::append(tx, peer, &Followed { categories: categories.clone() }, None);
+        // A company must not keep her following by claiming that it can't read this.
+        if categories.is_empty() { unless_too_old(told).map(drop) } else { told.map(drop) }?;
         for (key, held) in tx.scan::<Offered>(&held_key(peer.id), None, usize::MAX)? {
             if !categories.contains(&held.offer.category) {
                 tx.delete(&key);

@@ -7,7 +7,7 @@ use super::row::{Held, Source, WishRow};
 use crate::{
     exchanges::offers::{Following, Offered, PeerWish},
     model::{
-        address::is_domain,
+        address::read_domain,
         codec::Coded,
         id::{RelationshipId, some_of},
         limits::LABEL_MAX_BYTES,
@@ -28,10 +28,11 @@ use crate::{
         terms::Proposal,
     },
     step::{
+        command::{NodeKind, PeerState},
         store::StoreFault,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::{extras::WithinLimits, offer::Offer, post::SignedOffer},
 };
@@ -85,18 +86,17 @@ impl OfferView {
 }
 
 /// Whether an offer lists these terms. The built-in ones bind every company.
-#[must_use]
-pub fn takes_terms(offer: &Offer, terms: &Set) -> bool {
+fn takes_terms(offer: &Offer, terms: &Set) -> bool {
     terms.name == BUILT_IN || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
 }
 
-pub(super) fn from_market(signed: SignedOffer) -> Held {
+pub(super) fn from_market(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> Held {
     let (hash, SignedOffer { offer, inbox, wish, seller }) = (signed.hash(), signed);
     let seller = Claim { domain: seller.domain, key: seller.key };
     Held {
         id: first_half(hash).into(),
         offer,
-        source: Source::Market { seller, inbox, hash, is_quote: wish.is_some() },
+        source: Source::Market { seller, inbox, hash, is_quote: wish.is_some(), quoted_at },
     }
 }
 
@@ -110,6 +110,36 @@ impl Held {
     /// The domain that signed it, if it came from a market.
     pub(super) fn domain(&self) -> Option<&str> {
         if let Source::Market { seller, .. } = &self.source { Some(&seller.domain) } else { None }
+    }
+
+    /// Whether its seller's domain is on this list. A connected company's claim counts unproven.
+    pub(super) fn is_blocked(&self, tx: &Tx<'_>, list: &[String]) -> Result<bool, StoreFault> {
+        let Source::Peer { relationship, .. } = self.source else {
+            return Ok(self.domain().is_some_and(|domain| Blocked::covers(list, domain)));
+        };
+        let claimed = Relationship::find(tx, relationship)?.and_then(|peer| peer.their_domain);
+        Ok(claimed.is_some_and(|proof| Blocked::covers(list, &proof.domain)))
+    }
+
+    /// Whether this peer made it, or shows the domain key that signed it.
+    pub(super) fn is_of(&self, peer: &Relationship) -> bool {
+        match (&self.source, &peer.their_domain) {
+            (Source::Peer { relationship, .. }, _) => *relationship == peer.id,
+            (Source::Market { seller, .. }, Some(proof)) => {
+                (&proof.domain, proof.key) == (&seller.domain, seller.key)
+                    && peer.their_profile.kind == NodeKind::Vendor
+            }
+            _ => false,
+        }
+    }
+
+    /// The confirmed relationship with its seller. One that is frozen or closed does not count for a market's offer.
+    pub(super) fn seller(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
+        if let Source::Peer { relationship, .. } = self.source {
+            return Relationship::find(tx, relationship);
+        }
+        let is_open = |peer: &Relationship| matches!(peer.state, PeerState::Paired | PeerState::Restored);
+        Ok(Relationship::all(tx)?.into_iter().find(|peer| is_open(peer) && self.is_of(peer)))
     }
 
     pub(super) fn view(self, tx: &Tx<'_>, takes_terms: bool) -> Result<OfferView, StoreFault> {
@@ -161,19 +191,18 @@ impl Task for TermsFor {
     }
 }
 
-/// All offers for a wish that the engine has, without those of blocked domains.
+/// All offers for a wish that the engine has, without those of blocked domains and postdated ones.
 pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> Result<Vec<Held>, StoreFault> {
-    let (mut all, blocked) = (wish.offers(tx)?, blocked(tx)?);
-    all.retain(|held| held.domain().is_none_or(|domain| !Blocked::covers(&blocked, domain)));
     let mut sent = Following::offers(tx, None)?;
     sent.retain(|(_, one)| wish.is_open(tx.wall()) && wish.is_met_by(&one.offer));
     for copy in PeerWish::copies(tx, &wish.copies)? {
         sent.extend(copy.quotes.into_iter().map(|quote| (copy.relationship, quote)));
     }
-    for (relationship, offered) in sent {
-        let claimed = Relationship::load(tx, relationship)?.their_domain;
-        if claimed.is_none_or(|proof| !Blocked::covers(&blocked, &proof.domain)) {
-            all.push(from_peer(relationship, offered));
+    sent.retain(|(_, one)| !one.offer.is_postdated(tx.wall()));
+    let (mut all, blocked) = (Vec::new(), blocked(tx)?);
+    for held in wish.offers(tx)?.into_iter().chain(sent.into_iter().map(|(peer, offered)| from_peer(peer, offered))) {
+        if !held.is_blocked(tx, &blocked)? {
+            all.push(held);
         }
     }
     Ok(all)
@@ -304,10 +333,7 @@ impl Task for Blocked {
     fn run(self, tx: &mut Tx<'_>) -> Result<Vec<String>, StepError> {
         let mut list = blocked(tx)?;
         let (Self::Add(name) | Self::Remove(name)) = &self else { return Ok(list) };
-        let domain = name.trim().trim_end_matches('.').to_ascii_lowercase();
-        if !is_domain(&domain) {
-            return Err(Refusal::BadDomain { name: name.clone() }.into());
-        }
+        let domain = read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.clone() })?;
         list.retain(|one| *one != domain);
         if matches!(self, Self::Add(_)) {
             if list.len() >= BLOCKED_MAX {
@@ -317,6 +343,10 @@ impl Task for Blocked {
             list.sort();
         }
         tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
+        // A choice that waits for this seller ends.
+        for wish in WishRow::all(tx)?.iter().filter(|wish| wish.is_waiting()) {
+            tx.note(Note::Wish(wish.id));
+        }
         Ok(list)
     }
 }

@@ -14,8 +14,9 @@ use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    compared::{self, Blocked, from_market, gathered, terms_for},
-    row::{Deal, DealState, Failure, Held, Invited, KEPT, Source, WishRow},
+    compared,
+    plan::{Plan, plan},
+    row::{Deal, DealState, Failure, Invited, KEPT, Route, Source, WishRow},
 };
 use crate::{
     exchanges::offers::Chosen,
@@ -23,7 +24,7 @@ use crate::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
         limits::{INVITATION_LIFETIME_MAX, PENDING_LIFETIME},
-        market::IntentId,
+        market::{IntentId, MarketUrl},
         path::{FieldPath, Selector},
         refusal::Refusal,
         time::Timestamp,
@@ -31,14 +32,14 @@ use crate::{
     peer::{
         capabilities::unless_too_old,
         case::Case,
-        domain::Claim,
-        log, markets,
+        log,
         pairing::{by_offer, invitation::Awaited},
         relationship::Relationship,
         watch_event,
     },
     sharing::{
         agreement,
+        clauses::are_same,
         grant::{Terms, check_terms},
         lending::check_lendable,
         terms::{
@@ -47,7 +48,7 @@ use crate::{
         },
     },
     step::{
-        command::{ChooseOffer, Mode, NodeKind, PeerState, Picked},
+        command::{ChooseOffer, Mode, PeerState},
         store::StoreFault,
         table::Key,
         task::Task,
@@ -59,10 +60,18 @@ use crate::{
     },
 };
 
+/// How long a choice waits. Each renewal shows her address to the seller's markets, which a bait offer would use.
+const WAIT_MAX: Duration = Duration::from_secs(3 * 86_400);
+
 /// What a choice needs of the engine's memory.
 pub(crate) trait Means {
-    /// Opens an invitation that names no address of ours and admits only this seller. Returns its raw bytes too.
-    fn invite_seller(&mut self, tx: &mut Tx<'_>, awaited: Awaited) -> Result<(InvitationId, Vec<u8>), StepError>;
+    /// Opens an invitation that names only boxes at these markets, and admits only this seller. Returns its bytes too.
+    fn invite_seller(
+        &mut self,
+        tx: &mut Tx<'_>,
+        awaited: Awaited,
+        at: &[MarketUrl],
+    ) -> Result<(InvitationId, Vec<u8>), StepError>;
 
     fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError>;
 }
@@ -91,69 +100,26 @@ impl Waiting {
 pub(crate) fn choose(
     tx: &mut Tx<'_>,
     means: &mut impl Means,
-    ChooseOffer { wish, offer, only, terms }: ChooseOffer,
+    choice: ChooseOffer,
 ) -> Result<(Option<RelationshipId>, bool), StepError> {
-    let mut wish = WishRow::open(tx, &wish.long())?;
-    let held = picked(tx, &wish, offer)?;
-    let (id, offer, terms) = (held.id.to_string(), &held.offer, terms.or_else(|| wish.terms.clone()));
-    if let Source::Typed { from, .. } = held.source {
-        return Err(Refusal::OfferIsTyped { from }.into());
-    }
-    if offer.until <= tx.wall() {
-        return Err(Refusal::OfferEnded { id }.into());
-    }
-    if !offer.purpose.is_known() {
-        return Err(Refusal::OfferPurposeUnknown { id }.into());
-    }
-    let lends = to_lend(tx, &held, only)?;
-    let mine = terms_for(tx, terms.as_deref(), &offer.purpose)?;
-    if !lends.is_empty() && !held.takes(tx, Some(&wish), &mine)? {
-        return Err(Refusal::OfferAgainstTerms { id, name: mine.name }.into());
-    }
-    wish.wake_at(tx, offer.until);
-    let state = DealState::AwaitsSeller;
-    wish.deal = Some(Deal { offer: held, at: tx.wall(), lends, terms, state, peer: None, invited: None, wasted: 0 });
-    advance(tx, means, &mut wish)?;
-    Waiting::note(tx, &wish)?;
-    wish.save(tx);
-    Ok((wish.deal.as_ref().and_then(|deal| deal.peer), !wish.is_waiting()))
-}
-
-fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> Result<Held, StepError> {
-    let (id, found) = match offer {
-        Picked::Held(id) => (id, gathered(tx, wish)?.into_iter().find(|held| held.id == id)),
-        Picked::Board(signed) => {
-            let is_good = wish.is_met_by(&signed.offer)
-                && !Blocked::covers(&compared::blocked(tx)?, &signed.seller.domain)
-                && Post::read(&Post::Offer(signed.clone()).encode()).is_ok();
-            (signed.id(), is_good.then(|| from_market(*signed)))
-        }
-    };
-    Ok(found.ok_or_else(|| Refusal::NoSuchOffer { id: id.to_string() })?)
-}
-
-/// What the offer asks for, or the part of it that she named. All of it must be there.
-fn to_lend(tx: &Tx<'_>, held: &Held, only: Option<Vec<FieldPath>>) -> Result<Vec<FieldPath>, StepError> {
-    let (id, asks) = (held.id.to_string(), &held.offer.asks);
-    if let Some(other) = only.iter().flatten().find(|path| !asks.contains(path)) {
-        return Err(Refusal::OfferDoesNotAsk { path: other.to_string() }.into());
-    }
-    let mut lends = asks.clone();
-    lends.retain(|path| only.as_ref().is_none_or(|only| only.contains(path)));
+    let is_named = choice.only.is_some();
+    let (mut wish, offer, Plan { lends, terms, route, .. }) = plan(tx, choice)?;
     for path in &lends {
         let selector = Selector::Field(path.clone());
-        if only.is_none() && selector.is_delicate() {
-            return Err(Refusal::OfferAsksDelicate { id, path: path.to_string() }.into());
+        if !is_named && selector.is_delicate() {
+            return Err(Refusal::OfferAsksDelicate { id: offer.id.to_string(), path: path.to_string() }.into());
         }
         check_terms(std::slice::from_ref(&selector), None, None, tx.wall())?;
         check_lendable(tx, None, &selector)?;
     }
-    Ok(lends)
-}
-
-fn proves(peer: &Relationship, seller: &Claim) -> bool {
-    let is_same = peer.their_domain.as_ref().is_some_and(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
-    is_same && peer.their_profile.kind == NodeKind::Vendor
+    let (at, state, clauses, terms) = (tx.wall(), DealState::AwaitsSeller, terms.clauses, terms.name);
+    let deal = Deal { offer, at, lends, terms, clauses, route, state, peer: None, invited: None, wasted: 0 };
+    wish.wake_at(tx, deal.waits_until());
+    wish.deal = Some(deal);
+    advance(tx, means, &mut wish)?;
+    Waiting::note(tx, &wish)?;
+    wish.save(tx);
+    Ok((wish.deal.as_ref().and_then(|deal| deal.peer), !wish.is_waiting()))
 }
 
 impl Deal {
@@ -162,21 +128,44 @@ impl Deal {
         Chosen { offer, stands }
     }
 
-    fn is_with(&self, peer: &Relationship) -> bool {
-        match (self.peer, &self.offer.source) {
-            (Some(id), _) | (None, &Source::Peer { relationship: id, .. }) => id == peer.id,
-            (None, Source::Market { seller, .. }) => proves(peer, seller),
-            (None, Source::Typed { .. }) => false,
-        }
+    /// The end of the loan. It counts from her yes, as the preview said.
+    fn lends_until(&self) -> Timestamp {
+        self.at.after(Duration::from_secs(self.offer.offer.keeps_s))
     }
 
-    /// The confirmed relationship with the seller. One that is frozen or closed is replaced if the offer is a market's.
+    fn waits_until(&self) -> Timestamp {
+        self.offer.offer.until.min(self.at.after(WAIT_MAX)).min(self.lends_until())
+    }
+
+    /// The relationship that her invitation led to.
+    fn invitee(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
+        self.invited.as_ref().map_or(Ok(None), |invited| Ok(by_offer::progress(tx, invited.id)?.1))
+    }
+
+    fn is_with(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+        let is_seller = self.peer.map_or_else(|| self.offer.is_of(peer), |id| id == peer.id);
+        Ok(is_seller || self.invitee(tx)?.is_some_and(|invitee| invitee.id == peer.id))
+    }
+
     fn seller(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
-        if let (Some(id), _) | (None, &Source::Peer { relationship: id, .. }) = (self.peer, &self.offer.source) {
-            return Relationship::find(tx, id);
+        self.peer.map_or_else(|| self.offer.seller(tx), |id| Relationship::find(tx, id))
+    }
+
+    /// Why it may wait no longer.
+    fn lapse(&self, tx: &Tx<'_>) -> Result<Option<Failure>, StoreFault> {
+        if self.waits_until() <= tx.wall() {
+            return Ok(Some(if self.offer.offer.until <= tx.wall() { Failure::OfferEnded } else { Failure::TimedOut }));
         }
-        let is_open = |peer: &Relationship| matches!(peer.state, PeerState::Paired | PeerState::Restored);
-        Ok(Relationship::all(tx)?.into_iter().find(|peer| is_open(peer) && self.is_with(peer)))
+        if self.offer.is_blocked(tx, &compared::blocked(tx)?)? {
+            return Ok(Some(Failure::Cancelled));
+        }
+        // One yes makes one relationship at most, and none if she was told that she has it already.
+        let invitee = self.invitee(tx)?.filter(|peer| peer.state != PeerState::Pending);
+        if invitee.is_none() && !self.route.theirs.is_empty() || self.seller(tx)?.is_some() {
+            return Ok(None);
+        }
+        let is_unproven = invitee.is_some_and(|peer| !self.offer.is_of(&peer));
+        Ok(Some(if is_unproven { Failure::Unproven } else { Failure::SellerGone }))
     }
 
     fn cancel_invitation(&mut self, tx: &mut Tx<'_>) {
@@ -191,11 +180,11 @@ impl Deal {
             return Err(Refusal::NoSuchOffer { id: self.offer.id.to_string() }.into());
         };
         if let Some(invited) = &self.invited {
-            let (is_open, pending_since) = by_offer::progress(tx, invited.id)?;
+            let (is_open, invitee) = by_offer::progress(tx, invited.id)?;
             // Whoever uses up one invitation after another must not spend her allowance at the market.
             let pause = INVITATION_LIFETIME_MAX.min(Duration::from_secs(60 << self.wasted.min(6)));
-            let renewal = match pending_since {
-                Some(since) => since.after(PENDING_LIFETIME),
+            let renewal = match invitee {
+                Some(pending) => pending.since.after(PENDING_LIFETIME),
                 None => invited.at.after(if is_open { INVITATION_LIFETIME_MAX } else { pause }),
             };
             if (invited.at..renewal).contains(&tx.wall()) {
@@ -203,10 +192,7 @@ impl Deal {
             }
             self.wasted = self.wasted.saturating_add(u8::from(!is_open));
         }
-        if markets::ours(tx)?.is_empty() {
-            return Err(Refusal::NoMarketToUse {}.into());
-        }
-        let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish })?;
+        let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish }, &self.route.ours)?;
         let sealed = Choice { offer: hash, invitation }.seal(&inbox, &mut *tx.rng);
         let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
         self.cancel_invitation(tx);
@@ -222,7 +208,10 @@ impl Deal {
             Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?
         } else {
             let loan = Loan::Unasked { peer: peer.id.long(), purpose: self.offer.offer.purpose.clone() };
-            let choice = Choose { loan, named: self.terms.clone(), propose: false }.run(tx)?;
+            let choice = Choose { loan, named: Some(self.terms.clone()), propose: false }.run(tx)?;
+            if !are_same(&choice.mine.clauses, &self.clauses) {
+                return Err(Refusal::NoSuchTerms { name: self.terms.clone() }.into());
+            }
             match choice.standing {
                 Standing::BuiltIn => return Ok(Some(agreement::built_in())),
                 Standing::Proposed(known) if known.body.state() != State::Declined => *known,
@@ -251,7 +240,7 @@ impl Deal {
         }
         let Some(agreement) = self.agreement(tx, peer)? else { return Ok(None) };
         let (offer, agreement) = (&self.offer.offer, Some(agreement));
-        let until = Some(tx.wall().after(Duration::from_secs(offer.keeps_s)));
+        let until = Some(self.lends_until());
         for mode in [Mode::Follow, Mode::Once] {
             let fits = |path: &&FieldPath| path.record.kind.is_computed() == (mode == Mode::Once);
             let selectors: Vec<_> = self.lends.iter().filter(fits).cloned().map(Selector::Field).collect();
@@ -268,15 +257,13 @@ impl Deal {
 /// Takes a waiting choice as far as it can go. The caller saves the wish.
 fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> Result<(), StepError> {
     let Some(deal) = wish.deal.as_mut() else { return Ok(()) };
-    if deal.offer.offer.until <= tx.wall() {
-        return Err(Refusal::OfferEnded { id: deal.offer.id.to_string() }.into());
-    }
     let Some(peer) = deal.seller(tx)? else {
         let again = deal.invite(tx, means, wish.id)?;
         wish.wake_at(tx, again);
         return Ok(());
     };
     deal.cancel_invitation(tx);
+    deal.route = Route::default();
     match peer.state {
         PeerState::Closed => return Err(Refusal::PeerClosed { peer: peer.petname }.into()),
         PeerState::Frozen => return Err(peer.why_frozen().into()),
@@ -313,6 +300,11 @@ pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Resu
 /// timer, so it ends the choice instead.
 pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Result<(), StepError> {
     let Some(mut wish) = WishRow::find(tx, id)? else { return Ok(()) };
+    let waiting = wish.deal.as_ref().filter(|deal| deal.state.is_waiting());
+    if let Some(why) = waiting.map(|deal| deal.lapse(tx)).transpose()?.flatten() {
+        give_up(tx, &mut wish, why)?;
+        wish.save(tx);
+    }
     if wish.is_waiting() {
         let before = Zeroizing::new(wish.encode());
         match tx.attempt(|tx| advance(tx, means, &mut wish)) {
@@ -350,8 +342,7 @@ pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Res
 /// What a refusal means for a choice. `None` if it may pass.
 fn failure(refusal: &Refusal) -> Option<Failure> {
     match refusal {
-        Refusal::NoMarketToUse {} | Refusal::NoAddress {} | Refusal::TooManyOpen { .. } => None,
-        Refusal::OfferEnded { .. } => Some(Failure::OfferEnded),
+        Refusal::NoAddress {} | Refusal::TooManyOpen { .. } => None,
         Refusal::TermsDeclined { .. } => Some(Failure::TermsDeclined),
         Refusal::PeerClosed { .. } => Some(Failure::SellerGone),
         _ => Some(Failure::CannotLend),
@@ -362,7 +353,9 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<IntentId>, Store
     let mut found = Vec::new();
     for id in Waiting::all(tx)? {
         let (deal, peer) = (WishRow::find(tx, id)?.and_then(|wish| wish.deal), Relationship::find(tx, peer)?);
-        found.extend(deal.zip(peer).is_some_and(|(deal, peer)| deal.is_with(&peer)).then_some(id));
+        if let Some((deal, peer)) = deal.zip(peer) {
+            found.extend(deal.is_with(tx, &peer)?.then_some(id));
+        }
     }
     Ok(found)
 }

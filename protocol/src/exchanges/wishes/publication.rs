@@ -5,7 +5,7 @@ use allod_crypto::{SecretKey, XWingSecret};
 use super::{
     WishView,
     compared::{self, Blocked, from_market},
-    row::{BoxRow, Publication, Source, WishRow},
+    row::{BoxRow, Held, Publication, Source, WishRow},
     view,
 };
 use crate::{
@@ -27,7 +27,7 @@ use crate::{
     wire::post::{Inbox, Post, Wish},
 };
 
-/// The most quotes from markets that one wish keeps.
+/// The most quotes that a wish keeps from one market. Each has its own share, so that a liar displaces no other's.
 const QUOTES_MAX: usize = 100;
 
 /// Makes a wish's post, for [`Errands`] to hand out. Publishing the same again changes nothing.
@@ -138,7 +138,8 @@ impl Task for Errands {
             if let Some(deal) = &wish.deal
                 && let (Some(invited), Source::Market { inbox, .. }) = (&deal.invited, &deal.offer.source)
             {
-                choices.extend(inbox.boxes.iter().filter(|one| !invited.posted.contains(&one.market)).map(|one| {
+                let is_due = |at: &MarketUrl| deal.route.theirs.contains(at) && !invited.posted.contains(at);
+                choices.extend(inbox.boxes.iter().filter(|one| is_due(&one.market)).map(|one| {
                     let market = markets::access(&ours, &one.market);
                     ChoicePost { wish: wish.id, market, to: one.name, post: invited.post.clone() }
                 }));
@@ -197,7 +198,8 @@ impl Task for Report {
 
 /// Keeps the quotes among the posts of a wish's box, and how far it was read. The output is how many are new.
 ///
-/// Whatever does not open or verify, answers another wish, comes from a blocked domain or exceeds a limit is dropped.
+/// Whatever does not open or verify, answers another wish, comes from a blocked domain, has ended, is postdated or
+/// exceeds a limit is dropped. Quotes that have ended or were blocked since make room.
 #[derive(Debug)]
 pub struct TakeQuotes {
     pub wish: IntentId,
@@ -214,24 +216,40 @@ impl Task for TakeQuotes {
         let Some(mut wish) = WishRow::find(tx, self.wish)?.filter(|wish| wish.is_open(tx.wall())) else { return Ok(0) };
         let Some(publication) = &wish.publication else { return Ok(0) };
         let (hash, blocked) = (Post::hash(&publication.post), compared::blocked(tx)?);
-        let mut kept = wish.offers(tx)?;
-        kept.retain(|held| held.domain().is_some());
-        let before = kept.len();
+        let (mut kept, mut new, now) = (wish.offers(tx)?, 0, tx.wall());
+        let counts =
+            |held: &Held| now < held.offer.until && held.domain().is_some_and(|one| !Blocked::covers(&blocked, one));
+        let is_from_here =
+            |held: &Held| matches!(&held.source, Source::Market { quoted_at: Some(at), .. } if *at == self.market);
         for bytes in &self.posts {
             let Ok(Post::Quote(quote)) = Post::read(bytes) else { continue };
-            let domain = quote.seller.domain.as_str();
-            let is_full = kept.len() >= QUOTES_MAX
-                || kept.iter().filter(|held| held.domain() == Some(domain)).count() >= QUOTES_PER_SELLER_MAX;
-            if quote.wish != hash || is_full || Blocked::covers(&blocked, domain) {
+            // Only a market has checked the domain, so a forger's key must not use up the places of the real one.
+            let is_sellers = |held: &&Held| {
+                let signer = (&quote.seller.domain, quote.seller.key);
+                matches!(&held.source, Source::Market { seller, .. } if (&seller.domain, seller.key) == signer)
+            };
+            let counted = || kept.iter().filter(|held| counts(held));
+            if quote.wish != hash
+                || counted().filter(is_sellers).count() >= QUOTES_PER_SELLER_MAX
+                || counted().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
+            {
                 continue;
             }
             let Some(signed) = quote.open(XWingSecret::from_bytes(publication.receiver.bytes())) else { continue };
-            let held = from_market(signed);
-            if held.offer.category == wish.category && kept.iter().all(|known| known.id != held.id) {
-                wish.keep(tx, &held);
-                watch_event::at_home(tx, "offer_quoted", wish.id);
-                kept.push(held);
+            let held = from_market(signed, Some(self.market.clone()));
+            let is_good = held.offer.category == wish.category && counts(&held) && !held.offer.is_postdated(now);
+            if !is_good || kept.iter().any(|known| known.id == held.id) {
+                continue;
             }
+            if kept.iter().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
+                && let Some(spare) = kept.iter().position(|held| is_from_here(held) && !counts(held))
+            {
+                tx.delete(&wish.offers_key().and(kept.swap_remove(spare).id.as_bytes()));
+            }
+            wish.keep(tx, &held);
+            watch_event::at_home(tx, "offer_quoted", wish.id);
+            kept.push(held);
+            new += 1;
         }
         let cursor = self.cursor.filter(|cursor| cursor.len() <= LABEL_MAX_BYTES);
         let mut boxes = wish.publication.iter_mut().flat_map(|publication| &mut publication.boxes);
@@ -239,6 +257,6 @@ impl Task for TakeQuotes {
             one.cursor = cursor;
             wish.save(tx);
         }
-        Ok(kept.len() - before)
+        Ok(new)
     }
 }

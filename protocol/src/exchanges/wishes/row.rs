@@ -27,7 +27,7 @@ use crate::{
         tx::{StepError, Tx},
     },
     wire::{
-        extras::WithinLimits,
+        extras::{Clause, WithinLimits},
         header::Hash,
         offer::Offer,
         post::{Inbox, Need},
@@ -101,7 +101,16 @@ impl Coded for Held {}
 pub(super) enum Source {
     Typed { from: String, is_current: bool },
     Peer { relationship: RelationshipId, id: OfferId, is_quote: bool, takes_wish_terms: bool },
-    Market { seller: Claim, inbox: Inbox, hash: Hash, is_quote: bool },
+    Market { seller: Claim, inbox: Inbox, hash: Hash, is_quote: bool, quoted_at: Option<MarketUrl> },
+}
+
+/// The markets through which a choice reaches a stranger. There are none once she is connected with the seller.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Route {
+    /// Where her invitation has its boxes.
+    pub ours: Vec<MarketUrl>,
+    /// Where the choice is posted.
+    pub theirs: Vec<MarketUrl>,
 }
 
 /// A choice. It holds the offer as she saw it, so nothing that the seller says later changes what is lent.
@@ -110,7 +119,10 @@ pub(super) struct Deal {
     pub(super) offer: Held,
     pub(super) at: Timestamp,
     pub(super) lends: Vec<FieldPath>,
-    pub(super) terms: Option<String>,
+    /// The name of the terms that she saw, and their text then.
+    pub(super) terms: String,
+    pub(super) clauses: Vec<Clause>,
+    pub(super) route: Route,
     pub(super) state: DealState,
     /// The seller, once it was told of the choice.
     pub(super) peer: Option<RelationshipId>,
@@ -153,14 +165,18 @@ impl DealState {
 /// Why a choice came to nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Failure {
-    /// She closed the wish, or her home was restored from a backup.
+    /// She cancelled it, closed the wish or blocked the seller, or her home was restored from a backup.
     Cancelled,
     OfferEnded,
     TermsDeclined,
     /// The relationship with the seller ended.
     SellerGone,
-    /// Something that was to be lent or her terms were removed meanwhile, or the seller's program is too old.
+    /// Something that was to be lent was removed, her terms changed, or the seller's program is too old.
     CannotLend,
+    /// It waited for three days, or for as long as the loan was to last.
+    TimedOut,
+    /// The seller connected, and then no longer showed the offer's domain key.
+    Unproven,
 }
 
 impl WishRow {

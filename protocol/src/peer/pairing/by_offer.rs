@@ -16,13 +16,13 @@ use super::{
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
-        limits::{INVITATION_LIFETIME_MAX, PENDING_MAX},
+        limits::{INVITATION_LIFETIME_MAX, PENDING_MAX, PETNAME_MAX_BYTES},
+        market::MarketUrl,
         refusal::Refusal,
-        time::Timestamp,
     },
-    peer::relationship::Relationship,
+    peer::{markets, relationship::Relationship},
     step::{
-        command::{ChoiceIs, NodeKind, PairingStage, PeerState},
+        command::{ChoiceIs, NodeKind, PairingStage},
         deadline::{Deadline, WISH},
         store::StoreFault,
         table::Key,
@@ -76,22 +76,32 @@ pub(super) fn admits(
     Ok(profile.kind == NodeKind::Vendor && extras.get().is_some_and(proves))
 }
 
-/// Whether an invitation is still unused, and since when the relationship that it led to has been pending.
-pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> Result<(bool, Option<Timestamp>), StoreFault> {
+/// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses its beginning,
+/// since its end says whose it is.
+pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> Result<Option<String>, StoreFault> {
+    let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
+    let domain = row.as_ref().and_then(|row| row.awaited.as_ref()).map(|awaited| &awaited.seller.domain);
+    Ok(domain.map(|domain| domain.chars().skip(domain.len().saturating_sub(PETNAME_MAX_BYTES - 8)).collect()))
+}
+
+/// Whether an invitation is still unused, and the relationship that it led to.
+pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> Result<(bool, Option<Relationship>), StoreFault> {
     let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok((false, None)) };
     let peer = row.relationship.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
-    let pending = peer.filter(|peer| peer.state == PeerState::Pending);
-    Ok((row.state == InvitationState::Open, pending.map(|peer| peer.since)))
+    Ok((row.state == InvitationState::Open, peer))
 }
 
 impl Pairings {
-    /// Opens an invitation for a seller, which names our boxes and no address. Returns its raw bytes too.
+    /// Opens an invitation for a seller, which names boxes at these markets alone. Returns its raw bytes too.
     pub(crate) fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
         awaited: Awaited,
+        at: &[MarketUrl],
     ) -> Result<(InvitationId, Vec<u8>), StepError> {
-        let (id, ..) = self.invite(tx, &[], INVITATION_LIFETIME_MAX, Invitee::default())?;
+        let mut ours = markets::ours(tx)?;
+        ours.retain(|market| at.contains(&market.url));
+        let (id, ..) = self.invite_at(tx, &[], &ours, INVITATION_LIFETIME_MAX, Invitee::default())?;
         let mut row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
         row.awaited = Some(awaited);
         tx.put(&Key::invitation(id), &row);

@@ -44,7 +44,17 @@ impl Coded for Entrance {}
 impl Entrance {
     /// The ways that a new invitation or code names. A person's boxes come with them, and are not open yet.
     pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> Result<(Ways, Option<Self>), StoreFault> {
-        let (mut ways, ours) = (Ways::from(to_name(addresses)), markets::ours(tx)?);
+        let ours = markets::ours(tx)?;
+        Self::ways_at(tx, addresses, &ours)
+    }
+
+    /// Like [`Self::ways`], with only these of a person's markets.
+    pub(super) fn ways_at(
+        tx: &mut Tx<'_>,
+        addresses: &[String],
+        ours: &[Market],
+    ) -> Result<(Ways, Option<Self>), StoreFault> {
+        let mut ways = Ways::from(to_name(addresses));
         if ours.is_empty() || any_is_open_to_all(addresses) {
             return Ok((ways, None));
         }

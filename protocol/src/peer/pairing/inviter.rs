@@ -23,7 +23,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, chosen::normalised, domain, naming},
+    peer::{about, chosen::normalised, domain, markets, naming},
     step::{
         command::{InvitationView, PairingStage},
         store::StoreFault,
@@ -46,6 +46,19 @@ impl Pairings {
         tx: &mut Tx<'_>,
         addresses: &[String],
         lifetime: Duration,
+        invitee: Invitee,
+    ) -> Result<(InvitationId, String, Timestamp), StepError> {
+        let ours = markets::ours(tx)?;
+        self.invite_at(tx, addresses, &ours, lifetime, invitee)
+    }
+
+    /// Like [`Self::invite`], with only these of a person's markets.
+    pub(super) fn invite_at(
+        &mut self,
+        tx: &mut Tx<'_>,
+        addresses: &[String],
+        ours: &[markets::Market],
+        lifetime: Duration,
         Invitee { account, customer, ask }: Invitee,
     ) -> Result<(InvitationId, String, Timestamp), StepError> {
         let is_company = about::is_companys(tx)?;
@@ -62,7 +75,7 @@ impl Pairings {
         if self.shelf.count_open(tx.wall()) >= most || self.pairings.count(Load::Inviting) >= most_begun {
             return Err(Refusal::TooManyOpen { most: most as u64 }.into());
         }
-        let (chosen, entrance) = Entrance::ways(tx, addresses)?;
+        let (chosen, entrance) = Entrance::ways_at(tx, addresses, ours)?;
         if chosen.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }

@@ -63,7 +63,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
     Some(match (actors.rng.pick(&found), actors.rng.below(10)) {
         (Some(offer), 0..5) => {
             actors.model.choosers.entry(person).or_insert(actors.world.now_us);
-            ChooseOffer { wish, offer: Picked::Held(offer.id), only: None, terms: None }.erase()
+            ChooseOffer { wish, offer: Picked::Held(offer.id), only: None, terms: None, shunned: Vec::new() }.erase()
         }
         (_, 5) => wishes::Close(wish.long()).erase(),
         (_, 6) => wishes::Follow { peer, categories: Vec::new() }.erase(),

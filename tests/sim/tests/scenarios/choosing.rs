@@ -29,7 +29,7 @@ use allod_protocol::{
 };
 use allod_sim::{World, market::url, network::NodeId, node::Reach, rng::TestRng, trade};
 
-use super::wishes::{NAME, choice, deal, found, has_seen, offer};
+use super::wishes::{DAY, NAME, choice, deal, found, has_seen, offer};
 
 const MINUTE: Duration = Duration::from_secs(60);
 
@@ -92,8 +92,12 @@ fn choice_post(world: &mut World, person: NodeId) -> Option<Vec<u8>> {
     Some(one.post)
 }
 
+fn choosing(wish: IntentId, signed: &SignedOffer) -> ChooseOffer {
+    ChooseOffer { offer: Picked::Board(Box::new(signed.clone())), ..choice(wish, signed.id()) }
+}
+
 fn choose_standing(world: &mut World, person: NodeId, wish: IntentId, signed: &SignedOffer) -> bool {
-    world.done(person, ChooseOffer { wish, offer: Picked::Board(Box::new(signed.clone())), only: None, terms: None })
+    world.done(person, choosing(wish, signed))
 }
 
 fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceIs {
@@ -124,7 +128,9 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     assert!(matches!(deal(&mut world, ana, wish), DealState::Lent(_)));
     assert_eq!(world.done(watt, offers::QuotesFor(vec![posted.id()]))[0][0].chosen_by.len(), 1);
 
-    let (hers, theirs) = (world.peer(ana, watt), world.peer(watt, ana));
+    let hers = world.done(ana, command::Peer { name: "watt.example".to_owned() });
+    let theirs = world.peer(watt, ana);
+    assert_eq!(hers.peer, "watt.example", "the seller does not pick its own name");
     assert!(hers.by_code && theirs.by_code && hers.words == theirs.words, "nobody compared the words");
     let addresses = world.inspect(watt, |tx| Relationship::load(tx, theirs.id).unwrap().addresses());
     assert_eq!(addresses, [""; 0], "her private address is never dialled");
@@ -230,14 +236,105 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
     let (bob, wish, _) = buyer(&mut world, "bob");
     let mut forged = signed.clone();
     forged.offer.keeps_s += 1;
-    let choosing = ChooseOffer { wish, offer: Picked::Board(forged), only: None, terms: None };
-    assert!(matches!(world.outcome(bob, choosing), Err(Refusal::NoSuchOffer { .. })));
+    assert!(matches!(world.outcome(bob, choosing(wish, &forged)), Err(Refusal::NoSuchOffer { .. })));
     choose_standing(&mut world, bob, wish, &signed);
     let own = world.done(volt, offers::Standing)[0].id;
     world.done(volt, offers::Withdraw(own.long()));
     let post = choice_post(&mut world, bob).unwrap();
     assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
     assert!([ana, bob, volt].iter().all(|node| world.rows(*node, Table::Relationships) == 0));
+}
+
+#[test]
+fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
+    let mut world = World::seeded(31_107);
+    let (ana, wish, _) = buyer(&mut world, "ana");
+    let volt = seller(&mut world, "volt");
+    let signed = standing(&mut world, volt);
+    choose_standing(&mut world, ana, wish, &signed);
+    let post = choice_post(&mut world, ana).unwrap();
+    let _ = world.give(volt, TakeChoice { post });
+    while world.rows(ana, Table::Relationships) == 0 {
+        assert!(world.step());
+    }
+    world.done(volt, Ours::Remove);
+    world.run_for(120 * MINUTE);
+    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::Unproven));
+    assert!(choice_post(&mut world, ana).is_none() && world.grants(ana, Direction::Given).is_empty());
+}
+
+#[test]
+fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_with_its_quotes() {
+    let mut world = World::seeded(31_108);
+    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
+    let quotes = [quote(&mut world, watt, &posted)];
+    take(&mut world, ana, wish, &quotes);
+    world.done(volt, offers::Publish(trade::offer("Bait", &[NAME], world.wall(volt).after(300 * DAY))));
+    let Ok(Post::Offer(bait)) = Post::read(&posts(&mut world, volt)[0].1) else { panic!("an offer") };
+    for end in ["cancel", "wait", "block"] {
+        choose_standing(&mut world, ana, wish, &bait);
+        match end {
+            "cancel" => drop(world.done(ana, wishes::Cancel(wish.long()))),
+            "wait" => world.run_for(3 * DAY + MINUTE),
+            _ => drop(world.done(ana, Blocked::Add("https://Volt.example/".to_owned()))),
+        }
+        let why = if end == "wait" { Failure::TimedOut } else { Failure::Cancelled };
+        assert_eq!((deal(&mut world, ana, wish), choice_post(&mut world, ana)), (DealState::Failed(why), None));
+        assert_eq!(world.done(ana, wishes::Show(wish.long())).state, WishState::Published);
+        assert_eq!(found(&mut world, ana, wish).len(), 1);
+    }
+}
+
+#[test]
+fn an_offer_from_the_future_is_neither_kept_nor_chosen() {
+    let mut world = World::seeded(31_109);
+    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let volt = seller(&mut world, "volt");
+    world.set_clock_ahead(volt, 2 * 86_400_000);
+    let (quotes, signed) = ([quote(&mut world, volt, &posted)], standing(&mut world, volt));
+    assert_eq!(take(&mut world, ana, wish, &quotes), 0);
+    assert!(matches!(world.outcome(ana, choosing(wish, &signed)), Err(Refusal::NoSuchOffer { .. })));
+}
+
+#[test]
+fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
+    let mut world = World::seeded(31_110);
+    let (ana, wish, _) = buyer(&mut world, "ana");
+    let volt = seller(&mut world, "volt");
+    sell_at(&mut world, volt, "suppliers");
+    let signed = standing(&mut world, volt);
+    let shunning = |names: &[&str]| ChooseOffer {
+        shunned: names.iter().map(|name| url(name)).collect(),
+        ..choosing(wish, &signed)
+    };
+    assert_eq!(world.done(ana, wishes::Preview(shunning(&["suppliers", "two"]))).route.theirs.len(), 2);
+    world.done(ana, shunning(&["suppliers"]));
+    let [only] = &world.done(ana, wishes::Errands).1[..] else { panic!("it goes to one market") };
+    assert_eq!(only.market.url, url("two"));
+    world.set_market_down("one", true);
+    assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Waiting, "she has no box at the other");
+    world.set_market_down("one", false);
+    world.run_for(5 * MINUTE);
+    assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Connected);
+}
+
+#[test]
+fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
+    let mut world = World::seeded(31_111);
+    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let mut quotes_of = |name: &str, domain: &str| {
+        let shop = seller(&mut world, name);
+        world.done(shop, Ours::Prove(domain.to_owned()));
+        [(); 3].map(|()| quote(&mut world, shop, &posted))
+    };
+    let (honest, late) = (quotes_of("volt", "volt.example"), quotes_of("watt", "watt.example"));
+    let forged = Vec::from_iter((0..34).flat_map(|number| quotes_of(&format!("forger{number}"), "volt.example")));
+    assert_eq!((take(&mut world, ana, wish, &forged), take(&mut world, ana, wish, &late)), (100, 0));
+    let elsewhere = wishes::TakeQuotes { wish, market: url("suppliers"), posts: honest.to_vec(), cursor: None };
+    assert_eq!(world.done(ana, elsewhere), 3);
+    world.done(ana, Blocked::Add("volt.example".to_owned()));
+    assert_eq!((take(&mut world, ana, wish, &late), world.rows(ana, Table::WishOffers)), (3, 103));
 }
 
 #[test]

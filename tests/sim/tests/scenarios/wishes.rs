@@ -49,7 +49,7 @@ pub fn found(world: &mut World, person: NodeId, wish: IntentId) -> Vec<OfferView
 }
 
 pub fn choice(wish: IntentId, offer: OfferId) -> ChooseOffer {
-    ChooseOffer { wish, offer: Picked::Held(offer), only: None, terms: None }
+    ChooseOffer { wish, offer: Picked::Held(offer), only: None, terms: None, shunned: Vec::new() }
 }
 
 pub fn deal(world: &mut World, person: NodeId, wish: IntentId) -> DealState {
@@ -93,6 +93,10 @@ fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
     world.done(person, wishes::Follow { peer: "volt".to_owned(), categories: categories.to_vec() });
 }
 
+fn save_terms(world: &mut World, node: NodeId, name: &str, clause: &str) {
+    world.done(node, Sets::New { name: name.to_owned(), clauses: vec![clause.to_owned()], replace: true });
+}
+
 fn names(world: &mut World, person: NodeId, wish: IntentId) -> Vec<String> {
     let mut names: Vec<String> = found(world, person, wish).into_iter().map(|one| one.offer.name).collect();
     names.sort();
@@ -125,11 +129,12 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     let before = [volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq);
     let picked = seen.iter().find(|one| one.offer.name == "Best").unwrap().id;
     assert!(!world.done(ana, choice(wish, picked)), "the terms are not signed yet");
+    let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
     world.settle();
     assert_eq!(world.text(watt, ana, NAME), "Anastasia");
     assert_eq!(world.refused(watt, ana, PHONE), Code::NoGrant);
     let grant = world.stored_grants(watt, Direction::Held).remove(0);
-    assert_eq!(grant.not_after, Some(grant.not_before.after(KEEPS)));
+    assert_eq!(grant.not_after, Some(at.after(KEEPS)));
     let signed = world.done(watt, terms::List { peer: None, state: None, page: all() }).items.remove(0);
     assert_eq!((signed.proposal.agreement, signed.name.as_deref()), (Some(grant.agreement), Some(TERMS)));
     assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
@@ -213,6 +218,57 @@ fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
         assert_eq!(deal(&mut world, ana, wish), DealState::Failed(why));
         assert!(world.grants(volt, Direction::Held).is_empty(), "{why:?}");
     }
+}
+
+#[test]
+fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
+    for is_changed in [false, true] {
+        let (mut world, ana, volt, _) = customer(31_014, None);
+        let save = |world: &mut World, clause| save_terms(world, ana, "mine", clause);
+        save(&mut world, "no-sharing");
+        let wish = world.done(ana, trade::wish(Some("mine"))).id;
+        world.done(ana, sending(wish, "volt"));
+        quoted(&mut world, volt, "Quote");
+        let seen = found(&mut world, ana, wish).remove(0).id;
+        let copy = backup(&world, volt);
+        world.put_back(volt, copy);
+        world.run_for(Duration::from_secs(600));
+        world.done(ana, choice(wish, seen));
+        let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
+        assert_eq!(deal(&mut world, ana, wish), DealState::AwaitsSeller, "a restored company gets no values");
+        if is_changed {
+            save(&mut world, "no-ads");
+        }
+        world.run_for(Duration::from_secs(3_600));
+        world.resume(ana, volt);
+        world.done(ana, command::Sync { peer: None });
+        world.run_for(Duration::from_secs(600));
+        let ends = Vec::from_iter(world.stored_grants(ana, Direction::Given).iter().map(|grant| grant.not_after));
+        assert_eq!(ends, Vec::from_iter((!is_changed).then_some(Some(at.after(KEEPS)))));
+        assert_eq!(deal(&mut world, ana, wish) == DealState::Failed(Failure::CannotLend), is_changed);
+    }
+}
+
+#[test]
+fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_offer() {
+    let (mut world, ana, volt, wish) = customer(31_015, None);
+    world.done(ana, Sets::Default { name: TERMS.to_owned(), scope: terms::sets::ALL.to_owned() });
+    save_terms(&mut world, volt, "weak", "no-sharing");
+    let hers = world.done(ana, terms::Propose { peer: "volt".into(), terms: TERMS.into(), until: None });
+    world.settle();
+    let id = world.done(volt, terms::List { peer: None, state: None, page: all() }).items[0].proposal.shown.long();
+    world.done(volt, terms::Reply { id, response: Response::Counter("weak".to_owned()) });
+    world.settle();
+    world.done(ana, terms::Reply { id: hers.proposal.shown.long(), response: Response::Accept });
+    world.done(ana, sending(wish, "volt"));
+    quoted(&mut world, volt, "Quote");
+    let seen = found(&mut world, ana, wish).remove(0).id;
+    assert_eq!(world.done(ana, wishes::Preview(choice(wish, seen))).terms.name, TERMS);
+    world.done(ana, choice(wish, seen));
+    world.settle();
+    let agreement = Some(world.stored_grants(ana, Direction::Given)[0].agreement);
+    let signed = world.done(ana, terms::List { peer: None, state: None, page: all() }).items;
+    assert_eq!(signed.iter().find(|one| one.proposal.agreement == agreement).unwrap().name.as_deref(), Some(TERMS));
 }
 
 #[test]
@@ -434,10 +490,14 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
 #[test]
 fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     let (mut world, ana, volt, wish) = customer(31_012, None);
+    follow(&mut world, ana, &[Category::Phone]);
+    world.settle();
     Evil::takes_over(&mut world, volt, ana).tells(&mut world, &Body::Speaks(Speaks::default()), None);
     let too_old = Some(Refusal::PeerTooOld { peer: "volt".to_owned() });
     assert_eq!(world.outcome(ana, sending(wish, "volt")).err(), too_old);
     let following = wishes::Follow { peer: "volt".to_owned(), categories: vec![Category::Energy] };
     assert_eq!(world.outcome(ana, following).err(), too_old);
+    follow(&mut world, ana, &[]);
+    assert!(world.done(ana, wishes::Follows).is_empty());
     assert_eq!(world.done(ana, wishes::Show(wish.long())).state, WishState::Private);
 }

@@ -108,11 +108,34 @@ fn no_price_is_guessed() {
     assert_eq!(cost(&meter, &year, &hours).unwrap().total.cents, 222_240);
     assert_eq!(cost(&meter, &year, &[]), Err(Unpriced::NoOffPeak));
     assert_eq!(cost(&meter, &Year::default(), &hours), Err(Unpriced::NoReadings));
-    assert_eq!(cost(&Price { zone: "Mars/Olympus".into(), ..meter }, &year, &hours), Err(Unpriced::UnknownZone));
+    let mars = Price { zone: "Mars/Olympus".into(), ..night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"})) };
+    assert_eq!(cost(&mars, &year, &hours), Err(Unpriced::UnknownZone));
     let fixed = cost(&price(json!({"once": "0.005", "monthly": "10"})), &Year::default(), &[]).unwrap();
     assert_eq!((fixed.total.cents, fixed.is_estimated()), (12_001, false));
     let huge = Year::of(&readings(48, 1_800, |_| i64::MAX), &paris());
     assert_eq!(cost(&price(json!({"kwh": "999999999"})), &huge, &[]), Err(Unpriced::OutOfRange));
+}
+
+#[test]
+fn a_sellers_zone_moves_no_hours_unseen() {
+    let year = Year::of(&readings(48, 1_800, |back| back * back), &paris());
+    let (hours, meter) = (HourRange::parse_all("22:00-06:00").unwrap(), night(&json!({"hours": "meter", "kwh": "0"})));
+    let stated = night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"}));
+    let moved = |price: &Price, zone: &str| Price { zone: zone.to_owned(), ..price.clone() };
+    assert_eq!(cost(&moved(&meter, "Asia/Tokyo"), &year, &hours), cost(&stated, &year, &[]));
+    for (zone, is_named) in [("Europe/Paris", false), ("europe/madrid", false), ("Africa/Lagos", true)] {
+        assert_eq!(other_zone(&moved(&stated, zone), &year), is_named.then_some(zone));
+    }
+    let both = Price { rates: [meter.rates, stated.rates.clone()].concat(), ..stated };
+    assert!(cost(&both, &year, &hours).is_ok());
+    assert_eq!(cost(&moved(&both, "Asia/Tokyo"), &year, &hours), Err(Unpriced::TwoClocks));
+}
+
+#[test]
+fn no_zone_makes_the_readings_be_walked_twice() {
+    let year = Year::of(&readings(48, 1_800, |_| 500), &paris());
+    let all = || Vec::from_iter((-12..=12).map(|hours| year.buckets(Some(&format!("Etc/GMT{hours:+}"))).unwrap()));
+    assert!(all().iter().zip(all()).all(|(first, again)| std::sync::Arc::ptr_eq(first, &again)));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::{
 };
 
 use allod_formats::time_text;
-use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
+use jiff::{SignedDuration, Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
 use crate::finance::readings::Reading;
@@ -15,8 +15,12 @@ use crate::finance::readings::Reading;
 pub(super) const DAY_MINUTES: u16 = 24 * 60;
 const DAY_SECONDS: i64 = 86_400;
 pub(super) const YEAR_SECONDS: i64 = 365 * DAY_SECONDS;
-/// Strangers choose the zones. The buckets of one take about 200 KB for half-hours.
-const ZONES_MAX: usize = 16;
+/// Strangers choose the zones, but the world has fewer different clocks than this. The buckets of one take about
+/// 200 KB for half-hours.
+const CLOCKS_MAX: usize = 128;
+
+/// A zone's offsets around the readings, each with the second from which it holds. Most zones share theirs.
+type Clock = Vec<(i64, i32)>;
 
 /// A calendar month with readings, by the person's own clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,15 +48,19 @@ pub struct Year {
     /// The daily readings, by month and weekday.
     daily: Vec<[i128; 7]>,
     has_daily_readings: bool,
-    by_zone: Mutex<HashMap<String, Arc<Buckets>>>,
+    /// The person's zone, and the end of the readings or else the present. Only the default year has none.
+    home: Option<(TimeZone, Timestamp)>,
+    /// By the names of real zones, in lower case.
+    clocks: Mutex<HashMap<String, Clock>>,
+    by_clock: Mutex<HashMap<Clock, Arc<Buckets>>>,
 }
 
 impl Year {
     /// The readings are sorted by their start. `zone` is the person's, and decides where days and months begin.
     #[must_use]
     pub fn of(readings: &[Reading], zone: &TimeZone) -> Self {
-        let mut year = Self::default();
         let end = readings.iter().filter_map(|reading| Timestamp::from_second(reading.end_s).ok()).max();
+        let mut year = Self { home: Some((zone.clone(), end.unwrap_or_else(Timestamp::now))), ..Self::default() };
         let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else { return year };
         let mut reached_s = end.saturating_sub(Span::new().days(365)).timestamp().as_second();
         for reading in &readings[readings.partition_point(|reading| reading.start_s < reached_s)..] {
@@ -118,17 +126,49 @@ impl Year {
         if (covered_s - whole_days_s).abs() == 3_600 { whole_days_s } else { covered_s }
     }
 
-    /// The readings by the clock of a zone, or `None` if no zone has this name.
-    pub(super) fn buckets(&self, zone: &str) -> Option<Arc<Buckets>> {
-        let mut by_zone = self.by_zone.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(buckets) = by_zone.get(zone) {
+    /// Whether a zone's clock shows the person's time, in the year of the readings and in the next.
+    #[must_use]
+    pub fn is_local(&self, zone: &str) -> bool {
+        self.named_clock(zone).is_some_and(|clock| clock == self.clock(&self.own_zone()))
+    }
+
+    fn own_zone(&self) -> TimeZone {
+        self.home.as_ref().map_or(TimeZone::UTC, |(zone, _)| zone.clone())
+    }
+
+    fn clock(&self, zone: &TimeZone) -> Clock {
+        let middle = self.home.as_ref().map_or(Timestamp::UNIX_EPOCH, |(_, end)| *end);
+        let span_s = YEAR_SECONDS + DAY_SECONDS;
+        let from = middle.checked_sub(SignedDuration::from_secs(span_s)).unwrap_or(Timestamp::MIN);
+        let mut clock = vec![(from.as_second(), zone.to_offset(from).seconds())];
+        let changes = zone.following(from).map(|one| (one.timestamp().as_second(), one.offset().seconds()));
+        clock.extend(changes.take_while(|(at_s, _)| *at_s <= middle.as_second() + span_s));
+        clock.dedup_by_key(|(_, offset_s)| *offset_s);
+        clock
+    }
+
+    fn named_clock(&self, zone: &str) -> Option<Clock> {
+        let (mut clocks, name) =
+            (self.clocks.lock().unwrap_or_else(PoisonError::into_inner), zone.to_ascii_lowercase());
+        if let Some(clock) = clocks.get(&name) {
+            return Some(clock.clone());
+        }
+        let clock = self.clock(&time_text::zone(zone)?);
+        clocks.insert(name, clock.clone());
+        Some(clock)
+    }
+
+    /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this name.
+    pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
+        let clock = zone.map_or_else(|| Some(self.clock(&self.own_zone())), |zone| self.named_clock(zone))?;
+        let mut by_clock = self.by_clock.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(buckets) = by_clock.get(&clock) {
             return Some(Arc::clone(buckets));
         }
-        let buckets = Arc::new(Buckets::of(self, &time_text::zone(zone)?));
-        if by_zone.len() == ZONES_MAX {
-            by_zone.clear();
+        let buckets = Arc::new(Buckets::of(self, &zone.map_or_else(|| Some(self.own_zone()), time_text::zone)?));
+        if by_clock.len() < CLOCKS_MAX {
+            by_clock.insert(clock, Arc::clone(&buckets));
         }
-        by_zone.insert(zone.to_owned(), Arc::clone(&buckets));
         Some(buckets)
     }
 }

@@ -56,7 +56,7 @@ fn a_page_that_is_too_long_or_leads_nowhere_is_refused() {
     for lie in [
         page(&vec![wish(1); PAGE_MAX + 1]),
         BoardPage { next: String::new(), more: true, ..page(&[wish(1)]) },
-        BoardPage { next: "a".repeat(CURSOR_MAX_BYTES + 1), ..page(&[wish(1)]) },
+        BoardPage { next: "a".repeat(allod_core::market::json::CURSOR_MAX_BYTES + 1), ..page(&[wish(1)]) },
         BoardPage { next: "1&x".to_owned(), ..page(&[wish(1)]) },
     ] {
         assert_eq!(read(&mut boards, LIAR, lie), Err(BadPage));
