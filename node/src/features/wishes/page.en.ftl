@@ -96,6 +96,7 @@ wishes-page-saves = { $peer } would save you { $saves } in the first year
 wishes-page-saves-about = { $peer } would save you about { $saves } in the first year
 wishes-page-chosen = You chose { $peer }
 wishes-page-waiting = Your choice waits for { $peer }
+wishes-page-cancel = Cancel this choice, and keep the wish
 wishes-page-your-choice = Your choice
 wishes-page-see-lent = See what { $peer } has, or take it back
 wishes-page-outside = The contract and the payment happen outside Allod. Choosing here signs no purchase, and ends no contract that you have.

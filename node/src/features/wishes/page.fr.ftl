@@ -96,6 +96,7 @@ wishes-page-saves = { $peer } vous ferait économiser { $saves } la première an
 wishes-page-saves-about = { $peer } vous ferait économiser environ { $saves } la première année
 wishes-page-chosen = Vous avez choisi { $peer }
 wishes-page-waiting = Votre choix attend { $peer }
+wishes-page-cancel = Annuler ce choix et garder le souhait
 wishes-page-your-choice = Votre choix
 wishes-page-see-lent = Voir ce que { $peer } a de vous, ou le reprendre
 wishes-page-outside = Le contrat et le paiement se font en dehors d’Allod. Choisir ici ne conclut aucun achat, et ne résilie aucun de vos contrats.

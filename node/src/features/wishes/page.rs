@@ -35,6 +35,7 @@ pub fn routes() -> Router<Page> {
         .route("/buy/{id}/remove", post(tariff::remove))
         .route("/buy/{id}/tell", get_post(telling::form, telling::step))
         .route("/buy/{id}/choose", get_post(choosing::question, choosing::choose))
+        .route("/buy/{id}/cancel", post(cancel))
         .route("/buy/{id}/close", get_post(close_first, close))
 }
 
@@ -70,6 +71,11 @@ async fn all(context: PageContext) -> Shown {
         }
     };
     Ok(context.screen(Tab::Buy, &locale.text("page-place-buy", []), &content))
+}
+
+async fn cancel(context: PageContext, id: String) -> Shown {
+    context.post(&parts::route(&id).word("cancel"), serde_json::json!({})).await?;
+    Ok(context.done(path(&id).as_str(), context.locale.word("wishes-cancelled")))
 }
 
 async fn close_first(context: PageContext, id: String) -> Shown {

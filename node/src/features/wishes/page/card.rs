@@ -141,6 +141,8 @@ fn tariff(locale: &Locale, tariff: &TariffJson) -> Markup {
             @let hours = if rate.hours == "meter" { &meter } else { &rate.hours };
             @let hours = Some(hours.as_str()).filter(|hours| *hours != "00:00-00:00" || rate.days.is_empty());
             @let when = Vec::from_iter(rate.days.iter().filter_map(day).chain(hours)).join(" ");
+            @let zone = tariff.zone.as_deref().filter(|_| rate.hours != "meter");
+            @let when = crate::features::wishes::wording::with_zone(locale.lang(), when, zone);
             p { (locale.say("wishes-price-rate", [price(&rate.kwh), ("when", when.into())])) }
         }
     }

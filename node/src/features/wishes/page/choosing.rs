@@ -66,6 +66,10 @@ pub async fn question(context: PageContext, id: String, wanted: Sent) -> Shown {
                 @let markets = parts::markets(locale, &preview.markets);
                 p { (locale.say("wishes-asks-markets", [("markets", markets.into())])) }
             }
+            @for one in &preview.watched {
+                @let peer = marked(bdi(one.peer.as_deref().unwrap_or_default())).into();
+                p { b { (locale.say("wishes-watched", [("market", one.market.as_str().into()), ("peer", peer)])) } }
+            }
             @if !offer.asks.is_empty() { p { (locale.about("page-ask-may-remember", from)) } }
             p { (locale.word("wishes-page-choice-closes")) }
         }
@@ -78,6 +82,7 @@ pub async fn question(context: PageContext, id: String, wanted: Sent) -> Shown {
                     .required(true)
                     .titled(locale.say("wishes-page-delicate", things), locale.word("page-ask-delicate")))
             }
+            p { (locale.word("wishes-waits")) }
             p { (locale.word("wishes-page-outside")) }
             div.actions {
                 @if preview.missing.is_empty() { button { span { (locale.about("wishes-page-choose-yes", from)) } } }

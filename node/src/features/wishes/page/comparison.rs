@@ -67,6 +67,11 @@ pub async fn screen(context: PageContext, id: String) -> Shown {
         (footnotes(&context, &comparison))
         @if let Some(chart) = months::section(&context, &comparison, shown) { (chart) }
         @if is_open(wish) { (ways(locale, &comparison, companies)) }
+        @if is_waiting(wish) {
+            form method="post" action=(context.to(path(&id).word("cancel").as_str())) {
+                div.actions { button.second { (locale.word("wishes-page-cancel")) } }
+            }
+        }
         @if is_open(wish) || is_waiting(wish) {
             p { a href=(path(&id).word("close").as_str()) { (locale.word("wishes-page-close")) } }
         }
