@@ -239,7 +239,7 @@ impl Task for Cancel {
     fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
         let mut wish = WishRow::named(tx, &self.0)?;
         if wish.deal.as_ref().is_some_and(|deal| matches!(deal.state, DealState::Lent(_))) {
-            return Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent list".to_owned() }.into());
+            return Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent".to_owned() }.into());
         }
         deal::give_up(tx, &mut wish, Failure::Cancelled)?;
         wish.save(tx);
