@@ -98,7 +98,7 @@ pub struct Criterion {
 }
 
 impl Offer {
-    /// Whether it was issued later than any wrong clock explains. It could then last for ever, and outrank its successors.
+    /// Whether it is dated later than a wrong clock explains. It could then last for ever, and outrank newer ones.
     #[must_use]
     pub fn is_postdated(&self, now: Timestamp) -> bool {
         self.issued.since(now).as_secs() > 86_400
