@@ -31,6 +31,7 @@ macro_rules! kinds {
     ($( $(#[$only:meta])* $number:literal => $name:ident($body:ty), )*) => {
         /// The body of an entry of any kind.
         #[derive(Clone, Debug, PartialEq, Eq)]
+        #[allow(clippy::large_enum_variant, reason = "a body is decoded, shown and dropped, one at a time")]
         pub enum Body {
             $( $(#[$only])* $name($body), )*
             /// A body that this version cannot read, kept as it is.

@@ -11,7 +11,7 @@ use allod_crypto::{SecretKey, sha256};
 use super::{Live, boxes, intake::Source, waits::Posting};
 use crate::{
     dispatch::capability_entries,
-    exchanges::rekey,
+    exchanges::{rekey, wishes},
     link::{
         keeper::{Flight, REST},
         outgoing::{self, Budget},
@@ -209,6 +209,9 @@ impl Live {
         let (acknowledged, next) = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
         if !is_fresh && (acknowledged, next) == before {
             return Ok(());
+        }
+        if next > before.1 {
+            wishes::heard_from(tx, id)?;
         }
         let owed = match self.sessions.of(id) {
             Some(session) => {

@@ -78,7 +78,7 @@ pub struct Grant {
     pub given_back: bool,
     pub kept: Kept,
     /// When we last left a head at a market that renews its lease. The holder may have taken it without a word.
-    pub(crate) posted_at: Option<Timestamp>,
+    pub posted_at: Option<Timestamp>,
 }
 
 /// Whether a system of the holder keeps a grant's values, and whether the lender was told so.

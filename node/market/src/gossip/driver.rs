@@ -73,13 +73,16 @@ pub(super) enum Command {
     News,
 }
 
+/// An encoded page, and the request that it answers.
+type ReadyPage = (ResponseChannel<Vec<u8>>, Vec<u8>);
+
 pub(super) struct Driver {
     swarm: Swarm<Behaviour>,
     topics: Topics,
     context: Arc<Context>,
     seats: HashMap<MarketUrl, Seat>,
     asked: HashMap<OutboundRequestId, oneshot::Sender<Outcome>>,
-    pages: JoinSet<Option<(ResponseChannel<Vec<u8>>, Vec<u8>)>>,
+    pages: JoinSet<Option<ReadyPage>>,
     gossiped: Tally,
 }
 
