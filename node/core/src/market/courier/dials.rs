@@ -3,7 +3,10 @@
 use std::{collections::BTreeMap, time::Instant};
 
 use allod_protocol::{
-    model::{id::OutboundId, market::MarketUrl},
+    model::{
+        id::OutboundId,
+        market::{BoxName, MarketUrl},
+    },
     step::{effect::Route, event::Event},
     wire::frame::{LinkEnd, Part},
 };
@@ -84,6 +87,13 @@ impl Dials {
     pub fn lost(&mut self, market: &MarketUrl, now: Instant) {
         let begun = self.0.values_mut().filter(|dial| dial.begins <= now);
         begun.for_each(|dial| dial.attempts.retain(|attempt| attempt.way.market.url != *market));
+    }
+
+    /// Gives up the attempts that await their answer in this box, begun or not. They would open it again.
+    pub fn box_closed(&mut self, market: &MarketUrl, own: BoxName) {
+        for dial in self.0.values_mut() {
+            dial.attempts.retain(|attempt| attempt.way.own != own || attempt.way.market.url != *market);
+        }
     }
 
     pub fn ways(&self) -> impl Iterator<Item = &Way> {

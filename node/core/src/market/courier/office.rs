@@ -98,7 +98,10 @@ impl Office {
                 }
                 place.open(&secret, serves, now, &mut self.out);
             }
-            Errand::Close(OwnBox { market, secret, .. }) => place(&mut self.places, &market, now).close(&secret, now),
+            Errand::Close(OwnBox { market, secret, .. }) => {
+                self.dials.box_closed(&market.url, secret.name());
+                place(&mut self.places, &market, now).close(&secret, now);
+            }
             Errand::Keep { outbound_id, boxes, .. } if boxes.is_empty() => {
                 self.out.events.push_back(Event::Failed { outbound_id });
             }

@@ -136,6 +136,7 @@ impl Place {
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
         let mut opening = self.boxes.values().filter(|mailbox| mailbox.state == State::Opening).count();
         let mut missing = Vec::from_iter(self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing));
+        missing.retain(|mailbox| mailbox.closes.is_none());
         // A market opens only so many a day. A company's counter must not wait behind all its customers' boxes.
         missing.sort_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))));
         for mailbox in missing {

@@ -99,6 +99,20 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
 }
 
 #[test]
+fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
+    let mut world = World::new();
+    world.errand(ANA, Errand::Open(own_box("one", ANA, PEER)));
+    world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
+    world.errand(ANA, Errand::Close(own_box("one", ANA, PEER)));
+    assert!(matches!(world.events(ANA)[..], [Event::DialFailed { .. }]));
+    let calls = world.calls[ANA];
+    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.pass(DIAL_TIMEOUT);
+    assert!(world.events(ANA).is_empty());
+    assert_eq!((world.calls[ANA], world.boxes.len()), (calls, 1));
+}
+
+#[test]
 fn one_living_market_is_enough_and_its_end_is_the_end_of_the_link() {
     let mut world = World::new();
     world.kill("one");
