@@ -301,12 +301,9 @@ told-delivered = { $peers } { $count ->
    *[other] have
  } it.
 told-offline = { $peers } { $count ->
-    [one] is offline. It gets
-   *[other] are offline. They get
- } this when { $count ->
-    [one] it is
-   *[other] they are
- } back.
+    [one] is offline. This waits here until it
+   *[other] are offline. This waits here until they
+ } can be reached, directly or through a market, so leave Allod running.
 told-unanswered = { $peers } { $count ->
     [one] is online, but has not confirmed this yet.
    *[other] are online, but have not confirmed this yet.

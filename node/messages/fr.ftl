@@ -302,9 +302,9 @@ told-delivered = { $peers } { $count ->
    *[other] l’ont reçu
  }.
 told-offline = { $peers } { $count ->
-    [one] est hors ligne et recevra ceci à son retour
-   *[other] sont hors ligne et recevront ceci à leur retour
- }.
+    [one] est hors ligne
+   *[other] sont hors ligne
+ }. Ceci attend ici de pouvoir partir, directement ou par un marché : laissez tourner Allod.
 told-unanswered = { $peers } { $count ->
     [one] est en ligne, mais n’a pas encore accusé réception
    *[other] sont en ligne, mais n’ont pas encore accusé réception

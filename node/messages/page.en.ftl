@@ -243,8 +243,8 @@ page-saved-have = { $count ->
        *[other] { $peers } have the new one.
     }
 page-saved-wait = { $count ->
-        [one] { $peers } gets it when it is back.
-       *[other] { $peers } get it when they are back.
+        [one] { $peers } gets it if it can be reached again, so leave Allod running.
+       *[other] { $peers } get it if they can be reached again, so leave Allod running.
     }
 page-not-kept = { $thing }: not saved
 page-write-integer = Write only a whole number, like 12.
@@ -529,7 +529,7 @@ page-taken-you = You took it back
 page-taken-you-at = { $at }. It gets nothing new.
 page-taken-heard = { $peer } has been told
 page-taken-unheard = { $peer } has not been told yet
-page-taken-away = { $peer } can’t be reached now. It hears of this when it is back.
+page-taken-away = { $peer } can’t be reached now. It hears of this if it can be reached again.
 page-taken-waiting = Waiting for { $peer } to say that it dropped its copy
 page-taken-dropped = { $peer } says that it dropped its copy
 page-taken-until = Usually within minutes. If it doesn’t answer, it may read its copy until { $day }.

@@ -242,8 +242,8 @@ page-saved-have = { $count ->
        *[other] { $peers } ont la nouvelle version.
     }
 page-saved-wait = { $count ->
-        [one] { $peers } la reçoit dès son retour.
-       *[other] { $peers } la reçoivent dès leur retour.
+        [one] { $peers } la recevra si la liaison reprend : laissez tourner Allod.
+       *[other] { $peers } la recevront si la liaison reprend : laissez tourner Allod.
     }
 page-not-kept = { $thing } : pas enregistré
 page-write-integer = Écrivez seulement un nombre entier, comme 12.
@@ -525,7 +525,7 @@ page-taken-you = Vous l’avez repris
 page-taken-you-at = { $at }. Elle ne reçoit plus rien de nouveau.
 page-taken-heard = { $peer } le sait
 page-taken-unheard = { $peer } ne le sait pas encore
-page-taken-away = { $peer } est injoignable pour l’instant. Elle l’apprendra à son retour.
+page-taken-away = { $peer } est injoignable pour l’instant. Elle l’apprendra si la liaison reprend.
 page-taken-waiting = { $peer } n’a pas encore dit avoir supprimé sa copie
 page-taken-dropped = { $peer } dit avoir supprimé sa copie
 page-taken-until = D’habitude en quelques minutes. Si elle ne répond pas, elle peut lire sa copie jusqu’au { $day }.

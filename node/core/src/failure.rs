@@ -137,6 +137,7 @@ allod_protocol::refusals! {
     CodeNeedsMarket { } = "node-markets-code-needs", Unreachable;
     MarketNotAllowed { market: Text } = "node-markets-not-allowed", Declined;
     MarketUnreachable { market: Text } = "node-markets-unreachable", Unreachable;
+    MarketOrProxySilent { market: Text } = "node-markets-proxy-silent", Unreachable;
     NotAMarket { market: Text } = "node-markets-not-one", Unreachable;
     MarketLimit { market: Text } = "node-markets-limit", Declined;
     MarketUnproven { market: Text } = "node-markets-unproven", Declined;

@@ -1,5 +1,6 @@
 //! The markets that a person or a company chose, and the clients through which other features call them.
 
+mod carried;
 pub mod commands;
 pub mod page;
 pub mod routes;

@@ -81,6 +81,12 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         Reach::Market => Check::ok("reachability", "doctor-listen-market"),
         Reach::Direct | Reach::None => listening(&bound, node.announced(), kind, port),
     };
+    // These two findings mean that no market of ours answers, so any other was named by an invitation.
+    let has_named = known.iter().flat_map(|peer| &peer.markets).any(|market| !silent.contains(market));
+    let reachability = match reachability.id {
+        "doctor-listen-here" | "doctor-listen-nearby" if has_named => Check::ok("reachability", "doctor-listen-named"),
+        _ => reachability,
+    };
     let left = left_behind(known, &[&bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
     let reachability = (!reachability.ok || left.is_none()).then_some(reachability).into_iter().chain(left);
     let checks = [
@@ -275,12 +281,15 @@ fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
     Some(check.number("count", old.len() as u64))
 }
 
-/// Reports our markets that do not answer, and the first peer that only a market could reach.
+/// Reports our markets that do not answer, the first peer that only a market could reach, and up to ten in all
+/// whose market we know.
 fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: Reach) -> Vec<Check> {
     const NAME: &str = "markets";
     let silent = silent.iter().map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()));
     // With a public address of ours, the peer calls us.
-    let lacking = peers.iter().find(|peer| reach != Reach::Direct && reach::needs_market(peer)).map(|peer| {
+    let lacking = peers.iter().filter(|peer| reach != Reach::Direct && reach::needs_market(peer)).enumerate();
+    let lacking = lacking.filter(|(index, peer)| *index == 0 || !peer.other_markets.is_empty());
+    let lacking = lacking.take(10).map(|(_, peer)| {
         let theirs = peer.other_markets.first().map(MarketUrl::as_str);
         let check = Check::bad(NAME, if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" });
         check.text("peer", &peer.peer).text("market", theirs.unwrap_or_default())

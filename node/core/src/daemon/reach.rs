@@ -56,7 +56,9 @@ impl Reach {
 /// gives out only this machine's own addresses is here, or never wanted to be called.
 #[must_use]
 pub fn needs_market(peer: &PeerView) -> bool {
-    let is_missed = peer.state == PeerState::Paired && !peer.online && peer.markets.is_empty();
+    // One that we have left still has to hear of it.
+    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && !peer.other_markets.is_empty();
+    let is_missed = (peer.state == PeerState::Paired || has_not_heard) && !peer.online && peer.markets.is_empty();
     let is_elsewhere = peer.last_problem.is_some() && !only_here(&peer.addresses) || !peer.other_markets.is_empty();
     is_missed && is_elsewhere && !any_is_open_to_all(&peer.addresses)
 }

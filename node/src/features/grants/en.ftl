@@ -118,11 +118,11 @@ revoke-heard = { $peer } has been told. It has not yet said that it dropped its 
 revoke-purge-confirmed = { $peer } has been told, and says that it dropped its copy.
 revoke-away = { $peer } is offline. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
-   *[no] It hears of this when it is back.
+   *[no] It hears of this only if it can be reached again, so leave Allod running.
  }
-revoke-kept = { $peer } has not received this yet. A market has it for when they are back. { $has-until ->
+revoke-kept = { $peer } has not received this yet. A market says that it has it for when they are back. { $has-until ->
     [yes] Until then they can read their copy, until { $until } at the latest.
-   *[no] They hear of it then.
+   *[no] They hear of it once they fetch it.
  }
 revoke-unanswered = { $peer } is online, but has not confirmed this yet. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.

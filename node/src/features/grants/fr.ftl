@@ -118,11 +118,11 @@ revoke-heard = { $peer } est au courant, mais n’a pas encore dit avoir supprim
 revoke-purge-confirmed = { $peer } est au courant et dit avoir supprimé sa copie.
 revoke-away = { $peer } est hors ligne{ $has-until ->
     [yes] {" "}et peut lire sa copie jusqu’au { $until } au plus tard.
-   *[no] , et le saura à son retour.
+   *[no] , et ne le saura que si Allod peut de nouveau l’atteindre : laissez-le tourner.
  }
-revoke-kept = { $peer } ne l’a pas encore reçu. Un marché le garde jusqu’à son retour. { $has-until ->
+revoke-kept = { $peer } ne l’a pas encore reçu. Un marché dit le garder jusqu’à son retour. { $has-until ->
     [yes] D’ici là, sa copie reste lisible, jusqu’au { $until } au plus tard.
-   *[no] La nouvelle lui parviendra alors.
+   *[no] La nouvelle ne lui parviendra qu’une fois le message retiré.
  }
 revoke-unanswered = { $peer } est en ligne, mais n’a pas encore répondu{ $has-until ->
     [yes] {" "}; sa copie reste lisible jusqu’au { $until } au plus tard.

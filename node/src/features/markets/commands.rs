@@ -5,9 +5,10 @@ use allod_protocol::model::market::MarketUrl;
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::MarketJson;
+use super::{carried, routes::MarketJson};
 use crate::{
-    cli::{Done, Page, Pages, Screen, Session, asking, forms},
+    api::json::{GrantJson, PeerJson},
+    cli::{CliError, Done, Page, Pages, Screen, Session, answers, asking, forms},
     client::Url,
     features::market_server::{self, commands::OperatorCommand},
     messages::Facts,
@@ -42,9 +43,9 @@ impl MarketArgs {
 struct Add {
     #[arg(value_name = "URL")]
     url: String,
-    #[arg(long, value_name = "CATEGORY", num_args = 1.., value_delimiter = ',', requires = "area")]
+    #[arg(long, value_name = "CATEGORY", num_args = 1.., value_delimiter = ',')]
     sell: Vec<String>,
-    #[arg(long, value_name = "AREA", value_delimiter = ',', requires = "sell")]
+    #[arg(long, value_name = "AREA", value_delimiter = ',')]
     area: Vec<String>,
     #[arg(long, value_name = "URL")]
     proxy: Option<String>,
@@ -56,15 +57,48 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
     match args.action {
         Action::Add(args) => add(session, args).await,
         Action::Operator(command) => market_server::commands::run(session, command).await,
-        Action::Remove { url } => {
-            let (route, market) = (Url::new("/v1/markets/remove"), address(&url)?);
-            session.order(&route, json!({ "market": market }), "markets-removed", &named(&market)).await
+        Action::Remove { url } => remove(session, &address(&url)?).await,
+    }
+}
+
+async fn remove(session: &Session, market: &str) -> Done {
+    let (screen, route) = (&session.screen, Url::new("/v1/markets/remove"));
+    if screen.is_json() {
+        return session.order(&route, json!({ "market": market }), "markets-removed", &named(market)).await;
+    }
+    // Afterwards nothing tells what the market was used for.
+    let ours: Vec<MarketJson> = answers::items(&session.get(&Url::new("/v1/markets")).await?)?;
+    let peers: Vec<PeerJson> = answers::items(&session.get(&Url::new("/v1/peers")).await?)?;
+    let mut pages = Pages::new(session, Url::new("/v1/grants").with("direction", "given"), &Page::default());
+    let given: Vec<GrantJson> = pages.all().await?;
+    session.order(&route, json!({ "market": market }), "markets-removed", &named(market)).await?;
+    let cut_off = carried::only_at(&peers, market);
+    let holders = carried::holders(&cut_off, &peers, &given);
+    for (id, names) in [("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)] {
+        if !names.is_empty() {
+            screen.say(id, &Facts::none().text("peers", some_of(&names)))?;
         }
+    }
+    if carried::sells_at(&ours, market) { screen.say("markets-removed-selling", &Facts::none()) } else { Ok(()) }
+}
+
+/// Joins the first ten names, since a shop may have thousands.
+fn some_of(names: &[String]) -> String {
+    const NAMED_MAX: usize = 10;
+    match names.get(..NAMED_MAX).filter(|_| names.len() > NAMED_MAX) {
+        Some(first) => format!("{}, … ({})", forms::texts(first), names.len()),
+        None => forms::texts(names),
     }
 }
 
 async fn add(session: &Session, Add { url, sell, area, proxy, yes }: Add) -> Done {
     let (screen, market) = (&session.screen, address(&url)?);
+    if sell.is_empty() != area.is_empty() {
+        let or = |given: &[String], example: &str| if given.is_empty() { example.to_owned() } else { given.join(",") };
+        let facts = named(&market).text("sell", or(&sell, "energy")).text("area", or(&area, "FR"));
+        let id = if area.is_empty() { "markets-needs-area" } else { "markets-needs-sell" };
+        return Err(CliError::usage(id, facts));
+    }
     let consent = asking::consent(yes).required_by_node(session).await?;
     screen.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" }, &Facts::none());
     asking::confirm_or_end(session, consent, "markets-add-ask", &named(&market)).await?;
@@ -77,10 +111,26 @@ pub async fn markets(session: &Session, page: Page) -> Done {
     let screen = &session.screen;
     let mut pages = Pages::whole(session, Url::new("/v1/markets"), &page);
     let Some(markets) = pages.json_or::<MarketJson>().await? else { return Ok(()) };
+    // A part of the list can't tell which markets are not ours.
+    let is_whole = page.after.is_none() && pages.rest().is_none();
+    let peers: Vec<PeerJson> =
+        if is_whole { answers::items(&session.get(&Url::new("/v1/peers")).await?)? } else { Vec::new() };
+    let by_invitation = carried::by_invitation(&markets, &peers);
     if markets.is_empty() {
-        screen.say("markets-none", &Facts::none())?;
-        return super::shipped().try_for_each(|market| screen.say("markets-suggested", &named(market.as_str())));
+        screen.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" }, &Facts::none())?;
+        for market in super::shipped() {
+            screen.say("markets-suggested", &named(market.as_str()))?;
+        }
+    } else {
+        table(screen, &markets)?;
     }
+    for (market, names) in &by_invitation {
+        screen.say("markets-by-invitation", &named(&forms::text(market)).text("peers", some_of(names)))?;
+    }
+    Ok(())
+}
+
+fn table(screen: &Screen, markets: &[MarketJson]) -> Done {
     let any_sells = markets.iter().any(|market| !market.sells.is_empty());
     let any_proxy = markets.iter().any(|market| market.proxy.is_some());
     let row = |screen: &Screen, one: &MarketJson| {
@@ -93,7 +143,7 @@ pub async fn markets(session: &Session, page: Page) -> Done {
         row.extend(any_proxy.then(|| ("markets-column-proxy", forms::text(&one.proxy))));
         row
     };
-    screen.table(screen.tabulate(&markets, row))
+    screen.table(screen.tabulate(markets, row))
 }
 
 /// The one spelling of a typed address, so that the question names what will be contacted.

@@ -2,8 +2,12 @@
 
 markets-too-many = You use { $most } markets already, and Allod uses no more than that.
     .try = allod markets
-markets-no-such = { $market } is not one of your markets.
+markets-no-such = { $market } is not among the markets that you added. A market that only an invitation named is used until that connection has ended.
     .try = allod markets
+markets-needs-area = --sell needs --area, which says where you sell.
+    .try = allod market add { $market } --sell { $sell } --area { $area }
+markets-needs-sell = --area needs --sell, which says what you sell.
+    .try = allod market add { $market } --sell { $sell } --area { $area }
 node-markets-bad-address = That is not the address of a market. It is the name of a web site, with nothing after it.
     .try = allod market add market.example
 node-markets-bad-proxy = That is not the address of a proxy. It begins with socks5://, http:// or https://, and special characters in its password are written with %.
@@ -30,6 +34,8 @@ node-markets-not-allowed = Allod does not contact { $market }, since somebody el
     .try = if you trust it: allod market add { $market }
 node-markets-unreachable = The market { $market } did not answer.
     .try = check its address and your connection, then try again
+node-markets-proxy-silent = Either your proxy or the market { $market } did not answer.
+    .try = check that the proxy is running, and both addresses, then try again
 node-markets-not-one = What answers at { $market } is no market that this version of Allod understands.
     .try = check the address with whoever gave it to you
 node-markets-limit = The market { $market } refused this, because one of its limits is reached.
@@ -55,6 +61,11 @@ markets-add-ask = Contact { $market }, and use it from now on?
 markets-added = You now use { $market }. Others can reach you through it when they can’t reach you directly.
 markets-added-selling = You now sell at { $market }. Its wishes are in: allod intents
 markets-removed = { $market } is no longer one of your markets. Whoever you could reach only there no longer hears from you, even when you take something back.
+markets-cut-off = It was your only market in common with { $peers }. Unless you can reach each other directly, nothing passes between you until you add it again.
+markets-cut-off-lent = Careful: what you lent to { $peers } may stay readable there until its time runs out, even if you take it back.
+markets-removed-selling = Your offers stay at that market until they expire, and you no longer see it when somebody chooses one there. To withdraw them, add the market again first.
+markets-none-own = You have added no market of your own. To add one: allod market add URL
+markets-by-invitation = { $market } is used only to reach { $peers }, whose invitation named it. That stops once you have ended the connection (allod forget) and they have heard of it.
 markets-none = You use no market. You need one to connect two homes, or to get offers from companies that you don't know: allod market add URL
 markets-suggested = One that comes with Allod: { $market }
 markets-answers = answers
@@ -72,8 +83,8 @@ markets-accept-names = This invitation goes through { $count ->
  } your internet address and when you two talk, but not what you lend.
 markets-accept-ask = Go on?
 markets-told-kept = { $count ->
-    [one] { $peers } has not received it yet. A market has it, sealed, for when they are back.
-   *[other] { $peers } have not received it yet. A market has it, sealed, for when they are back.
+    [one] { $peers } has not received it yet. A market says that it has it, sealed, for when they are back.
+   *[other] { $peers } have not received it yet. A market says that it has it, sealed, for when they are back.
  }
 markets-reach-direct = You have a public address, so others can call you directly unless a firewall stops them.
 markets-reach-market = Others reach you through a market when they can’t reach you directly.
@@ -86,6 +97,8 @@ page-markets-title = Markets
 page-markets-link = See your markets
 page-markets-lead = A market is optional. It passes on sealed messages when two computers can’t reach each other, as between two homes, and it carries wishes and offers. You can use up to three.
 page-markets-none = You use no market.
+page-markets-none-own = You have added no market of your own.
+page-markets-by-invitation = { $market } is used only to reach { $peers }, whose code named it. That stops once you have ended the connection and they have heard of it.
 page-markets-answers = It answers.
 page-markets-silent = It does not answer now.
 page-markets-sells = You sell here: { $things }. Where: { $areas }.
@@ -112,7 +125,7 @@ page-markets-accept-title = { $count ->
  }
 page-markets-accept-lead = The other side chose this. If they can’t be reached directly, Allod calls them there, now and later, and uses it for nothing else. Nothing has been contacted yet.
 page-markets-accept-do = Agree and connect
-page-markets-taken = A market has it for { $peer }
+page-markets-taken = A market says that it has it for { $peer }
 page-markets-taken-how = { $peer } has not received it yet, and can fetch it there even while your computer is off.
 
 ## Help.

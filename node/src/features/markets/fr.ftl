@@ -2,8 +2,12 @@
 
 markets-too-many = Vous utilisez déjà { $most } marchés, et Allod n’en utilise pas davantage.
     .try = allod markets
-markets-no-such = { $market } ne fait pas partie de vos marchés.
+markets-no-such = { $market } ne fait pas partie des marchés que vous avez ajoutés. Un marché indiqué seulement par une invitation sert jusqu’à la fin de cette relation.
     .try = allod markets
+markets-needs-area = --sell demande aussi --area, qui indique où vous vendez.
+    .try = allod market add { $market } --sell { $sell } --area { $area }
+markets-needs-sell = --area demande aussi --sell, qui indique ce que vous vendez.
+    .try = allod market add { $market } --sell { $sell } --area { $area }
 node-markets-bad-address = Ce n’est pas l’adresse d’un marché. Il faut le nom d’un site web, sans rien après.
     .try = allod market add market.example
 node-markets-bad-proxy = Ce n’est pas l’adresse d’un proxy. Elle commence par socks5://, http:// ou https://, et les caractères spéciaux du mot de passe s’écrivent avec %.
@@ -30,6 +34,8 @@ node-markets-not-allowed = Allod ne contacte pas { $market } : c’est quelqu’
     .try = si vous lui faites confiance : allod market add { $market }
 node-markets-unreachable = Le marché { $market } n’a pas répondu.
     .try = vérifiez son adresse et votre connexion, puis réessayez
+node-markets-proxy-silent = Votre proxy ou le marché { $market } n’a pas répondu.
+    .try = vérifiez que le proxy fonctionne, ainsi que les deux adresses, puis réessayez
 node-markets-not-one = Ce qui répond à { $market } n’est pas un marché que cette version d’Allod comprend.
     .try = vérifiez l’adresse auprès de la personne qui vous l’a donnée
 node-markets-limit = Le marché { $market } a refusé, car l’une de ses limites est atteinte.
@@ -55,6 +61,11 @@ markets-add-ask = Contacter { $market }, et l’utiliser désormais ?
 markets-added = Vous utilisez maintenant { $market }. On peut vous joindre par ce marché quand on ne le peut pas directement.
 markets-added-selling = Vous vendez maintenant sur { $market }. Pour voir les souhaits : allod intents
 markets-removed = { $market } ne fait plus partie de vos marchés. Les relations qui n’étaient joignables que là ne reçoivent plus rien de vous, même quand vous reprenez quelque chose.
+markets-cut-off = C’était votre seul marché en commun avec { $peers }. Sauf liaison directe, plus rien ne passe entre vous tant que vous ne l’ajoutez pas de nouveau.
+markets-cut-off-lent = Attention : ce que vous avez prêté à { $peers } peut y rester lisible jusqu’à la fin du délai, même si vous le reprenez.
+markets-removed-selling = Vos offres restent sur ce marché jusqu’à leur expiration, et vous ne voyez plus quand quelqu’un y en choisit une. Pour les retirer, ajoutez d’abord ce marché de nouveau.
+markets-none-own = Vous n’avez ajouté aucun marché vous-même. Pour en ajouter un : allod market add URL
+markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont l’invitation l’indiquait. Cela cesse quand vous mettez fin à la relation (allod forget) et que l’autre côté l’a appris.
 markets-none = Vous n’utilisez aucun marché. Il en faut un pour relier deux domiciles, ou pour recevoir des offres d’entreprises que vous ne connaissez pas : allod market add URL
 markets-suggested = Proposé avec Allod : { $market }
 markets-answers = répond
@@ -72,8 +83,8 @@ markets-accept-names = À défaut de liaison directe, cette invitation passe par
  } votre adresse internet et les moments où vous échangez, mais pas ce que vous prêtez.
 markets-accept-ask = Continuer ?
 markets-told-kept = { $count ->
-    [one] { $peers } ne l’a pas encore reçu. Un marché le garde, scellé, jusqu’à son retour.
-   *[other] { $peers } ne l’ont pas encore reçu. Un marché le garde, scellé, jusqu’à leur retour.
+    [one] { $peers } ne l’a pas encore reçu. Un marché dit le garder, scellé, jusqu’à son retour.
+   *[other] { $peers } ne l’ont pas encore reçu. Un marché dit le garder, scellé, jusqu’à leur retour.
  }
 markets-reach-direct = Vous avez une adresse publique : on peut vous appeler directement, sauf si un pare-feu l’empêche.
 markets-reach-market = On vous joint par un marché quand on ne le peut pas directement.
@@ -86,6 +97,8 @@ page-markets-title = Marchés
 page-markets-link = Voir vos marchés
 page-markets-lead = Un marché est facultatif. Il transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre, par exemple entre deux domiciles, et il fait circuler souhaits et offres. Vous pouvez en utiliser trois.
 page-markets-none = Vous n’utilisez aucun marché.
+page-markets-none-own = Vous n’avez ajouté aucun marché vous-même.
+page-markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont le code l’indiquait. Cela cesse quand vous mettez fin à la relation et que l’autre côté l’a appris.
 page-markets-answers = Il répond.
 page-markets-silent = Il ne répond pas en ce moment.
 page-markets-sells = Vous vendez ici : { $things }. Où : { $areas }.
@@ -112,7 +125,7 @@ page-markets-accept-title = { $count ->
  }
 page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y appelle, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
 page-markets-accept-do = Accepter et me relier
-page-markets-taken = Un marché le garde pour { $peer }
+page-markets-taken = Un marché dit le garder pour { $peer }
 page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y retirer même si votre ordinateur est éteint.
 
 ## Aide.

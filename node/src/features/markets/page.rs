@@ -5,9 +5,9 @@ use axum::Router;
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::routes::MarketJson;
+use super::{carried, routes::MarketJson};
 use crate::{
-    api::json::PeerJson,
+    api::json::{GrantJson, PeerJson},
     client::Url,
     page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, back, get_post, late, post},
 };
@@ -53,20 +53,32 @@ pub fn way(locale: &Locale, peer: &PeerJson) -> Markup {
 /// The query's `market` only fills the form.
 async fn list(context: PageContext, given: Sent) -> Shown {
     let (markets, locale) = (context.items::<MarketJson>(&Url::new("/v1/markets")).await?, &context.locale);
+    let peers = context.items::<PeerJson>(&Url::new("/v1/peers")).await?;
+    let by_invitation = carried::by_invitation(&markets, &peers);
+    let none = if by_invitation.is_empty() { "page-markets-none" } else { "page-markets-none-own" };
     let content = html! {
         (back("/settings", locale.word("page-place-settings")))
         div.top { h1 { (locale.word("page-markets-title")) } p.lead { (locale.word("page-markets-lead")) } }
         @if markets.is_empty() {
-            p { (locale.word("page-markets-none")) }
+            p { (locale.word(none)) }
             @for market in super::shipped() {
                 p { (locale.say("markets-suggested", [("market", market.as_str().into())])) }
             }
         } @else {
             ul.ledger { @for market in &markets { (row(&context, market)) } }
         }
+        @for (market, names) in &by_invitation {
+            @let parts = [("market", market.into()), ("peers", some_of(locale, names).into())];
+            p { (locale.say("page-markets-by-invitation", parts)) }
+        }
         (form(&context, &given))
     };
     Ok(context.screen(Tab::Settings, &locale.text("page-markets-title", []), &content))
+}
+
+fn some_of(locale: &Locale, names: &[String]) -> Markup {
+    let names: Vec<Markup> = names.iter().map(|name| html! { (name) }).collect();
+    locale.some_of(&names)
 }
 
 fn row(context: &PageContext, one: &MarketJson) -> Markup {
@@ -141,7 +153,20 @@ async fn add(mut context: PageContext, sent: Sent) -> Shown {
 
 async fn remove(context: PageContext, sent: Sent) -> Shown {
     let market = sent.one("market");
+    // Afterwards nothing tells what the market was used for.
+    let ours = context.items::<MarketJson>(&Url::new("/v1/markets")).await?;
+    let peers = context.items::<PeerJson>(&Url::new("/v1/peers")).await?;
+    let given = context.all::<GrantJson>(&Url::new("/v1/grants").with("direction", "given"), usize::MAX).await?;
     let removed = context.try_post(&Url::new("/v1/markets/remove"), json!({ "market": market })).await;
     removed.map_err(|error| context.refused(HERE, &error))?;
-    Ok(context.tell(HERE, context.locale.say("markets-removed", [("market", market.into())])))
+    let (locale, cut_off) = (&context.locale, carried::only_at(&peers, market));
+    let holders = carried::holders(&cut_off, &peers, &given);
+    let about = |id: &str, names: &[String]| locale.say(id, [("peers", some_of(locale, names).into())]);
+    let said = html! {
+        (locale.say("markets-removed", [("market", market.into())]))
+        @if !cut_off.is_empty() { " " (about("markets-cut-off", &cut_off)) }
+        @if !holders.is_empty() { " " (late(about("markets-cut-off-lent", &holders))) }
+        @if carried::sells_at(&ours, market) { " " (locale.word("markets-removed-selling")) }
+    };
+    Ok(context.tell(HERE, said))
 }

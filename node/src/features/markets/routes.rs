@@ -6,7 +6,7 @@ use allod_core::{
     domain_file,
     failure::{Failure, NodeRefusal},
     http_client,
-    market::client::Client,
+    market::client::{Client, MarketError},
 };
 use allod_protocol::{
     model::{
@@ -100,7 +100,7 @@ async fn add_market(api: Api, Body(request): Body<AddMarketRequest>) -> Reply<It
         }
     }
     if !ours.iter().any(|known| known.access() == market.access()) {
-        confirm(&Client::new(&market.access())).await?;
+        confirm(&Client::new(&market.access()), market.proxy.is_some()).await?;
     }
     change(&api, Markets::Add(market)).await?;
     list_markets(api).await
@@ -123,9 +123,14 @@ async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
 }
 
 /// Checks that a market answers at this address, and knows itself by it.
-async fn confirm(client: &Client) -> Result<(), Failure> {
+async fn confirm(client: &Client, has_proxy: bool) -> Result<(), Failure> {
     let market = client.url();
-    let about = client.about().await.map_err(|error| error.at(market))?;
+    let about = match client.about().await {
+        Err(MarketError::Unreachable) if has_proxy => {
+            return Err(NodeRefusal::MarketOrProxySilent { market: market.to_string() }.into());
+        }
+        answer => answer.map_err(|error| error.at(market))?,
+    };
     match MarketUrl::parse(&about.url) {
         Some(own) if own == *market => Ok(()),
         Some(own) => Err(NodeRefusal::MarketElsewhere { market: market.to_string(), own: own.to_string() }.into()),

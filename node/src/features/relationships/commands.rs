@@ -110,5 +110,11 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> Done {
         return screen.say("forget-told", &facts);
     }
     grants::commands::say_heard(screen, &answer.told, None)?;
+    if let Some(told) = answer.told.first().filter(|told| revoked > 0 && told.state == "kept") {
+        // The connection has ended, so a failure to learn the day must not fail the command.
+        let peer = session.fetch::<PeerJson>(&Url::new("/v1/peers").part(&told.peer)).await.ok();
+        let until = peer.and_then(|peer| peer.untold).map(|untold| screen.time(&untold.readable_until));
+        screen.say("forget-readable", &facts.clone().text("until", until.unwrap_or_default()))?;
+    }
     if revoked == 0 { Ok(()) } else { screen.say("revoke-limits", &facts) }
 }

@@ -7,6 +7,10 @@ resume-done = { $count } { $count ->
  } active again.
 forget-ask = Disconnect from { $peer }, and end everything that you lend each other?
 forget-told = { $peer } has been told.
+forget-readable = Until { $peer } hears of this, it can read its copy of what you lent{ $has-until ->
+    [yes] , until { $until } at the latest.
+   *[no] .
+ }
 forget-done = You and { $peer } are no longer connected.{ $count ->
     [0] {""}
    *[other] {" "}What you lent is taken back.

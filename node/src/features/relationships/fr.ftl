@@ -7,6 +7,10 @@ resume-done = { $count } { $count ->
  }.
 forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?
 forget-told = { $peer } est au courant.
+forget-readable = Tant que { $peer } ne l’a pas appris, sa copie de ce que vous prêtiez reste lisible{ $has-until ->
+    [yes] , jusqu’au { $until } au plus tard.
+   *[no] .
+ }
 forget-done = Vous et { $peer } n’êtes plus en relation.{ $count ->
     [0] {""}
    *[other] {" "}Ce que vous prêtiez est repris.
