@@ -6,6 +6,7 @@
 //! to type them.
 
 pub mod answers;
+mod quoting;
 
 use std::{borrow::Cow, io, sync::LazyLock};
 
@@ -18,6 +19,8 @@ use allod_protocol::model::{refusal::Fact, time::Timestamp};
 use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
 use serde_json::Value;
+
+pub use self::quoting::quotable;
 
 /// The named arguments of a message.
 #[derive(Clone, Debug, Default, PartialEq)]

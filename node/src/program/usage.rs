@@ -92,6 +92,9 @@ fn explain(error: &clap::Error, help: &str) -> CliError {
                 nearest => CliError::usage("cli-unknown-verb-near", facts.text("nearest", nearest)),
             }
         }
+        ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
+            CliError::usage("wishes-price-missing", facts)
+        }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue) {
             value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),

@@ -10,6 +10,7 @@ use utoipa::{IntoParams, ToSchema};
 use crate::{
     api::{json::ClauseJson, known_time},
     features::customers::json::CustomerNameJson,
+    messages::quotable,
 };
 
 /// An open wish. A stranger's has only what she posted.
@@ -58,7 +59,7 @@ impl IntentJson {
             area: need.area.to_string(),
             until: known_time(need.until()),
             tells: told.collect(),
-            says: Some(need.says.clone()).filter(|says| !says.is_empty()),
+            says: Some(quotable(&need.says)).filter(|says| !says.is_empty()),
             peer: None,
             who: None,
             terms: None,

@@ -154,6 +154,11 @@ pub async fn get(api: &Api, paths: Vec<Path>) -> Result<Vec<FieldView>, Failure>
             _ => ComputedAnswer::ALL.into_iter().filter(is_below).map(ComputedAnswer::selector).collect(),
         };
         if selectors.is_empty() {
+            if let Path::Record(record) = &path
+                && record.kind.is_computed()
+            {
+                return Err(Refusal::NoSuchAnswer { path: record.to_string() }.into());
+            }
             views.extend(api.run(command::Get::new(vec![path], None)).await?.0);
             continue;
         }

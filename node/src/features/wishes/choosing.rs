@@ -11,7 +11,7 @@ use allod_protocol::{
     exchanges::wishes::{self, DealState, Origin, Plan, Show, WishState, WishView},
     model::{
         id::some_of,
-        market::{IntentId, MarketUrl, OfferId},
+        market::{ComputedAnswer, IntentId, MarketUrl, OfferId},
         path::{FieldPath, Selector},
         refusal::Refusal,
     },
@@ -95,6 +95,10 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishV
     Ok((wish, found))
 }
 
+fn is_delicate(answer: &str) -> bool {
+    ComputedAnswer::parse(answer).is_some_and(ComputedAnswer::is_delicate)
+}
+
 /// The choice in the engine's form.
 fn to_choose(
     wish: IntentId,
@@ -105,7 +109,13 @@ fn to_choose(
     let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
     let offer = found.signed.as_deref().map_or(Picked::Held(found.view.id), board);
     let paths = |only: &Vec<String>| only.iter().map(|path| field_path(path)).collect::<Result<Vec<_>, _>>();
-    let only = request.only.as_ref().map(paths).transpose()?;
+    let mut only = request.only.as_ref().map(paths).transpose()?;
+    if let Some(only) = &mut only {
+        // She names a delicate criterion to allow it, and the engine takes only what the offer asks for.
+        let (asks, requires) = (&found.view.offer.asks, &found.view.offer.requires);
+        let is_revealed = |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
+        only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
+    }
     Ok(ChooseOffer { wish, offer, only, terms: request.terms.clone(), shunned })
 }
 
@@ -160,6 +170,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Pre
     let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
     let mut json = ChoicePreviewJson {
         wish: wish.id.long(),
+        reveals: offer.requires.iter().filter(|one| is_delicate(&one.answer)).cloned().collect(),
         offer,
         introduced_as: if markets.is_empty() { None } else { Some(api.run(command::Status {}).await?.0.name) },
         missing: those(&|path| values.iter().all(|field| field.path != path.text())),

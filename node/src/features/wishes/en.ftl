@@ -35,7 +35,7 @@ wishes-market-sees = The market sees your internet address. A rare wish, a quiet
 wishes-ask-publish = Publish this wish?
 wishes-published = Your wish is at { $markets }. Companies see it after the market’s next round, and their offers wait there for you.
 wishes-queued = No market has your wish yet. Allod keeps trying while it runs.
-wishes-market-of-peer = { $market } is left out: it is under the web site of { $peer }, and { $peer } knows you.
+wishes-market-of-peer = { $market } is left out: it is under the web site of { $peer }, and { $peer } knows you. A wish that is there already stays, and Allod fetches the answers to it until you close it.
 wishes-market-unreachable = { $market } did not answer.
 wishes-market-refused = { $market } refused.
 wishes-market-limit = { $market } refused, since one of its limits is reached.
@@ -43,6 +43,7 @@ wishes-market-partly = Only a part of the offers at { $market } could be read.
 wishes-leaves-peer = This goes to { $peer }, in your name:
 wishes-under = Under these terms:
 wishes-stays-peer = Your own text, your highest price and your readings stay on this computer.
+wishes-also-published = This wish is also published at { $markets }. { $peer } can match the two, and so learn that the published one is yours.
 wishes-ask-send = Ask { $peer } for an offer?
 
 ## The letter.
@@ -98,6 +99,8 @@ wishes-needs-met = You meet its criterion “{ $label }” ({ $wanted }).
 wishes-needs-failed = You don’t meet its criterion “{ $label }” ({ $wanted }). Your answer: { $value }.
 wishes-needs-missing = Allod has too little data for its criterion “{ $label }” ({ $wanted }), so it counts as not met. See: allod answers
 wishes-needs-unknown = Allod can’t test its criterion “{ $label }” ({ $wanted }), so it counts as not met.
+wishes-quoted = “{ $text }”
+wishes-offer-adds = The company adds: “{ $name }”: { $value }
 wishes-offer-asks = If you choose it, it gets { $things } for { $keeps } ({ $purpose }).
 wishes-offer-takes-terms = It takes your terms.
 wishes-offer-against-terms = It does not take your terms.
@@ -118,8 +121,10 @@ wishes-blocked-none = You have blocked no web site.
 
 wishes-lends = You lend this to { $from } until { $day } ({ $purpose }):
 wishes-lends-nothing = { $from } learns that you chose it. It asks for none of your things.
+wishes-lends-none-named = { $from } learns that you chose it. You named none of the things that it asks for, so none is lent.
 wishes-introduced = You will be connected with { $from }, which learns that your Allod calls you “{ $name }”, and may see your internet address.
 wishes-learns-met = { $from } also learns that you meet its criteria.
+wishes-reveals = Choosing tells { $from } that “{ $label }” is { $wanted } for you. That is delicate. It is no loan, so you can’t take it back.
 wishes-asks-site = Allod first asks the web site { $site } whether this offer is its own. That site sees your internet address.
 wishes-asks-markets = Your choice is sealed, and left for the company at { $markets }, which sees your internet address.
 wishes-watched = Your choice has no way round { $market }, which is under the web site of { $peer }. { $peer } knows you, and could learn that you chose another company, and which.
@@ -178,6 +183,16 @@ node-wishes-choice-failed = Your choice failed, and nothing was lent: { $why ->
        *[other] it could not be completed with { $from }.
     }
     .try = allod intent list
+wishes-reveals-unnamed = Choosing would tell { $from } that “{ $label }” is { $wanted } for you. That is delicate, so you have to name it, with each thing that you lend. The company was told nothing.
+    .try = { $example }
+wishes-from-missing = An offer needs the name of its company.
+    .try = allod offer add WISH --from NAME --price AMOUNT
+wishes-price-missing = An offer needs a price, or a file that has one.
+    .try = add --price "620.00 EUR", or --file FILE
+wishes-bad-site = "{ $name }" is not the name of a web site. Write a name with accents in its xn-- form.
+    .try = a name such as shop.example
+wishes-shared-ending = { $name } is the ending of many web sites that have nothing to do with each other, so it is not blocked.
+    .try = the whole name of one, such as shop.{ $name }
 node-wishes-not-blocked = { $domain } is not on your list of blocked web sites.
     .try = allod offer blocked
 

@@ -35,7 +35,7 @@ wishes-market-sees = Le marché voit votre adresse internet. Un souhait rare, un
 wishes-ask-publish = Publier ce souhait ?
 wishes-published = Votre souhait est chez { $markets }. Les entreprises le verront à la prochaine tournée du marché, et leurs offres vous y attendront.
 wishes-queued = Aucun marché n’a encore votre souhait. Allod réessaie tant qu’il est en marche.
-wishes-market-of-peer = { $market } est écarté : il dépend du site de { $peer }, et { $peer } vous connaît.
+wishes-market-of-peer = { $market } est écarté : il dépend du site de { $peer }, et { $peer } vous connaît. Un souhait qui s’y trouve déjà y reste, et Allod en relève les réponses tant que vous n’y mettez pas fin.
 wishes-market-unreachable = { $market } n’a pas répondu.
 wishes-market-refused = { $market } a refusé.
 wishes-market-limit = { $market } a refusé, car l’une de ses limites est atteinte.
@@ -43,6 +43,7 @@ wishes-market-partly = Seule une partie des offres de { $market } a pu être lue
 wishes-leaves-peer = Ceci part vers { $peer }, en votre nom :
 wishes-under = À ces conditions :
 wishes-stays-peer = Votre propre texte, votre prix maximal et vos relevés restent sur cet ordinateur.
+wishes-also-published = Ce souhait est aussi publié chez { $markets }. { $peer } peut faire le rapprochement, et savoir ainsi que le souhait publié est le vôtre.
 wishes-ask-send = Demander une offre à { $peer } ?
 
 ## The letter.
@@ -98,6 +99,8 @@ wishes-needs-met = Vous remplissez son critère « { $label } » ({ $wanted }).
 wishes-needs-failed = Vous ne remplissez pas son critère « { $label } » ({ $wanted }). Votre réponse : { $value }.
 wishes-needs-missing = Allod manque de données pour son critère « { $label } » ({ $wanted }), qui compte donc comme non rempli. Voir : allod answers
 wishes-needs-unknown = Allod ne sait pas vérifier son critère « { $label } » ({ $wanted }), qui compte donc comme non rempli.
+wishes-quoted = « { $text } »
+wishes-offer-adds = L’entreprise ajoute : « { $name } » : { $value }
 wishes-offer-asks = Si vous la choisissez, l’entreprise reçoit { $things } pendant { $keeps } ({ $purpose }).
 wishes-offer-takes-terms = Elle accepte vos conditions.
 wishes-offer-against-terms = Elle n’accepte pas vos conditions.
@@ -118,8 +121,10 @@ wishes-blocked-none = Vous n’avez bloqué aucun site web.
 
 wishes-lends = Vous prêtez ceci à { $from } jusqu’au { $day } ({ $purpose }) :
 wishes-lends-nothing = { $from } apprend que vous avez choisi son offre, et ne demande aucune de vos informations.
+wishes-lends-none-named = { $from } apprend que vous avez choisi son offre. Vous n’avez nommé aucune des informations demandées, donc aucune n’est prêtée.
 wishes-introduced = Allod vous reliera à { $from }, qui apprendra que votre Allod vous appelle « { $name } » et pourra voir votre adresse internet.
 wishes-learns-met = { $from } apprend aussi que vous remplissez ses critères.
+wishes-reveals = En choisissant, vous apprenez à { $from } que « { $label } » vaut pour vous { $wanted }. C’est une information sensible. Ce n’est pas un prêt, et vous ne pourrez pas la reprendre.
 wishes-asks-site = Allod demande d’abord au site { $site } si cette offre est bien la sienne. Ce site voit votre adresse internet.
 wishes-asks-markets = Votre choix est scellé, puis déposé pour l’entreprise chez { $markets }, qui voit votre adresse internet.
 wishes-watched = Votre choix doit passer par { $market }, qui dépend du site de { $peer }. { $peer } vous connaît, et pourrait apprendre que vous choisissez une autre entreprise, et laquelle.
@@ -178,6 +183,16 @@ node-wishes-choice-failed = Votre choix n’a pas abouti, et rien n’a été pr
        *[other] il n’a pas pu être conclu avec { $from }.
     }
     .try = allod intent list
+wishes-reveals-unnamed = Ce choix apprendrait à { $from } que « { $label } » vaut pour vous { $wanted }. Cette information est sensible : il faut la nommer, ainsi que chacune de celles que vous prêtez. L’entreprise n’en sait rien.
+    .try = { $example }
+wishes-from-missing = Il faut le nom de l’entreprise qui fait cette offre.
+    .try = allod offer add SOUHAIT --from NOM --price MONTANT
+wishes-price-missing = Il faut le prix de l’offre, ou un fichier qui le contient.
+    .try = ajoutez --price "620,00 EUR", ou --file FICHIER
+wishes-bad-site = « { $name } » n’est pas le nom d’un site web. Un nom accentué s’écrit sous sa forme xn--.
+    .try = un nom comme shop.example
+wishes-shared-ending = { $name } est la terminaison de nombreux sites sans rapport entre eux, et n’est donc pas bloqué.
+    .try = le nom entier d’un site, comme shop.{ $name }
 node-wishes-not-blocked = { $domain } n’est pas dans votre liste de sites bloqués.
     .try = allod offer blocked
 

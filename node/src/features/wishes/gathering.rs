@@ -7,9 +7,11 @@ use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::wishes::{Blocked, OfferView, Offers, Origin, TermsFor, WishView},
     model::{
-        market::{Board, BoardKind},
+        market::{Board, BoardKind, MarketUrl},
+        path::FieldPath,
         refusal::Code,
     },
+    step::command,
     wire::post::SignedOffer,
 };
 use futures::future::join_all;
@@ -21,7 +23,7 @@ use super::{
     json::MarketUseJson,
     views,
 };
-use crate::{api::Api, features::markets::WAIT_MAX};
+use crate::{api::Api, features::markets::WAIT_MAX, messages::quotable};
 
 /// Whether markets are asked first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,11 +88,41 @@ pub async fn gather(api: &Api, wish: &WishView, contact: Contact) -> Result<Gath
     let (held, _) = api.run(Offers(wish.id.long())).await?;
     let mut offers = Vec::from_iter(held.into_iter().map(|view| Found { view, signed: None }));
     offers.extend(viewed(api, wish, signed).await?);
-    let mut offers = newest(offers);
+    let mut offers = choosable(api, newest(offers)).await?;
 
     let ((blocked, _), before) = (api.run(Blocked::List).await?, offers.len());
     offers.retain(|one| one.signed.as_ref().is_none_or(|signed| !Blocked::covers(&blocked, &signed.seller.domain)));
     Ok(Gathered { blocked: (before - offers.len()) as u64, offers, markets })
+}
+
+/// Whether a seller can ask for this: it can be lent, and it reads as what it is.
+fn can_be_asked(path: &FieldPath) -> bool {
+    let written = path.to_string();
+    !path.record.kind.is_reserved() && quotable(&written) == written
+}
+
+/// Whether a choice can be left at this market. Plain `http` is on this machine, where only her own markets are called.
+fn can_be_called(market: &MarketUrl, ours: &[String]) -> bool {
+    market.as_str().starts_with("https://") || ours.iter().any(|url| url == market.as_str())
+}
+
+/// Leaves out the offers of others that could never be chosen.
+async fn choosable(api: &Api, mut offers: Vec<Found>) -> Result<Vec<Found>, Failure> {
+    let ours = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage.market));
+    let (peers, _) = api.run(command::Peers {}).await?;
+    let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| peer.domain).map(|domain| domain.key));
+    offers.retain(|one| {
+        let is_lendable = one.view.offer.asks.iter().all(can_be_asked);
+        match &one.view.origin {
+            Origin::Typed { .. } => true,
+            Origin::Peer { .. } => is_lendable,
+            Origin::Market { seller, markets } => {
+                let has_box = markets.iter().any(|market| can_be_called(market, &ours));
+                is_lendable && (has_box || connected.contains(&seller.key))
+            }
+        }
+    });
+    Ok(offers)
 }
 
 /// Reads the board and the wish's box at each market, and notes what went wrong.
@@ -150,4 +182,26 @@ fn newest(offers: Vec<Found>) -> Vec<Found> {
         }
     }
     kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reserved_or_disguised_path_can_not_be_asked_for() {
+        let can = |text: &str| text.parse::<FieldPath>().is_ok_and(|path| can_be_asked(&path));
+        assert!(can("contact/me/name"));
+        assert!(!can("intent/i-abc/text"));
+        assert!(!can("contact/me\u{202e}/name"));
+    }
+
+    #[test]
+    fn a_market_on_this_machine_is_called_only_if_it_is_hers() {
+        let url = |text: &str| MarketUrl::parse(text).unwrap();
+        let ours = ["http://127.0.0.1:8080".to_owned()];
+        assert!(can_be_called(&url("market.example"), &ours));
+        assert!(can_be_called(&url("http://127.0.0.1:8080"), &ours));
+        assert!(!can_be_called(&url("http://127.0.0.1:631"), &ours));
+    }
 }

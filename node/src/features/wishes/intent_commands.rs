@@ -188,13 +188,18 @@ fn need(screen: &Screen, preview: &WishPreviewJson) -> Vec<String> {
 async fn send(session: &Session, args: SendArgs) -> Done {
     let (screen, (preview, request)) = (&session.screen, previewed(session, &args.telling, Some(&args.who)).await?);
     let to = Facts::none().text("peer", preview.to.clone().unwrap_or_default()).text("id", &args.telling.intent);
+    let published = to.clone().text("markets", preview.published_at.join(", "));
+    let warning = (!preview.published_at.is_empty()).then(|| screen.text("wishes-also-published", &published));
     // A letter leaves only when she sends it, so nothing has to be asked.
     if preview.letter.is_none() {
         let mut lines = vec![screen.text("wishes-leaves-peer", &to)];
         lines.extend(need(screen, &preview));
         lines.extend(wording::clauses(screen, &preview.clauses));
         lines.push(screen.word("wishes-stays-peer"));
+        lines.extend(warning);
         confirmed(session, args.telling.yes, &lines, "wishes-ask-send", &to).await?;
+    } else if let Some(warning) = warning.filter(|_| !screen.is_json()) {
+        screen.note(&warning);
     }
     let answer = session.post(&wish_url(&args.telling.intent).word("send"), request).await?;
     let sent: WishSentJson = answers::read(&answer)?;

@@ -22,6 +22,7 @@
 //! | `POST /v1/peers/{name}/unfollow` | | [`FollowedJson`] |
 //!
 //! An amount is a text such as `620.00 EUR`. Every text of an offer is a stranger's, unless its `via` is `typed`.
+//! Such a text has lost its quotation marks, its direction marks and its runs of white space.
 
 use std::collections::BTreeMap;
 
@@ -115,6 +116,9 @@ pub struct WishPreviewJson {
     pub to: Option<String>,
     /// With `allod` and `letter`: the terms that go along.
     pub clauses: Vec<ClauseJson>,
+    /// With `allod` and `letter`: the markets that this wish is published at, where the company can recognise it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub published_at: Vec<String>,
     /// With `letter`: the whole letter. Allod does not send it.
     pub letter: Option<Letter>,
     pub digest: String,
@@ -125,7 +129,8 @@ pub struct WishPreviewJson {
 pub struct MarketUseJson {
     pub market: String,
     /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows her runs it, so it
-    /// is not contacted; it did not answer; it said no; one of its limits is reached; it was only read in part.
+    /// gets no new wish and its board is not read; it did not answer; it said no; one of its limits is reached; it was
+    /// only read in part.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
     /// The company that runs it, if that is the problem.
@@ -311,6 +316,7 @@ pub struct ChoiceRequest {
     /// The wish, which is needed only if the offer fits several open ones.
     pub wish: Option<String>,
     /// Lends only these of the paths that the offer asks for. A delicate one is lent only if it is named here.
+    /// It may also name the answers of the preview's `reveals`.
     pub only: Option<Vec<String>>,
     /// Terms in place of the wish's.
     pub terms: Option<String>,
@@ -332,6 +338,9 @@ pub struct ChoicePreviewJson {
     pub missing: Vec<String>,
     /// The paths that are lent only if `only` names them.
     pub delicate: Vec<String>,
+    /// The criteria on a delicate answer. Choosing tells the seller that her answer lies within them, under no loan.
+    #[serde(default)]
+    pub reveals: Vec<RequirementJson>,
     /// When the loan would end.
     pub until: String,
     /// The code or name of the terms that it goes under, and their clauses.

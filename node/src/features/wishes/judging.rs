@@ -32,6 +32,7 @@ use super::{
 use crate::{
     api::{Api, known_time},
     features::{answers, records::search::with_index},
+    messages::quotable,
 };
 
 /// What she knows that bears on offers.
@@ -110,7 +111,7 @@ impl Judge {
         ];
         let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
         let is_typed = via == "typed";
-        let json = ComparedJson {
+        let mut json = ComparedJson {
             offer: view.id.long(),
             name: offer.name.clone(),
             from: views::seller(&view.origin).to_owned(),
@@ -138,6 +139,9 @@ impl Judge {
             terms: offer.terms.clone(),
             valid: (!is_typed).then(|| known_time(offer.until)),
         };
+        if !is_typed {
+            clean(&mut json);
+        }
         (json, total)
     }
 
@@ -161,6 +165,22 @@ impl Judge {
             value: own.and_then(|(_, value)| value.as_ref()).map(scalar),
             because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
         }
+    }
+}
+
+/// Makes each text that the seller chose [`quotable`], once for the terminal, the page and programs.
+fn clean(json: &mut ComparedJson) {
+    let cleaned = |value: &serde_json::Value| match value.as_str() {
+        Some(text) => serde_json::Value::String(quotable(text)),
+        None => value.clone(),
+    };
+    json.name = quotable(&json.name);
+    json.facts = json.facts.iter().map(|(name, value)| (quotable(name), cleaned(value))).collect();
+    json.terms = json.terms.iter().map(|code| quotable(code)).collect();
+    json.tariff.zone = json.tariff.zone.as_deref().map(quotable);
+    for one in &mut json.requires {
+        one.answer = quotable(&one.answer);
+        one.is = one.is.as_ref().map(cleaned);
     }
 }
 

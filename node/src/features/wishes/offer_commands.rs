@@ -15,7 +15,7 @@ use crate::{
     cli::{CliError, Done, Page, Pages, Screen, Session, answers, forms},
     client::Url,
     features::offers::commands::{self as selling, SellerCommand},
-    messages::Facts,
+    messages::{Facts, for_shell},
 };
 
 #[derive(Args, Debug)]
@@ -211,6 +211,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let answer = session.post(&offer_url(&args.offer).word("preview"), request.clone()).await?;
     let preview: ChoicePreviewJson = answers::read(&answer)?;
     (request["wish"], request["digest"]) = (preview.wish.clone().into(), preview.digest.clone().into());
+    check_revealed(screen, &preview, &args)?;
     // Otherwise the route refuses, and says what to do first.
     if preview.missing.is_empty() && (preview.delicate.is_empty() || only.is_some()) {
         let facts = Facts::none().text("from", wording::seller(&preview.offer));
@@ -222,6 +223,20 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     screen.say("wishes-outside", &Facts::none())
 }
 
+/// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
+fn check_revealed(screen: &Screen, preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
+    let Some(one) = preview.reveals.iter().find(|one| !args.only.contains(&one.answer)) else { return Ok(()) };
+    // `--only` also limits what is lent, so the hint names all that would have been.
+    let lent = if args.only.is_empty() { &preview.offer.asks } else { &args.only };
+    let paths = std::iter::once(&one.answer).chain(lent.iter().filter(|path| **path != one.answer));
+    let mut words = vec![format!("allod offer accept {}", preview.offer.offer)];
+    words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
+    words.extend(args.terms.iter().map(|terms| format!("--terms {}", for_shell(terms))));
+    words.extend(args.intent.iter().map(|wish| format!("--intent {}", for_shell(wish))));
+    let facts = wording::revealed(screen, &preview.offer, one).text("example", words.join(" "));
+    Err(CliError::usage("wishes-reveals-unnamed", facts))
+}
+
 fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     let offer = &preview.offer;
     let facts = Facts::none()
@@ -231,7 +246,12 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
         .text("site", preview.site.clone().unwrap_or_default())
         .text("markets", preview.markets.join(", "));
     let mut lines = wording::offer(screen, offer);
-    lines.push(screen.text(if preview.values.is_empty() { "wishes-lends-nothing" } else { "wishes-lends" }, &facts));
+    let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
+        (true, true) => "wishes-lends-nothing",
+        (true, false) => "wishes-lends-none-named",
+        (false, _) => "wishes-lends",
+    };
+    lines.push(screen.text(lends, &facts));
     lines.extend(preview.values.iter().map(|field| {
         let (_, value) = wording::answer(screen.lang(), &field.path, &field.value);
         wording::row(screen, &forms::thing(screen, &field.path), &value)
@@ -246,6 +266,9 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
         ("wishes-asks-markets", !preview.markets.is_empty()),
     ];
     lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(id, &facts)));
+    for one in &preview.reveals {
+        lines.push(screen.text("wishes-reveals", &wording::revealed(screen, offer, one)));
+    }
     lines.extend(preview.watched.iter().map(|one| {
         let facts = Facts::none().text("market", &one.market).text("peer", one.peer.clone().unwrap_or_default());
         screen.text("wishes-watched", &facts)

@@ -6,6 +6,7 @@ use allod_core::{
 };
 use allod_formats::{
     offer::{self, Amount, Defaults},
+    text::registered_domain,
     time_text::now,
 };
 use allod_protocol::{
@@ -63,6 +64,20 @@ pub fn routes() -> Routes {
     )
 }
 
+/// The countries of ISO 3166-1, and Kosovo.
+const COUNTRIES: &str = "\
+    AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BV BW BY BZ \
+    CA CC CD CF CG CH CI CK CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK FM FO \
+    FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR GS GT GU GW GY HK HM HN HR HT HU ID IE IL IM IN IO IQ IR IS IT JE \
+    JM JO JP KE KG KH KI KM KN KP KR KW KY KZ LA LB LC LI LK LR LS LT LU LV LY MA MC MD ME MF MG MH MK ML MM MN MO \
+    MP MQ MR MS MT MU MV MW MX MY MZ NA NC NE NF NG NI NL NO NP NR NU NZ OM PA PE PF PG PH PK PL PM PN PR PS PT PW \
+    PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG TH TJ TK TL TM \
+    TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS XK YE YT ZA ZM ZW";
+
+fn exists(area: &Area) -> bool {
+    COUNTRIES.split(' ').any(|code| area.as_str().starts_with(code))
+}
+
 fn category(word: &str) -> Result<Category, NodeRefusal> {
     Category::parse(&word.to_ascii_lowercase()).ok_or(NodeRefusal::BadCategory {})
 }
@@ -90,7 +105,7 @@ async fn add_wish(api: Api, Body(new): Body<WishRequest>) -> Reply<WishJson> {
             Area::parse(country::code(&written).unwrap_or(written.trim()))
         }
     };
-    let area = Some(area.ok_or(NodeRefusal::BadArea {})?);
+    let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
     let (wish, _) = api.run(wishes::Add { text: new.text, category, area, most, until, terms: new.terms }).await?;
     Ok(Json(views::wish(&api, wish).await?))
 }
@@ -161,7 +176,9 @@ async fn type_offer(api: Api, PathPart(id): PathPart, Body(new): Body<TypedOffer
     let ((wish, _), from) = (api.run(Show(id)).await?, new.from.trim().to_owned());
     let defaults = Defaults { category: Some(wish.category), ..Defaults::default() };
     let offer = match (new.price, new.file) {
-        _ if from.is_empty() => return Err(bad_parameter("from", "is missing").into()),
+        _ if from.is_empty() => {
+            return Err(views::misuse("wishes-from-missing", bad_parameter("from", "is missing")).into());
+        }
         (Some(price), None) => offer::from_value(&offer::plain(&from, &amount(&price)?), now(), &defaults)?,
         (None, Some(file)) => offer::read(file.as_bytes(), now(), &defaults)?,
         _ => return Err(bad_parameter("price", "is needed, or else file, but not both").into()),
@@ -198,14 +215,18 @@ async fn list_blocked(api: Api) -> Reply<Items<BlockedJson>> {
     Ok(Json(Items::all(domains.into_iter().map(|domain| BlockedJson { domain }).collect())))
 }
 
-fn written(name: &str) -> Result<String, Refusal> {
-    read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.chars().take(253).collect() })
+fn written(name: &str) -> Result<String, Failure> {
+    let bad = || views::misuse("wishes-bad-site", Refusal::BadDomain { name: name.chars().take(253).collect() });
+    read_domain(name).ok_or_else(bad)
 }
 
 /// Hides the offers of a domain, and of every name under it. A choice that waits for it is cancelled.
 #[utoipa::path(post, path = "/v1/blocked", request_body = BlockRequest, responses((status = 200, body = BlockedJson)))]
 async fn block_domain(api: Api, Body(request): Body<BlockRequest>) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
+    if registered_domain(&domain).is_none() {
+        return Err(views::misuse("wishes-shared-ending", Refusal::BadDomain { name: domain }).into());
+    }
     api.run(Blocked::Add(domain.clone())).await?;
     Ok(Json(BlockedJson { domain }))
 }
@@ -255,4 +276,16 @@ async fn follow_offers(api: Api, PathPart(name): PathPart, Body(new): Body<Follo
 #[utoipa::path(post, path = "/v1/peers/{name}/unfollow", responses((status = 200, body = FollowedJson)))]
 async fn unfollow_offers(api: Api, PathPart(name): PathPart) -> Reply<FollowedJson> {
     Ok(Json(follow(&api, name, Vec::new()).await?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_area_lies_in_a_country_that_exists() {
+        let is_real = |text: &str| exists(&Area::parse(text).unwrap());
+        assert!(is_real("AD") && is_real("fr-69") && is_real("ZW"));
+        assert!(!is_real("ZZ") && !is_real("ZZ-69"));
+    }
 }

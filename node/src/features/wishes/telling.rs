@@ -65,12 +65,16 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
         None => None,
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
-    let (need, _) = match api.run(draft(peer.clone())).await {
+    let drafted = match api.run(draft(peer.clone())).await {
         Err(failure) if terms::letter::is_needed_after(failure.id) => {
             peer = None;
-            api.run(draft(None)).await?
+            api.run(draft(None)).await
         }
-        need => need?,
+        drafted => drafted,
+    };
+    let (need, _) = match drafted {
+        Err(failure) if failure.id == "text-too-long" => return Err(views::misuse("text-too-long", failure)),
+        drafted => drafted?,
     };
     let mut json = WishPreviewJson {
         via: "market".to_owned(),
@@ -82,6 +86,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
         markets: Vec::new(),
         to: None,
         clauses: Vec::new(),
+        published_at: Vec::new(),
         letter: None,
         digest: String::new(),
     };
@@ -90,6 +95,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
         let (set, _) = api.run(TermsFor { named: wish.terms.clone(), purpose }).await?;
         // The built-in terms describe what Allod does, and mean nothing to a company without it.
         json.clauses = set.clauses.iter().filter(|_| peer.is_some() || set.name != BUILT_IN).map(Into::into).collect();
+        json.published_at = wish.markets.iter().map(|(market, _)| market.to_string()).collect();
         json.to = Some(peer.clone().unwrap_or_else(|| company.company.clone()));
         (if peer.is_some() { "allod" } else { "letter" }).clone_into(&mut json.via);
         if peer.is_none() {

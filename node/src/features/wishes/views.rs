@@ -4,7 +4,7 @@ use allod_core::{failure::Failure, market::client::Client};
 use allod_formats::{offer::Amount, text::registered_domain};
 use allod_protocol::{
     exchanges::wishes::{self, BoxState, ChoicePost, DealState, DealView, Errands, Origin, WishView},
-    model::market::MarketUrl,
+    model::{market::MarketUrl, refusal::Code},
     peer::domain::{Standing, State},
     step::command::{self, PeerView},
 };
@@ -16,6 +16,7 @@ use super::{
 use crate::{
     api::{Api, known_time, rows::fingerprint},
     features::markets,
+    messages::quotable,
 };
 
 impl MarketUseJson {
@@ -45,6 +46,13 @@ pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, 
         (usage, client)
     });
     Ok(each.collect())
+}
+
+/// Turns a failure into wrong usage with this message, which gets the same facts.
+pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
+    let mut failure: Failure = failure.into();
+    (failure.id, failure.code) = (id, Code::Usage);
+    failure
 }
 
 /// A short name for what a preview shows.
@@ -119,7 +127,7 @@ fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
     ChoiceJson {
         offer: deal.offer.id.long(),
         state: state.to_owned(),
-        name: deal.offer.offer.name.clone(),
+        name: quotable(&deal.offer.offer.name),
         from: seller(&deal.offer.origin).to_owned(),
         peer: deal.peer.clone(),
         grant: if let DealState::Lent(grants) = &deal.state { grants.first().map(|id| id.long()) } else { None },

@@ -16,7 +16,7 @@ pub use crate::features::offers::wording::category;
 use crate::{
     api::json::ClauseJson,
     cli::{Screen, forms},
-    messages::{Facts, Lang, answers, plain},
+    messages::{Facts, Lang, answers, plain, quotable},
     typed,
 };
 
@@ -88,7 +88,7 @@ pub fn offer(screen: &Screen, offer: &ComparedJson) -> Vec<String> {
     let saves = offer.saves.as_deref().unwrap_or_default();
     let facts = Facts::none()
         .text("from", seller(offer))
-        .text("name", &offer.name)
+        .text("name", quotable(&offer.name))
         .text("peer", offer.peer.clone().unwrap_or_default())
         .text("price", figure(screen, offer.price.as_deref().unwrap_or_default()))
         .text("saves", figure(screen, saves.trim_start_matches('-')))
@@ -165,13 +165,32 @@ pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
     format!("{when}, {} {}", crate::messages::Messages::of(lang).word("wishes-price-zone"), plain(zone))
 }
 
-fn requirement(screen: &Screen, one: &RequirementJson) -> String {
+/// A stranger's text, in quotation marks that it can't close.
+fn quoted(screen: &Screen, text: &str) -> String {
+    screen.text("wishes-quoted", &Facts::none().text("text", quotable(text)))
+}
+
+/// The facts `label`, `wanted` and `value` of a criterion.
+fn criterion(screen: &Screen, one: &RequirementJson) -> Facts {
     let (label, value) = answer(screen.lang(), &one.answer, one.value.as_ref().unwrap_or(&Value::Null));
     let bound = |id: &str, number: &String| screen.text(id, &Facts::none().text("number", figure(screen, number)));
     let mut wanted = Vec::from_iter(one.min.iter().map(|min| bound("wishes-needs-min", min)));
     wanted.extend(one.max.iter().map(|max| bound("wishes-needs-max", max)));
-    wanted.extend(one.is.iter().map(|is| answer(screen.lang(), &one.answer, is).1));
-    let facts = Facts::none().text("label", label).text("wanted", wanted.join(", ")).text("value", value);
+    wanted.extend(one.is.iter().map(|is| {
+        // A text that is not her own answer can be anything.
+        let said = answer(screen.lang(), &one.answer, is).1;
+        if is.is_string() && !one.met { quoted(screen, &said) } else { said }
+    }));
+    Facts::none().text("label", label).text("wanted", wanted.join(", ")).text("value", value)
+}
+
+/// The facts of the sentences about a delicate criterion, whose range the seller learns.
+pub fn revealed(screen: &Screen, offer: &ComparedJson, one: &RequirementJson) -> Facts {
+    criterion(screen, one).text("from", seller(offer))
+}
+
+fn requirement(screen: &Screen, one: &RequirementJson) -> String {
+    let facts = criterion(screen, one);
     let id = match one.because.as_deref() {
         None => "wishes-needs-met",
         Some("missing") => "wishes-needs-missing",
@@ -181,16 +200,20 @@ fn requirement(screen: &Screen, one: &RequirementJson) -> String {
     screen.text(id, &facts)
 }
 
-/// One row of the comparison. A name that no category knows is the seller's own, and is quoted.
+/// One row of the comparison. Each text is quoted, and so is a name that no category knows.
 fn fact(screen: &Screen, offer: &ComparedJson, name: &str, value: &Value) -> String {
     let known = Category::ALL.into_iter().flat_map(facts::of).find(|fact| fact.name == name);
-    let label = known.map_or_else(|| format!("\"{}\"", plain(name)), |fact| fact.label(screen.lang()).to_owned());
+    let is_number = |text: &str| text.bytes().all(|byte| b"0123456789.-".contains(&byte));
     let value = match value {
         Value::Bool(is) => screen.word(if *is { "page-yes" } else { "page-no" }),
+        Value::String(text) if !is_number(text) => quoted(screen, text),
         _ if known.is_some_and(|fact| fact.of == Type::Decimal) => {
             figure(screen, &format!("{} {}", forms::value(value), offer.tariff.currency))
         }
         _ => plain(&forms::value(value)),
     };
-    format!("{label}{}{value}", screen.word("label-colon"))
+    match known {
+        Some(fact) => format!("{}{}{value}", fact.label(screen.lang()), screen.word("label-colon")),
+        None => screen.text("wishes-offer-adds", &Facts::none().text("name", quotable(name)).text("value", value)),
+    }
 }
