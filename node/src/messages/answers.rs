@@ -66,15 +66,23 @@ fn sentence(answer: ComputedAnswer, value: &Json) -> Option<(&'static str, Facts
             let (country, start) = area.as_str().split_once('-')?;
             ("answers-area", Facts::none().text("country", country).text("start", start))
         }
-        ComputedAnswer::EnergyYearly => {
-            let kwh = value.as_u64()?;
-            (if kwh == YEARLY_MAX_KWH.unsigned_abs() { "answers-yearly-most" } else { "answers-yearly" }, number(kwh))
-        }
-        ComputedAnswer::NightShare => ("answers-night", number(value.as_u64()?)),
+        // Zero stands for all that is below half of the step to which an answer is rounded.
+        ComputedAnswer::EnergyYearly => match value.as_u64()? {
+            0 => ("answers-yearly-least", number(250)),
+            kwh if kwh == YEARLY_MAX_KWH.unsigned_abs() => ("answers-yearly-most", number(kwh)),
+            kwh => ("answers-yearly", number(kwh)),
+        },
+        ComputedAnswer::NightShare => match value.as_u64()? {
+            0 => ("answers-night-least", number(5)),
+            percent => ("answers-night", number(percent)),
+        },
         ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
             let (amount, currency) = value.as_str()?.split_once(' ').filter(|(_, currency)| currency.len() == 3)?;
-            let amount: u64 = amount.parse().ok()?;
-            let id = if amount == MONTHLY_MAX.unsigned_abs() { "answers-monthly-most" } else { "answers-monthly" };
+            let (id, amount) = match amount.parse::<u64>().ok()? {
+                0 => ("answers-monthly-least", if answer == ComputedAnswer::SpendMonthly { 125 } else { 250 }),
+                amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
+                amount => ("answers-monthly", amount),
+            };
             (id, number(amount).text("currency", if currency == NO_CURRENCY { "" } else { currency }))
         }
     })
@@ -95,6 +103,10 @@ mod tests {
             (ComputedAnswer::EnergyYearly, json!(3_000), "About 3,000 kWh a year"),
             (ComputedAnswer::SpendMonthly, json!("10000 EUR"), "About 10,000 EUR a month, or more"),
             (ComputedAnswer::SpendMonthly, json!("250 XXX"), "About 250 a month, in an unknown currency"),
+            (ComputedAnswer::SpendMonthly, json!("0 EUR"), "Less than 125 EUR a month"),
+            (ComputedAnswer::IncomeMonthly, json!("0 EUR"), "Less than 250 EUR a month"),
+            (ComputedAnswer::EnergyYearly, json!(0), "Less than 250 kWh a year"),
+            (ComputedAnswer::NightShare, json!(0), "Less than 5% from 22:00 to 06:00"),
             (ComputedAnswer::Over18, json!("proven"), "proven"),
             (ComputedAnswer::AgeBand, json!(41), "41"),
         ] {

@@ -55,11 +55,17 @@ answers-band = { $number } to { $last } years
 answers-band-last = { $number } years or older
 answers-area = { $country }, postcode beginning with { $start }
 answers-yearly = About { $number } kWh a year
+answers-yearly-least = Less than { $number } kWh a year
 answers-yearly-most = About { $number } kWh a year, or more
 answers-night = About { $number }% from 22:00 to 06:00
+answers-night-least = Less than { $number }% from 22:00 to 06:00
 answers-monthly = { $has-currency ->
         [yes] About { $number } { $currency } a month
        *[no] About { $number } a month, in an unknown currency
+    }
+answers-monthly-least = { $has-currency ->
+        [yes] Less than { $number } { $currency } a month
+       *[no] Less than { $number } a month, in an unknown currency
     }
 answers-monthly-most = { $has-currency ->
         [yes] About { $number } { $currency } a month, or more

@@ -55,11 +55,17 @@ answers-band = De { $number } à { $last } ans
 answers-band-last = { $number } ans ou plus
 answers-area = { $country }, code postal commençant par { $start }
 answers-yearly = Environ { $number } kWh par an
+answers-yearly-least = Moins de { $number } kWh par an
 answers-yearly-most = Environ { $number } kWh par an, ou plus
 answers-night = Environ { $number } % entre 22 h et 6 h
+answers-night-least = Moins de { $number } % entre 22 h et 6 h
 answers-monthly = { $has-currency ->
         [yes] Environ { $number } { $currency } par mois
        *[no] Environ { $number } par mois, dans une monnaie inconnue
+    }
+answers-monthly-least = { $has-currency ->
+        [yes] Moins de { $number } { $currency } par mois
+       *[no] Moins de { $number } par mois, dans une monnaie inconnue
     }
 answers-monthly-most = { $has-currency ->
         [yes] Environ { $number } { $currency } par mois, ou plus

@@ -103,7 +103,7 @@ pub fn end_it(locale: &Locale, contract: &ContractJson) -> Markup {
     html! { a.button href=(letter.as_str()) { (locale.word("insights-end-it")) } }
 }
 
-/// Leads to a new wish, with what the payments suggest filled in.
+/// Leads to her wish of that category, or else to a new one with what the payments suggest filled in.
 pub fn compare(locale: &Locale, contract: &ContractJson) -> Markup {
     let category = Some(contract.category.as_str()).filter(|word| *word != "other");
     let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());

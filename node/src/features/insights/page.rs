@@ -19,8 +19,8 @@ use super::{
 use crate::{
     client::Url,
     page::{
-        Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get, get_post,
-        indexed,
+        Item, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get,
+        get_post, indexed,
     },
 };
 
@@ -57,7 +57,8 @@ async fn year(context: PageContext) -> Shown {
     let mut measured = sums(&context, "energy", By::Month).await?;
     measured.extend(sums(&context, "steps", By::Month).await?);
     let locale = &context.locale;
-    let dearer = contracts.iter().filter(|contract| contract.rose_within(locale, BACK)).count();
+    let rises = news::rises(locale, &contracts, BACK);
+    let dearer = rises.len();
     let content = html! {
         div.top {
             h1 { (locale.word("insights-title")) }
@@ -70,6 +71,7 @@ async fn year(context: PageContext) -> Shown {
                 @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
+        (became_dearer(locale, rises))
         @for series in Series::by_unit(&spent) {
             (spending(locale, &series, left_out.iter().find(|one| one.unit == series.unit)))
         }
@@ -96,6 +98,14 @@ async fn year(context: PageContext) -> Shown {
         }
     };
     Ok(context.screen(Tab::Data, &locale.text("insights-place", []), &content))
+}
+
+fn became_dearer(locale: &Locale, rises: Vec<Item>) -> Markup {
+    html! {
+        @if !rises.is_empty() {
+            section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
+        }
+    }
 }
 
 fn too_many(locale: &Locale, skipped: u64) -> Markup {
@@ -214,9 +224,7 @@ async fn renews(context: PageContext) -> Shown {
                 @for contract in soon { (news::renewal(locale, contract).actions(news::end_it(locale, contract))) }
             }
         }
-        @if !rises.is_empty() {
-            section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
-        }
+        (became_dearer(locale, rises))
         @if contracts.is_empty() {
             (nothing_yet(locale, "insights-none-renews"))
         } @else {

@@ -104,7 +104,7 @@ fn wish_row(screen: &Screen, wish: &IntentJson) -> Row {
     let category = wording::category(screen.lang(), &wish.category);
     vec![
         ("offers-column-wish", forms::short(&wish.intent)),
-        ("column-from", sender(screen, wish)),
+        ("offers-column-from", sender(screen, wish)),
         ("column-what", format!("{category}, {}", forms::text(&wish.area))),
         ("offers-column-says", forms::cell(forms::text(&wish.says))),
         ("offers-column-tells", told(screen, wish)),

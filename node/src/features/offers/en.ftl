@@ -59,6 +59,7 @@ offers-stranger = a stranger
 offers-everybody = everybody
 offers-column-wish = Wish
 offers-column-says = Says
+offers-column-from = From
 offers-column-tells = Tells (not proven)
 offers-column-quotes = Your offers
 offers-column-offer = Offer

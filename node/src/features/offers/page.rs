@@ -206,8 +206,9 @@ fn content(locale: &Locale, offer: &OwnOfferJson) -> Markup {
                 div { dt { (fact.label(lang)) } dd { (bdi(&things::read(locale, &file["facts"][&fact.name]))) } }
             }
             (line("offers-who-may", html! {
+                @if offer.followers.is_none() { p { (locale.word("offers-only-wisher")) } }
+                @else if criteria.is_empty() { (locale.word("offers-no-criteria")) }
                 @for one in criteria { p { (criterion(locale, one)) } }
-                @if criteria.is_empty() { (locale.word("offers-no-criteria")) }
             }))
             (line("offers-you-get", html! {
                 @if asks.is_empty() { (locale.word("offers-asks-nothing")) }

@@ -30,7 +30,7 @@ use super::{
     errands,
     gathering::{Contact, Found, gather},
     json::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, MarketUseJson},
-    judging::Judge,
+    judging::{Judge, is_metered},
     views,
 };
 use crate::{
@@ -159,7 +159,9 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Pre
     let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
     let (planned, choice) = (wishes::Preview(choice()?), choice()?);
     let (Plan { lends, terms, takes_terms, route }, _) = api.run(planned).await?;
-    let (mut offer, _) = Judge::of(api, &wish).await?.judge(view);
+    let others = gather(api, &wish, Contact::Nobody).await?.offers;
+    let is_metered = is_metered(others.iter().filter(|other| !other.has_ended()).map(|other| &other.view));
+    let (mut offer, _) = Judge::of(api, &wish).await?.judge(view, is_metered);
     if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
         return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
     }

@@ -13,6 +13,7 @@ wishes-category-other = Other
 wishes-state-private = at home
 wishes-state-queued = waits for a market
 wishes-state-published = published
+wishes-state-sent = sent in your name
 wishes-state-chosen = offer chosen
 wishes-state-closed = closed
 wishes-column-wish = Wish
@@ -30,10 +31,10 @@ wishes-none = You have no wish yet. To make one: allod intent add "Cheaper elect
 wishes-closed = The wish is closed.
 wishes-closing = { $markets } may still show it. Allod keeps asking for it to be taken down.
 wishes-leaves-market = This goes to { $markets }, where anybody can read it:
-wishes-stays-market = Your name, your own text, your highest price, your terms and your readings stay on this computer.
+wishes-stays-market = Your name, the title of your wish, your highest price, your terms and your readings stay on this computer.
 wishes-market-sees = The market sees your internet address. A rare wish, a quiet market, or sending the same wish in your name can show who you are.
 wishes-ask-publish = Publish this wish?
-wishes-published = Your wish is at { $markets }. Companies see it after the market’s next round, and their offers wait there for you.
+wishes-published = Your wish is at { $markets }. Companies see it after the market’s next round, and their offers wait there for you. Allod fetches them once an hour and whenever you compare offers, so Today may name one an hour late.
 wishes-queued = No market has your wish yet. Allod keeps trying while it runs.
 wishes-market-of-peer = { $market } is left out: it is under the web site of { $peer }, and { $peer } knows you. A wish that is there already stays, and Allod fetches the answers to it until you close it.
 wishes-market-unreachable = { $market } did not answer.
@@ -42,7 +43,7 @@ wishes-market-limit = { $market } refused, since one of its limits is reached.
 wishes-market-partly = Only a part of the offers at { $market } could be read.
 wishes-leaves-peer = This goes to { $peer }, in your name:
 wishes-under = Under these terms:
-wishes-stays-peer = Your own text, your highest price and your readings stay on this computer.
+wishes-stays-peer = The title of your wish, your highest price and your readings stay on this computer.
 wishes-also-published = This wish is also published at { $markets }. { $peer } can match the two, and so learn that the published one is yours.
 wishes-ask-send = Ask { $peer } for an offer?
 
@@ -58,7 +59,7 @@ wishes-letter-written = This is a letter for you to send to { $peer }: { $files 
 
 ## Offers.
 
-wishes-typed = The offer of { $from } is noted as { $offer }.
+wishes-typed = The offer from { $from } is noted as { $offer }.
 wishes-typed-current = What you have now at { $from } is noted as { $offer }. The others are compared with it.
 wishes-removed = The offer is removed.
 wishes-offers-none = There is no offer for this wish yet.
@@ -85,6 +86,7 @@ wishes-offer-same = It costs the same as what you have now.
 wishes-offer-saves = It saves { $saves } against what you have now.
 wishes-offer-dearer = It costs { $saves } more than what you have now.
 wishes-offer-over-max = It is above your highest price.
+wishes-offer-omits-kwh = It names no price per kWh, so what you use is not counted.
 wishes-offer-other-currency = It is in another currency, so Allod does not compare it with the others.
 wishes-price-once = { $price } once
 wishes-price-monthly = { $price } a month
@@ -109,7 +111,7 @@ wishes-offer-of-peer = It comes from { $peer }, with which you are connected, an
 wishes-offer-unchecked = It comes from { $peer }, with which you are connected. No web site confirms that name.
 wishes-offer-by-market = A market says that it comes from this web site. Your Allod checks that only when you choose it.
 wishes-offer-by-me = It was found at a market, and is signed by a company whose web site your Allod has checked.
-wishes-offer-valid = It holds until { $day }.
+wishes-offer-valid = It is valid until { $day }.
 wishes-follows = { $peer } is asked to show you its standing offers: { $categories }.
 wishes-unfollowed = You no longer see the standing offers that { $peer } sends its customers.
 wishes-follows-none = You follow the offers of no company. To begin: allod offer follow WHO
@@ -120,6 +122,8 @@ wishes-blocked-none = You have blocked no web site.
 ## Choosing.
 
 wishes-lends = You lend this to { $from } until { $day } ({ $purpose }):
+wishes-lends-changes = Until the loan ends, { $from } also gets the changes that you make later.
+wishes-lends-once = A computed answer is lent once, without later changes.
 wishes-lends-nothing = { $from } learns that you chose it. It asks for none of your things.
 wishes-lends-none-named = { $from } learns that you chose it. You named none of the things that it asks for, so none is lent.
 wishes-introduced = You will be connected with { $from }, which learns that your Allod calls you “{ $name }”, and may see your internet address.
@@ -130,16 +134,16 @@ wishes-asks-markets = Your choice is sealed, and left for the company at { $mark
 wishes-watched = Your choice has no way round { $market }, which is under the web site of { $peer }. { $peer } knows you, and could learn that you chose another company, and which.
 wishes-waits = If the company is away, Allod keeps trying for three days at most. You can cancel until something is lent.
 wishes-cancelled = No choice waits for this wish now. Its offers are kept.
-wishes-ask-choose = Choose the offer of { $from }?
+wishes-ask-choose = Choose the offer from { $from }?
 wishes-outside = The contract and the payment happen outside Allod.
-wishes-chose-lent = You chose “{ $name }” of { $from }, and have lent what it asks for.
-wishes-chose-queued = You chose “{ $name }” of { $from }.
-wishes-chose-failed = Your choice of “{ $name }” of { $from } failed, and nothing was lent.
+wishes-chose-lent = You chose “{ $name }” from { $from }, and have lent what it asks for.
+wishes-chose-queued = You chose “{ $name }” from { $from }.
+wishes-chose-failed = Your choice of “{ $name }” from { $from } failed, and nothing was lent.
 wishes-choice-unposted = Nothing is lent yet, and no market has taken your choice. Allod keeps trying while it runs, until three days after your choice or the end of the offer.
 wishes-choice-seller = Nothing is lent yet, since { $from } has not answered. Leave Allod running: it goes on by itself, until three days after your choice or the end of the offer.
 wishes-choice-terms = Nothing is lent until { $from } has signed your terms. Allod waits until three days after your choice or the end of the offer.
 wishes-choice-away = { $from } is offline. It gets your choice and what you lend when it is back.
-wishes-choice-cancelled = It was cancelled.
+wishes-choice-cancelled = You cancelled your choice of “{ $name }”. Nothing was lent.
 wishes-choice-late = { $from } did not answer in time, so Allod stopped waiting.
 wishes-choice-unproven = { $from } connected, and then no longer showed that the web site is its own. It stays among your connections until you forget it.
 wishes-choice-ended = The offer ended first.
@@ -179,7 +183,7 @@ node-wishes-seller-silent = The web site { $domain } did not answer, so Allod ca
     .try = check your connection, then try again
 node-wishes-choice-failed = Your choice failed, and nothing was lent: { $why ->
         [declined] { $from } said no to your terms.
-        [ended] the offer of { $from } has ended.
+        [ended] the offer from { $from } has ended.
        *[other] it could not be completed with { $from }.
     }
     .try = allod intent list

@@ -115,13 +115,14 @@ async fn list(session: &Session, page: &Page) -> Done {
         return screen.say("wishes-none", &Facts::none());
     }
     screen.table(screen.tabulate(&wishes, |screen, wish| {
+        let is_only_sent = wish.state == "published" && wish.markets.is_empty() && !wish.sent_to.is_empty();
         vec![
             ("wishes-column-wish", forms::short(&wish.intent)),
             ("column-what", forms::cell(forms::text(&wish.text))),
             ("wishes-column-category", wording::category(screen.lang(), &wish.category)),
             ("column-where", wish.area.clone()),
             ("column-until", screen.time(&wish.until)),
-            ("column-state", screen.term("wishes-state", &wish.state)),
+            ("column-state", screen.term("wishes-state", if is_only_sent { "sent" } else { &wish.state })),
             ("wishes-column-sent", forms::texts(&[&wish.markets[..], &wish.sent_to].concat())),
         ]
     }))?;

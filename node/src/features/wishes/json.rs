@@ -236,6 +236,11 @@ pub struct ComparedJson {
     pub months: Vec<MonthCostJson>,
     /// Its price is in another currency than the comparison's, so it is compared with nothing.
     pub other_currency: bool,
+    /// It is for energy and names no price per kWh, while another offer does. It has no `saves` then.
+    pub omits_kwh: bool,
+    /// Another offer in the list with the same seller, name, price, facts and request. The page shows one of them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub same_as: Option<String>,
     pub over_max: bool,
     /// She meets all of `requires`.
     pub eligible: bool,
@@ -368,7 +373,7 @@ pub struct ChoiceJson {
     pub peer: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grant: Option<String>,
-    /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the fact `from`.
+    /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the facts `from` and `name`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub because: Option<String>,
 }

@@ -17,12 +17,12 @@ use allod_formats::{
 use allod_protocol::{
     exchanges::wishes::{OfferView, Origin, WishView},
     model::{
-        market::ComputedAnswer,
+        market::{Category, ComputedAnswer},
         value::{Scalar, Value},
     },
     peer::domain::Standing,
     step::command,
-    wire::offer::{Criterion, Hours, Price, Rate},
+    wire::offer::{Criterion, Hours, Offer, Price, Rate},
 };
 
 use super::{
@@ -42,6 +42,7 @@ pub struct Judge {
     /// The domains and keys that her own node has checked.
     proven: Vec<Standing>,
     highest: Option<Amount>,
+    is_for_energy: bool,
 }
 
 /// Offers in their order, and the currency in which they are compared.
@@ -59,6 +60,7 @@ impl Judge {
             answers: answers::current(api).await?,
             proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
             highest: views::highest_price(wish),
+            is_for_energy: wish.category == Category::Energy,
         })
     }
 
@@ -68,18 +70,20 @@ impl Judge {
         let currency = current.map(|view| &view.offer.price.currency);
         let currency = currency.or(self.highest.as_ref().map(|most| &most.currency)).or_else(|| commonest(offers));
         let present = current.and_then(|view| self.books.cost(&view.offer.price).ok()).map(|cost| cost.total);
-        let mut judged = Vec::from_iter(offers.iter().map(|view| {
-            let (mut json, total) = self.judge(view);
+        let is_metered = is_metered(offers);
+        let mut judged = Vec::from_iter(offers.iter().zip(twins(offers)).map(|(view, twin)| {
+            let (mut json, total) = self.judge(view, is_metered);
+            json.same_as = twin.map(|twin| twin.id.long());
             json.other_currency = currency != Some(&view.offer.price.currency);
             let saves = present.as_ref().zip(total.as_ref()).and_then(|(present, total)| present.minus(total));
-            json.saves = saves.filter(|_| !json.current).map(|amount| amount.to_string());
+            json.saves = saves.filter(|_| !json.current && !json.omits_kwh).map(|amount| amount.to_string());
             (json, total)
         }));
         judged.sort_by_cached_key(|(json, total)| {
             let price = total.as_ref().map(|total| (total.currency.clone(), total.cents));
             (!json.eligible, total.is_none(), json.other_currency, price, json.from.clone(), json.offer.clone())
         });
-        let usage = self.usage().filter(|_| offers.iter().any(|view| view.offer.price.kwh.is_some()));
+        let usage = self.usage().filter(|_| is_metered);
         Ranking { items: judged.into_iter().map(|(json, _)| json).collect(), currency: currency.cloned(), usage }
     }
 
@@ -89,8 +93,8 @@ impl Judge {
         Some(UsageJson { from, to, days: year.days().into(), kwh: year.kwh().to_string() })
     }
 
-    /// One offer by itself, and its price.
-    pub fn judge(&self, view: &OfferView) -> (ComparedJson, Option<Amount>) {
+    /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers beside it.
+    pub fn judge(&self, view: &OfferView, is_metered: bool) -> (ComparedJson, Option<Amount>) {
         let (offer, cost) = (&view.offer, self.books.cost(&view.offer.price));
         let (unpriced, cost) = (cost.as_ref().err().map(|why| why.as_str().to_owned()), cost.ok());
         let total = cost.as_ref().map(|cost| cost.total.clone());
@@ -110,7 +114,7 @@ impl Judge {
             ("coarse_readings", cost.as_ref().is_some_and(|cost| cost.is_spread)),
         ];
         let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
-        let is_typed = via == "typed";
+        let (is_typed, current) = (via == "typed", matches!(view.origin, Origin::Typed { is_current: true, .. }));
         let mut json = ComparedJson {
             offer: view.id.long(),
             name: offer.name.clone(),
@@ -118,7 +122,7 @@ impl Judge {
             peer: peer.cloned(),
             via: via.to_owned(),
             quote: view.is_quote,
-            current: matches!(view.origin, Origin::Typed { is_current: true, .. }),
+            current,
             checked_by: checked_by.map(str::to_owned),
             price: total.as_ref().map(ToString::to_string),
             unpriced_because: unpriced,
@@ -128,6 +132,9 @@ impl Judge {
             tariff: stated(&offer.price, tariff::other_zone(&offer.price, self.books.year())),
             months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
             other_currency: false,
+            // What she pays now may be a monthly sum that covers her use.
+            omits_kwh: self.is_for_energy && is_metered && offer.price.kwh.is_none() && !current,
+            same_as: None,
             over_max: room.is_some_and(|room| room.cents < 0),
             eligible: requires.iter().all(|one| one.met),
             requires,
@@ -182,6 +189,31 @@ fn clean(json: &mut ComparedJson) {
         one.answer = quotable(&one.answer);
         one.is = one.is.as_ref().map(cleaned);
     }
+}
+
+/// Whether any of these offers has a price per kWh.
+pub fn is_metered<'v>(offers: impl IntoIterator<Item = &'v OfferView>) -> bool {
+    offers.into_iter().any(|view| view.offer.price.kwh.is_some())
+}
+
+/// For each offer, the first one before it that says the same. A seller includes its key, so a forgery has no twin.
+fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
+    let is_same = |one: &Offer, other: &Offer| {
+        (&one.price, &one.facts, &one.asks, &one.purpose, one.keeps_s)
+            == (&other.price, &other.facts, &other.asks, &other.purpose, other.keeps_s)
+    };
+    let mut earlier = BTreeMap::<_, Vec<&OfferView>>::new();
+    Vec::from_iter(offers.iter().map(|view| {
+        let key = match &view.origin {
+            Origin::Typed { .. } => return None,
+            Origin::Peer { domain, .. } => domain.as_ref().map(|claim| claim.key),
+            Origin::Market { seller, .. } => Some(seller.key),
+        };
+        let named = earlier.entry((views::seller(&view.origin), key, &view.offer.name)).or_default();
+        let twin = named.iter().copied().find(|other| is_same(&other.offer, &view.offer));
+        named.push(view);
+        twin
+    }))
 }
 
 pub fn scalar(value: &Scalar) -> serde_json::Value {

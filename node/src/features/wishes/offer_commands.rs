@@ -256,6 +256,7 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
         let (_, value) = wording::answer(screen.lang(), &field.path, &field.value);
         wording::row(screen, &forms::thing(screen, &field.path), &value)
     }));
+    lines.extend(wording::later_changes(&preview.values).map(|id| screen.text(id, &facts)));
     lines.extend(wording::clauses(screen, &preview.clauses));
     if let Some(name) = &preview.introduced_as {
         lines.push(screen.text("wishes-introduced", &facts.clone().text("name", name)));

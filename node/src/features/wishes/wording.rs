@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::json::{ChoiceJson, ComparedJson, MarketUseJson, RequirementJson, TariffJson, UsageJson};
 pub use crate::features::offers::wording::category;
 use crate::{
-    api::json::ClauseJson,
+    api::json::{ClauseJson, FieldJson},
     cli::{Screen, forms},
     messages::{Facts, Lang, answers, plain, quotable},
     typed,
@@ -64,8 +64,20 @@ pub fn problems(screen: &Screen, markets: &[MarketUseJson]) -> impl Iterator<Ite
 pub fn choice(screen: &Screen, choice: &ChoiceJson) -> String {
     let facts = Facts::none().text("from", &choice.from).text("name", &choice.name);
     let because = choice.because.iter().map(|word| screen.text(&format!("wishes-choice-{word}"), &facts));
-    let state = screen.text(&format!("wishes-chose-{}", choice.state), &facts);
-    std::iter::once(state).chain(because).collect::<Vec<_>>().join(" ")
+    let state = (!is_cancelled(choice)).then(|| screen.text(&format!("wishes-chose-{}", choice.state), &facts));
+    state.into_iter().chain(because).collect::<Vec<_>>().join(" ")
+}
+
+/// Whether she called a choice off, which is no failure to her.
+pub fn is_cancelled(choice: &ChoiceJson) -> bool {
+    choice.because.as_deref() == Some("cancelled")
+}
+
+/// The messages that say whether later changes to these values leave too.
+pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
+    let kinds = [("wishes-lends-changes", false), ("wishes-lends-once", true)].into_iter();
+    let has = |is_computed| values.iter().any(|field| ComputedAnswer::parse(&field.path).is_some() == is_computed);
+    kinds.filter_map(move |(id, is_computed)| has(is_computed).then_some(id))
 }
 
 pub fn usage(screen: &Screen, usage: &UsageJson) -> String {
@@ -114,6 +126,7 @@ pub fn offer(screen: &Screen, offer: &ComparedJson) -> Vec<String> {
         ("wishes-offer-same", is_same),
         ("wishes-offer-saves", !saves.is_empty() && !is_same && !saves.starts_with('-')),
         ("wishes-offer-dearer", saves.starts_with('-')),
+        ("wishes-offer-omits-kwh", offer.omits_kwh),
         ("wishes-offer-over-max", offer.over_max),
         ("wishes-offer-other-currency", offer.other_currency),
     ]));

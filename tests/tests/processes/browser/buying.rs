@@ -44,7 +44,7 @@ fn story(habits: u8) {
         node.environment = clock_at("2031-01-06");
         node.started()
     });
-    let visit = Visit { browser, ana, lumen, brise, world };
+    let mut visit = Visit { browser, ana, lumen, brise, world };
     visit.prepare();
     visit.present_tariff();
     visit.standing_offers();
@@ -52,6 +52,7 @@ fn story(habits: u8) {
     visit.publish();
     visit.choose();
     visit.close_another();
+    visit.choose_and_cancel();
 }
 
 impl Visit {
@@ -112,6 +113,8 @@ impl Visit {
         let browser = &self.browser;
         browser.go("/buy");
         browser.look("buy-empty");
+        browser.go("/insights");
+        browser.find("a[href^='/buy/new']");
         browser.go("/");
         browser.awaits(".needs", "Ondelle");
         browser.look("today-dearer");
@@ -141,6 +144,9 @@ impl Visit {
         browser.follow(SUBMIT);
         assert_eq!(self.prices()[0], 1_752 * 25 + 1_168 * 30);
         browser.follow(".offer:first-child button[name=offer]");
+        assert_eq!(self.prices().len(), 1);
+        browser.go("/");
+        browser.follow(".needs a[href^='/buy/new']");
         assert_eq!(self.prices().len(), 1);
     }
 
@@ -195,6 +201,15 @@ impl Visit {
         browser.look("offers");
         // October has 31 days of 4.8 and 3.2 kWh.
         assert!(browser.texts("#months tbody tr")[1].contains(self.says("€79.46€59.64", "79,46\u{a0}€59,64")));
+
+        // The same offer again gets no second card, and a price that leaves her use out wins nothing.
+        lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&night)));
+        let flat = json!({"name": "Flat", "price": {"currency": "EUR", "monthly": "8"}});
+        lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&flat)));
+        browser.awaits(".offer:nth-child(3)", self.says("no price per kWh", "aucun prix du kWh"));
+        assert_eq!(self.prices(), [72_560, 93_840, 9_600, 54_600]);
+        assert!(!browser.texts(".offer:nth-child(3)")[0].contains(self.says("saves", "économiser")));
+        browser.awaits(".offer:first-child", self.says("The lowest price", "Le prix le plus bas"));
     }
 
     fn publish(&self) {
@@ -231,6 +246,7 @@ impl Visit {
         browser.fill("[name$=phone]", "06 39 98 12 34");
         self.step("form[action*=again] button", "offer-choose");
         assert_eq!(browser.texts(".record mark"), ["Ana Martin", "06 39 98 12 34"]);
+        browser.awaits("main", self.says("changes that you make later", "changements que vous ferez"));
         assert!(lumen.reads(NAME, "Ana").is_err());
         browser.follow("form[action*=choose] button");
         lumen.awaits("contact/me/phone", "Ana", "06 39 98 12 34");
@@ -248,5 +264,35 @@ impl Visit {
         self.step("a[href$=close]", "wish-close");
         self.step(super::BUTTON, "buy");
         assert_eq!(self.ana.items("intent list")[0]["state"], "closed");
+    }
+
+    /// The cheapest offer does not take her terms. The dearest asks for her income, and its company is away.
+    fn choose_and_cancel(&mut self) {
+        let income = "answer/income/monthly";
+        for (name, once, asks, terms) in
+            [("Ads", "1", NAME, "ATP-DP"), ("Plain", "2", NAME, "DP"), ("Credit", "3", income, "DP")]
+        {
+            let offer = json!({"name": name, "category": "bank", "areas": ["FR"], "asks": [asks],
+                "terms": [format!("SD-BASE-{terms}")], "price": {"currency": "EUR", "once": once}});
+            self.brise.does(&format!("offer publish {}", self.file(&offer)));
+        }
+        self.ana.does("offer follow Brise --category bank");
+        let wish = self.ana.does("intent add Bank --category bank --terms SD-BASE-DP")["intent"].take();
+        self.browser.go(&format!("/buy/{}", wish.as_str().unwrap()));
+        self.browser.awaits(".offer:nth-child(3)", "Ads");
+        self.brise.stop();
+        let browser = &self.browser;
+        assert_eq!(self.prices(), [200, 300, 100]);
+        browser.awaits(".offer:first-child", self.says("The lowest price", "Le prix le plus bas"));
+        self.step(".offer:nth-child(2) a[href*=choose]", "offer-delicate");
+        browser.awaits(".asked", self.says("requires your income", "exige vos revenus"));
+        assert_eq!(browser.run("return document.forms.choose.checkValidity()"), json!(false));
+        browser.click(".asked input");
+        self.step("#choose button", "offer-waiting");
+        assert_eq!(self.prices(), [300, 200, 100]);
+        browser.follow(".top [data-wait] button");
+        browser.awaits(".top", self.says("You cancelled your choice", "Vous avez annulé votre choix"));
+        browser.go("/");
+        assert!(!browser.texts("main")[0].contains("Bank"));
     }
 }

@@ -54,6 +54,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         let file = shop.items("offers").remove(0)["file"].take();
         assert_eq!((&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]), (&json!("15.5"), &json!("0.12")));
         assert_eq!((&file["facts"]["binding_months"], &file["requires"][0]["min"]), (&json!(12), &json!("2000")));
+        assert_eq!(file["purpose"], "RequestedServiceProvision");
         let standing = browser.run("return location.pathname");
 
         let mine = ana.does("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["intent"].take();
@@ -75,6 +76,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.click("#terms");
         browser.follow("#answer .actions button");
         browser.awaits("main", said("ana has it", "ana l’a reçue"));
+        browser.awaits(".record", said("Only the person who wrote", "Seulement la personne"));
 
         let offers = eventually("three offers", 30, || {
             Some(ana.items(&format!("offer list {mine}"))).filter(|all| all.len() == 3)

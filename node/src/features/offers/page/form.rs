@@ -95,6 +95,7 @@ impl Form<'_> {
                 }
                 @if self.category == Category::Energy && self.rest.energy.is_none() {
                     div.filters { (self.line("price-kwh", "decimal")) (self.line("price-rates", "decimal")) }
+                    p.hint { (locale.word("offers-form-kwh-how")) }
                     div.filters { (self.line("hours", "text")) (self.line("price-zone", "text")) }
                 }
             }
@@ -242,7 +243,7 @@ pub fn empty(locale: &Locale, name: &str, currency: &str, areas: &str) -> Sent {
         ("areas", areas),
         ("price-currency", currency),
         ("price-zone", zone.iana_name().unwrap_or_default()),
-        ("purpose", "CustomerCare"),
+        ("purpose", "RequestedServiceProvision"),
         ("keeps", KEEPS[0]),
         ("valid", &last_day),
     ])

@@ -183,7 +183,7 @@ fn details(locale: &Locale, wish: &IntentJson) -> Markup {
         div.part {
             dl.record {
                 div {
-                    dt { (locale.word("column-from")) }
+                    dt { (locale.word("offers-column-from")) }
                     @let customer = wish.who.as_ref().map(|who| link(locale, who));
                     dd { (customer.unwrap_or_else(|| locale.word("offers-wish-of-stranger"))) }
                 }

@@ -12,7 +12,7 @@ use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use super::{
-    parts::{amount, is_open, path, seller, title},
+    parts::{amount, is_against_terms, is_chosen, is_open, path, seller, title},
     tariff::fits_the_form,
 };
 use crate::{
@@ -63,7 +63,12 @@ pub fn card(context: &PageContext, wish: &WishJson, rows: &Rows, offer: &Compare
                 h2.name { (bdi(seller(offer))) }
                 @if offer.name != offer.from && offer.name != seller(offer) { p { q { (bdi(&offer.name)) } } }
             }
-            div.tight { (price(locale, offer, is_lowest)) }
+            div.tight {
+                (price(locale, offer, is_lowest))
+                @if is_against_terms(offer) && !is_chosen(wish, offer) {
+                    p.late { (locale.word("wishes-page-against-terms")) }
+                }
+            }
             dl {
                 (row("wishes-page-row-price", tariff(locale, &offer.tariff)))
                 @for fact in &rows.facts {
@@ -120,6 +125,7 @@ pub fn price(locale: &Locale, offer: &ComparedJson, is_lowest: bool) -> Markup {
         } @else if !saves.is_empty() {
             p { (locale.say(if saves.starts_with('-') { "wishes-offer-dearer" } else { "wishes-offer-saves" }, by)) }
         }
+        @if offer.omits_kwh { p.late { (locale.word("wishes-offer-omits-kwh")) } }
         @if offer.over_max { p { (locale.word("wishes-offer-over-max")) } }
         @if offer.other_currency { p { (locale.word("wishes-offer-other-currency")) } }
         @for why in &offer.estimated_because { p.soft.small { (reason("wishes-estimated", why)) } }
@@ -250,9 +256,8 @@ fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Mark
     let (locale, home) = (&context.locale, || path(&wish.intent));
     let which = html! { span.unseen { " " (bdi(&title(offer))) } };
     let choose = home().word("choose").with("offer", &offer.offer);
-    let is_chosen = wish.choice.as_ref().is_some_and(|choice| choice.offer == offer.offer && choice.state != "failed");
     html! {
-        @if is_chosen {
+        @if is_chosen(wish, offer) {
             span.best { (locale.word("wishes-page-your-choice")) }
         } @else if !is_open(wish) {
         } @else if offer.via == "typed" {
@@ -266,7 +271,7 @@ fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Mark
             }
         } @else {
             @if !offer.eligible {
-            } @else if offer.takes_terms == Some(true) || offer.asks.is_empty() {
+            } @else if !is_against_terms(offer) {
                 a.button.second href=(choose.as_str()) { (locale.word("wishes-page-choose")) (which) }
             } @else if let Some(theirs) = offer.terms.first() {
                 a.button.second href=(choose.with("terms", theirs).as_str()) {

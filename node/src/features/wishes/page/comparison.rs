@@ -1,11 +1,16 @@
 //! The screen of one wish: its offers side by side, the ways to get more, and how far a choice has come.
 
+use std::collections::HashSet;
+
 use maud::{Markup, html};
 
 use super::{
     card::{Rows, card},
     months,
-    parts::{self, amount, is_open, is_waiting, offers_here, path, problems, route, seller, standing},
+    parts::{
+        self, amount, card_id, is_against_terms, is_chosen, is_open, is_waiting, offers_here, path, problems, route,
+        seller, standing,
+    },
     sources, tariff, visits,
 };
 use crate::{
@@ -30,8 +35,9 @@ pub async fn screen(context: PageContext, id: String) -> Shown {
         comparison = context.get(&route(&id).word("offers")).await?;
         visits::note_markets(&context.page, &comparison);
     }
-    let (ComparisonJson { items, wish, .. }, locale) = (&comparison, &context.locale);
     visits::note_seen(&context.page, &comparison);
+    arrange(&mut comparison);
+    let (ComparisonJson { items, wish, .. }, locale) = (&comparison, &context.locale);
     let shown = items.get(context.skipped()..).unwrap_or_default();
     let shown = &shown[..shown.len().min(SHOWN)];
     let (rows, lowest) = (Rows::of(wish, shown), lowest(items));
@@ -48,7 +54,7 @@ pub async fn screen(context: PageContext, id: String) -> Shown {
             }
             h1 { (title(locale, &comparison)) }
             p.lead { (standing(locale, wish)) }
-            (next_steps(locale, wish))
+            (next_steps(&context, wish))
             (problems(locale, &wish.waits_for))
         }
         @if lacks("no_readings") {
@@ -67,11 +73,6 @@ pub async fn screen(context: PageContext, id: String) -> Shown {
         (footnotes(&context, &comparison))
         @if let Some(chart) = months::section(&context, &comparison, shown) { (chart) }
         @if is_open(wish) { (ways(locale, &comparison, companies)) }
-        @if is_waiting(wish) {
-            form method="post" action=(context.to(path(&id).word("cancel").as_str())) {
-                div.actions { button.second { (locale.word("wishes-page-cancel")) } }
-            }
-        }
         @if is_open(wish) || is_waiting(wish) {
             p { a href=(path(&id).word("close").as_str()) { (locale.word("wishes-page-close")) } }
         }
@@ -79,14 +80,24 @@ pub async fn screen(context: PageContext, id: String) -> Shown {
     Ok(context.screen(Tab::Buy, &wish.text, &content))
 }
 
+/// Puts her choice first and what she can't choose last, and keeps the best of the offers that say the same.
+fn arrange(ComparisonJson { items, wish, .. }: &mut ComparisonJson) {
+    items.sort_by_key(|offer| (!is_chosen(wish, offer), !offer.eligible, is_against_terms(offer), offer.omits_kwh));
+    let mut shown = HashSet::new();
+    items.retain(|offer| shown.insert(card_id(offer)));
+}
+
 fn is_comparable(offer: &ComparedJson) -> bool {
-    offer.eligible && offer.price.is_some() && !offer.other_currency
+    offer.eligible && offer.price.is_some() && !offer.other_currency && !offer.omits_kwh && !is_against_terms(offer)
 }
 
 /// The offer that is cheaper than all others which she could have, if there are others.
 fn lowest(items: &[ComparedJson]) -> Option<&String> {
-    let [first, second, ..] = items else { return None };
-    (is_comparable(first) && is_comparable(second) && first.price != second.price).then_some(&first.offer)
+    let cost = |offer: &ComparedJson| offer.price.as_ref()?.split(' ').next().map(number);
+    let mut comparable = Vec::from_iter(items.iter().filter(|offer| is_comparable(offer)));
+    comparable.sort_by_cached_key(|offer| cost(offer));
+    let [first, second, ..] = comparable[..] else { return None };
+    (first.price != second.price).then_some(&first.offer)
 }
 
 /// The title is the answer: what was chosen, or what the cheapest offer saves.
@@ -106,7 +117,8 @@ fn title(locale: &Locale, ComparisonJson { items, wish, .. }: &ComparisonJson) -
     }
 }
 
-fn next_steps(locale: &Locale, wish: &WishJson) -> Markup {
+fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
+    let (locale, home) = (&context.locale, || path(&wish.intent));
     let choice = wish.choice.as_ref().filter(|choice| choice.state != "failed");
     html! {
         @if let Some(choice) = choice {
@@ -115,7 +127,10 @@ fn next_steps(locale: &Locale, wish: &WishJson) -> Markup {
                 p { a href=(company_path(peer)) { (locale.about("wishes-page-see-lent", peer)) } }
             }
             @if is_waiting(wish) {
-                p data-wait { a href=(path(&wish.intent).as_str()) { (locale.word("page-look-again")) } }
+                form.actions data-wait method="post" action=(context.to(home().word("cancel").as_str())) {
+                    a href=(home().as_str()) { (locale.word("page-look-again")) }
+                    button.second { (locale.word("wishes-page-cancel")) }
+                }
             }
         }
     }

@@ -1,6 +1,8 @@
 //! The form for a new wish. A contract that became dearer fills it in, with `from`, `category` and `currency`.
+//! If she is already looking in that category, it leads to that wish instead.
 
 use allod_core::country;
+use allod_formats::time_text::now;
 use allod_protocol::model::market::{Area, Category};
 use maud::html;
 use serde_json::{Value, json};
@@ -13,10 +15,16 @@ use crate::{
         terms::json::{TermsJson, title},
         wishes::{json::WishJson, wording},
     },
-    page::{Locale, PageContext, Sent, Shown, Tab, back, go, own_details},
+    page::{Locale, PageContext, Sent, Shown, Tab, back, go, own_details, time},
 };
 
 pub async fn form(context: PageContext, wanted: Sent) -> Shown {
+    let wishes: Vec<WishJson> = context.items(&Url::new("/v1/wishes")).await?;
+    // A choice of long ago is no answer to a new rise.
+    let lasts = |wish: &&WishJson| wish.state != "closed" && time(&wish.until).is_some_and(|until| now() < until);
+    if let Some(wish) = wishes.iter().filter(lasts).find(|wish| wish.category == wanted.one("category")) {
+        return Ok(context.tell(path(&wish.intent).as_str(), context.locale.word("wishes-page-exists")));
+    }
     let mine = own_details(&context).await?;
     let written = mine.iter().find(|field| field.path == "contact/me/country").map_or("", |one| one.value.as_text());
     let area = Area::parse(country::code(written).unwrap_or(written)).map(|area| area.to_string()).unwrap_or_default();

@@ -8,7 +8,10 @@ use crate::{
     client::Url,
     features::{
         insights::figures::{money, number},
-        wishes::json::{ComparedJson, ComparisonJson, MarketUseJson, WishJson},
+        wishes::{
+            json::{ComparedJson, ComparisonJson, MarketUseJson, WishJson},
+            wording::is_cancelled,
+        },
     },
     messages::plain,
     page::{Field, Locale, PageContext, Sent, Trouble, bdi, indexed, late, texts},
@@ -48,15 +51,34 @@ pub fn is_open(wish: &WishJson) -> bool {
     !["chosen", "closed"].contains(&wish.state.as_str()) && !is_waiting(wish)
 }
 
+/// Whether this is the offer that she chose, in a choice that waits or is complete.
+pub fn is_chosen(wish: &WishJson, offer: &ComparedJson) -> bool {
+    wish.choice.as_ref().is_some_and(|choice| choice.offer == offer.offer && choice.state != "failed")
+}
+
+/// Whether an offer asks for something, and does not take her terms for it.
+pub fn is_against_terms(offer: &ComparedJson) -> bool {
+    offer.takes_terms == Some(false) && !offer.asks.is_empty()
+}
+
+/// An id that an offer shares with those that say the same.
+pub fn card_id(offer: &ComparedJson) -> String {
+    offer.same_as.as_ref().unwrap_or(&offer.offer).clone()
+}
+
 /// Says who has the wish, or how it ended.
 pub fn standing(locale: &Locale, wish: &WishJson) -> Markup {
     let markets = || [("markets", markets(locale, &wish.markets).into())];
     html! {
         @if let Some(choice) = &wish.choice {
             @let parts = || [("from", (&choice.from).into()), ("name", (&choice.name).into())];
-            span.late[choice.state == "failed"] { (locale.say(&format!("wishes-chose-{}", choice.state), parts())) } " "
+            @if !is_cancelled(choice) {
+                @let state = locale.say(&format!("wishes-chose-{}", choice.state), parts());
+                span.late[choice.state == "failed"] { (state) } " "
+            }
             @if let Some(why) = &choice.because { (locale.say(&format!("wishes-choice-{why}"), parts())) " " }
-        } @else if !is_open(wish) {
+        }
+        @if !is_open(wish) && wish.choice.as_ref().is_none_or(|choice| choice.state == "failed") {
             (locale.word("wishes-closed")) " "
         }
         @if !is_open(wish) {

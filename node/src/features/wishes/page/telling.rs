@@ -42,7 +42,10 @@ async fn first_step(mut context: PageContext, id: &str, typed: &Sent, mistake: O
     let title = if is_public { "wishes-page-publish-title" } else { "wishes-page-ask-title" };
     let content = html! {
         (back(home.as_str(), bdi(&comparison.wish.text)))
-        div.top { h1 { (locale.word(title)) } p.lead { (locale.word(&format!("{title}-lead"))) } }
+        div.top {
+            h1 { (locale.word(title)) }
+            p.lead { (locale.say(&format!("{title}-lead"), [("area", (&comparison.wish.area).into())])) }
+        }
         @if is_public && comparison.markets.iter().all(|market| market.problem.is_some()) {
             div.part {
                 (problems(locale, &comparison.markets))
