@@ -349,7 +349,7 @@ impl Model {
     pub fn look_at_choices(&mut self, world: &World) {
         for (person, begun_us) in self.choosers.clone() {
             let is_new = |row: &allod_protocol::sharing::grant::Grant| !self.grants.contains_key(&row.id);
-            if !self.is_tampered(person) && world.stored_grants(person, Direction::Given).iter().any(is_new) {
+            if world.stored_grants(person, Direction::Given).iter().any(is_new) {
                 self.look_at_grants(world, person, Span { begun_us, done_us: world.now_us });
             }
             self.choosers.insert(person, world.now_us);
