@@ -201,6 +201,7 @@ wishes-page-may-remember = { $peer } may remember what it has read, also after y
 wishes-page-missing = It also needs { $things }
 wishes-page-missing-how = You can choose the offer once this is filled in. Saving lends nothing.
 wishes-page-delicate = This offer requires { $things }, which is delicate. Tick to lend it, or choose another offer.
+wishes-page-reveals = Tell { $from } that this is true of you: { $criterion }. That is delicate. It is no loan, so you can’t take it back.
 wishes-page-delicate-income = This offer requires your income, which is delicate. Tick to lend it, or choose another offer.
 wishes-page-their-terms = Its terms, not yours
 wishes-page-their-terms-how = { $peer } does not take your terms. If you choose it, you lend under these.

@@ -201,6 +201,7 @@ wishes-page-may-remember = { $peer } peut se souvenir de ses lectures, même si 
 wishes-page-missing = Il lui faut aussi { $things }
 wishes-page-missing-how = Vous pourrez choisir l’offre une fois ceci rempli. Enregistrer ne prête rien.
 wishes-page-delicate = Cette offre exige { $things }, une information sensible. Cochez pour prêter cette information, ou choisissez une autre offre.
+wishes-page-reveals = Apprendre à { $from } que ceci est vrai pour vous : { $criterion }. C’est une information sensible. Ce n’est pas un prêt, et vous ne pourrez pas la reprendre.
 wishes-page-delicate-income = Cette offre exige vos revenus, une information sensible. Cochez pour les prêter, ou choisissez une autre offre.
 wishes-page-their-terms = Ses conditions, pas les vôtres
 wishes-page-their-terms-how = { $peer } n’accepte pas vos conditions. En choisissant cette offre, vous prêtez à celles-ci.

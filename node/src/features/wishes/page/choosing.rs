@@ -174,6 +174,13 @@ fn learned(locale: &Locale, preview: &ChoicePreviewJson) -> Markup {
                 p { (locale.say("wishes-learns-met", [("from", from.into())])) }
                 ul.tight { @for one in &offer.requires { li { (marked(criterion(locale, offer, one))) } } }
             }
+            @for (place, one) in preview.reveals.iter().enumerate() {
+                @let parts = [("from", from.into()), ("criterion", criterion(locale, offer, one).into())];
+                div.choice {
+                    input type="checkbox" id={ "reveals" (place) } form="choose" required;
+                    label for={ "reveals" (place) } { (locale.say("wishes-page-reveals", parts)) }
+                }
+            }
         }
     }
 }

@@ -243,6 +243,10 @@ fn leaving(locale: &Locale, preview: &WishPreviewJson) -> Markup {
         section.note {
             h2 { (locale.word("page-ask-cannot-undo")) }
             @if preview.to.is_none() { p { (locale.word("wishes-market-sees")) } }
+            @if let Some(to) = preview.to.as_deref().filter(|_| !preview.published_at.is_empty()) {
+                @let markets = preview.published_at.join(", ");
+                p { (locale.say("wishes-also-published", [("peer", to.into()), ("markets", markets.as_str().into())])) }
+            }
             p { (locale.word("wishes-page-stays-read")) }
         }
     }
