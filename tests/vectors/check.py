@@ -215,7 +215,7 @@ def crypto_xwing(check, file, _):
 
 def page_lists():
     """Emoji and words, as the page lists them."""
-    section = PAGE[PAGE.index("## 22."):]
+    section = PAGE[PAGE.index("## 22."):PAGE.index("## 23.")]
     rows = [line.split("|")[2:-1] for line in section.splitlines() if line.startswith("| ") and line[2].isdigit()]
     emoji = [cell.strip().split(" ", 1)[1].split(",")[0] for row in rows for cell in row]
     words = section.split("```")[1].split()

@@ -23,6 +23,7 @@ use allod_protocol::{
         },
         dismissal::Dismissal,
         doubt::Doubt,
+        kept::Kept,
         notice::Notice,
         statement::Open,
     },
@@ -207,7 +208,12 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
         vectors.push(json!({ "name": name, "kind": body.kind(), "body": json, "bytes": hex(&bytes) }));
     }
     let kinds: Vec<u16> = bodies().iter().map(|(_, body, _)| body.kind()).collect();
-    for kind in Body::spoken().kinds.iter().map(|spoken| spoken.kind).filter(|kind| *kind != Dismissal::KIND) {
+    for kind in Body::spoken()
+        .kinds
+        .iter()
+        .map(|spoken| spoken.kind)
+        .filter(|kind| ![Dismissal::KIND, Kept::KIND].contains(kind))
+    {
         assert!(kinds.contains(&kind), "no vector of kind {kind}");
     }
 

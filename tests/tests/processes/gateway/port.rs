@@ -19,7 +19,7 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     assert_eq!((&status["role"], &status["shard"]), (&json!("writer"), &json!(0)));
     assert_eq!(status["gateway"], format!("http://{}", shop.address));
 
-    let scopes = ["connect", "ask", "feed", "read:care", "give", "rights", "metrics"];
+    let scopes = ["connect", "ask", "feed", "read:care", "give", "rights", "metrics", "offers"];
     let all_but = scopes.map(|left_out| {
         let others = Vec::from_iter(scopes.into_iter().filter(|scope| *scope != left_out));
         (left_out.trim_end_matches(":care"), shop.key(&format!("k --scope {}", others.join(","))))
@@ -49,6 +49,12 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
         "feed POST /v1/feed/done",
         "give PUT /v1/people/person/records/kind/id",
         "metrics GET /metrics",
+        "offers DELETE /v1/offers/id",
+        "offers GET /v1/intents",
+        "offers GET /v1/offers",
+        "offers GET /v1/offers/id",
+        "offers POST /v1/intents/id/offers",
+        "offers POST /v1/offers",
         "read GET /v1/people/person",
         "read POST /v1/people/person/used",
         "rights GET /v1/rights",
