@@ -363,7 +363,8 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
     cells.iter().filter(|cell| !cell.gone).map(|cell| cell.version).fold(known, u64::max)
 }
 
-/// Called when a peer connects, or before a post for it: values that were lent once while it was offline now count as delivered.
+/// Called when a peer connects, or before a post for it: values that were lent once while it was offline now count as
+/// delivered.
 pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
     let log = log::own(tx, relationship)?.log;
     for mut grant in Grant::open_with(tx, relationship.id)? {

@@ -528,7 +528,7 @@ impl Life {
     /// Whether one of two nodes can be dialled where the other believes it to be. If both moved before one could tell,
     /// they have lost each other until somebody tells one of them.
     fn find_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
-        // A vendor calls when it has news or has moved. One that can't be dialled at all does not know who looks for it.
+        // A vendor calls when it has news or has moved. One that can't be dialled does not know who looks for it.
         let calls = |node: NodeId| {
             let node = &self.world.nodes[node.0];
             node.kind == NodeKind::Person || matches!(node.reach, Reach::Anyone | Reach::Public)
