@@ -163,8 +163,12 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
 async fn an_address_posts_256_mebibytes_a_day() {
     let (_, market, mine) = with_a_box().await;
     let large = frame(&vec![0; (1 << 20) - 3]);
-    for _ in 0..256 {
-        assert_ne!(market.post(&mine, &large, HOME).await, refused("bytes_a_day"));
+    for _ in 0..192 {
+        assert_ne!(market.post(&mine, &large, HOME).await, refused("frame_bytes_a_day"));
+    }
+    assert_eq!(market.post(&mine, &frame(b"a"), HOME).await, refused("frame_bytes_a_day"));
+    for number in 0..64 {
+        market.post(&mine, &kept(1, &vec![number; (1 << 20) - 19]), HOME).await.unwrap();
     }
     assert_eq!(market.post(&mine, &kept(1, b"a"), HOME).await, refused("bytes_a_day"));
     market.post(&mine, &kept(1, b"a"), "192.0.2.2").await.unwrap();
