@@ -194,8 +194,11 @@ async fn large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by() {
         for _ in 0..fits + 4 {
             greedy.request(Channel::Session, vec![1; 1 << 20]).await;
         }
-        let mut asked = node.all_asked().await;
-        assert_eq!(asked.len(), fits);
+        let mut asked = Vec::new();
+        for _ in 0..fits {
+            asked.push(node.asked().await.1);
+        }
+        assert!(node.all_asked().await.is_empty());
         // Send from the same peer over the same connection, and from another peer.
         let mut other = Raw::connected(&node.addresses[0]).await;
         node.link_up().await;
