@@ -330,6 +330,7 @@ impl Life {
             *restores += 1;
             self.world.crash(victim);
             check_commits(&mut self.world, &mut self.model);
+            self.model.learn_pseudonyms(&self.world, victim);
             self.world.restore(victim, backup.disk.clone());
             self.model.restored(&self.world, victim, &backup);
             self.world.start(victim);

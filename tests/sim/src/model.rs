@@ -290,6 +290,18 @@ impl Model {
         ids.into_iter().collect()
     }
 
+    /// Notes how a node's peers know its records, before a restore loses that. A market may still deliver their cells.
+    pub fn learn_pseudonyms(&mut self, world: &World, owner: NodeId) {
+        let paths = self.fields.keys().filter(|(node, _)| *node == owner);
+        let records = Vec::from_iter(paths.map(|(_, path)| path.record.clone()));
+        let given = self.grants.values().filter(|facts| facts.owner == owner);
+        for (peer, tag) in BTreeSet::from_iter(given.map(|facts| (facts.peer, facts.tag))) {
+            let Some(known) = world.known_as(owner, &tag) else { continue };
+            let named = world.pseudonyms(owner, &known.petname, &records);
+            self.pseudonyms.extend(named.into_iter().map(|one| (peer, one)).zip(records.iter().cloned()));
+        }
+    }
+
     /// A node was told to write a text.
     ///
     /// # Panics

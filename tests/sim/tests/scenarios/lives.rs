@@ -22,6 +22,7 @@ fn two_seeds_live_two_lives() {
 fn lives_that_failed_once_do_not_fail_again() {
     for seed in [
         44,
+        78,
         83,
         160,
         167,
@@ -30,6 +31,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         1_911,
         2_623,
         101_175,
+        31_000_514,
         900_000_254,
         900_001_975,
         910_000_229,
