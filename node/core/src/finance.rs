@@ -79,6 +79,8 @@ static RULE_OF: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
 
 /// A payment or a refund.
 pub struct Payment {
+    /// The id of its `transaction` record, without the kind.
+    pub record: Box<str>,
     pub day: Date,
     /// Always positive.
     pub amount: Decimal,

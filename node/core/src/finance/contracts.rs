@@ -106,6 +106,7 @@ mod tests {
         let payment = |text: &str| {
             let mut words = text.split(' ');
             Payment {
+                record: "a".into(),
                 day: format!("20{}", words.next().unwrap()).parse().unwrap(),
                 amount: words.next().unwrap().parse().unwrap(),
                 currency: words.collect(),

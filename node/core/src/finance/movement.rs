@@ -120,7 +120,15 @@ impl Movements {
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
         let ledger = self.ledger(row, company.is_none().then_some(owner));
         self.all.push(Movement {
-            payment: Payment { day, amount: signed.abs(), currency, payee, category, is_foreign: company.is_some() },
+            payment: Payment {
+                record: row.id.as_str().into(),
+                day,
+                amount: signed.abs(),
+                currency,
+                payee,
+                category,
+                is_foreign: company.is_some(),
+            },
             is_credit,
             role,
             label,
