@@ -3,8 +3,12 @@
 //! For example, `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` gives Salle Ourcq. The words that banks put around a name are
 //! in `payee.toml`.
 
+pub mod brands;
+pub mod category;
 pub mod means;
 pub mod merged;
+mod spelling;
+pub mod trades;
 
 use std::{collections::HashSet, sync::LazyLock};
 

@@ -9,13 +9,14 @@ use std::{
 use crate::shell::{self, Done, built, cargo, command, output};
 
 /// The project's files that are shipped, each with its path below `/usr`.
-const SHIPPED: [(&str, &str); 6] = [
+const SHIPPED: [(&str, &str); 7] = [
     ("node/package/allod.service", "lib/systemd/user/allod.service"),
     ("node/package/allod.desktop", "share/applications/allod.desktop"),
     ("node/src/page/icon.svg", "share/icons/hicolor/scalable/apps/allod.svg"),
     ("README.md", "share/doc/allod/README.md"),
     ("LICENSE-MIT", "share/doc/allod/LICENSE-MIT"),
     ("LICENSE-APACHE", "share/doc/allod/LICENSE-APACHE"),
+    ("node/formats/src/payee/brands/LICENSE-open.md", "share/doc/allod/LICENSE-name-suggestion-index"),
 ];
 
 /// Where each shell looks for completions.

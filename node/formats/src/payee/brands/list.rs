@@ -1,0 +1,138 @@
+//! Reads the two lists of brands.
+//!
+//! A section's title has the countries (`fr,de` or `all`) and the category (or `none`). A line is one company:
+//! `Name; Other name; @domain`. `?` marks a weak name, and `=` a name that is shown but not looked for.
+
+use std::collections::HashMap;
+
+use super::{Brand, Country};
+use crate::payee::{category, spelling};
+
+pub(super) const OWN: &str = include_str!("own.txt");
+pub(super) const OPEN: &str = include_str!("open.txt");
+/// These may stand before a name without being part of it.
+const OPENINGS: [&str; 9] = ["the", "www", "sa", "sas", "sarl", "snc", "ets", "ste", "fa"];
+/// Companies that give their customers addresses at their own domain, so that a mail from it proves nothing.
+const MAILBOXES: [&str; 12] = [
+    "orange.fr",
+    "free.fr",
+    "sfr.fr",
+    "laposte.net",
+    "sky.com",
+    "o2.co.uk",
+    "talktalk.net",
+    "virginmedia.com",
+    "vodafone.de",
+    "freenet.de",
+    "cox.net",
+    "spectrum.net",
+];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    Own,
+    Open,
+}
+
+/// One name under which a company appears.
+#[derive(Clone)]
+pub(super) struct Alias {
+    /// Its words, without spaces.
+    pub(super) key: String,
+    pub(super) brand: Brand,
+    pub(super) origin: Origin,
+    pub(super) is_weak: bool,
+    countries: &'static str,
+    last_word_bytes: usize,
+}
+
+impl Alias {
+    pub(super) fn is_in(&self, country: Country) -> bool {
+        let code = match country {
+            Country::France => "fr",
+            Country::Britain => "gb",
+            Country::UnitedStates => "us",
+            Country::Germany => "de",
+        };
+        self.countries == "all" || self.countries.contains(code)
+    }
+
+    /// Whether so many of its first bytes still tell the name: the cut must leave a good part of the last word.
+    pub(super) fn may_be_cut_to(&self, bytes: usize) -> bool {
+        let missing = self.key.len().saturating_sub(bytes);
+        let is_enough = missing > 0 && missing * 3 <= bytes && missing + 3 <= self.last_word_bytes;
+        is_enough && !self.is_weak && (self.origin == Origin::Own || bytes >= 11)
+    }
+
+    fn shares_a_country(&self, other: &Self) -> bool {
+        let is_shared = |code| other.countries.contains(code);
+        self.countries == "all" || other.countries == "all" || self.countries.split(',').any(is_shared)
+    }
+}
+
+pub(super) struct Lists {
+    /// Both lists are sorted by key.
+    pub(super) own: Vec<Alias>,
+    pub(super) open: Vec<Alias>,
+    /// A domain that several companies of the open list share has no brand.
+    pub(super) domains: HashMap<&'static str, Option<Brand>>,
+}
+
+impl Lists {
+    pub(super) fn read() -> Self {
+        let (own, own_domains) = read(OWN, Origin::Own, &[]);
+        let (open, open_domains) = read(OPEN, Origin::Open, &own);
+        let mut domains = HashMap::new();
+        for (domain, brand) in open_domains {
+            let known = domains.entry(domain).or_insert(Some(brand));
+            *known = known.filter(|known| known.name == brand.name);
+        }
+        domains.extend(own_domains.into_iter().map(|(domain, brand)| (domain, Some(brand))));
+        domains.retain(|domain, _| !MAILBOXES.contains(domain));
+        Self { own, open, domains }
+    }
+}
+
+pub(super) fn without_opening(words: &[String]) -> &[String] {
+    match words {
+        [first, rest @ ..] if !rest.is_empty() && OPENINGS.contains(&first.as_str()) => rest,
+        _ => words,
+    }
+}
+
+/// Reads the names and the domains of a list. What `own` says about a name or a company wins.
+fn read(list: &'static str, origin: Origin, own: &[Alias]) -> (Vec<Alias>, Vec<(&'static str, Brand)>) {
+    let (mut aliases, mut domains) = (Vec::new(), Vec::new());
+    let known = |alias: &Alias| {
+        let from = &own[own.partition_point(|known| known.key < alias.key)..];
+        from.iter().take_while(|known| known.key == alias.key).find(|known| known.shares_a_country(alias))
+    };
+    for (title, line) in spelling::lines(list) {
+        let (countries, category) = title.split_once(' ').unwrap_or_default();
+        let name = line.split("; ").next().unwrap_or(line).trim_start_matches(['?', '=']);
+        let mut brand = Brand { name, category: category::named(category) };
+        for (position, part) in line.split("; ").enumerate() {
+            if let Some(domain) = part.strip_prefix('@') {
+                domains.push((domain, brand));
+                continue;
+            }
+            let words = spelling::words(part);
+            let words = without_opening(&words);
+            let (is_weak, last_word_bytes) = (part.starts_with('?'), words.last().map_or(0, String::len));
+            let alias = Alias { key: words.concat(), brand, origin, is_weak, countries, last_word_bytes };
+            match known(&alias) {
+                Some(known) if position == 0 => brand = known.brand,
+                None if !part.starts_with('=') => {
+                    // Many banks drop the `&`, but `C&A` without it is anybody's initials.
+                    if alias.key.contains(spelling::AND) && alias.key.len() > 5 {
+                        aliases.push(Alias { key: alias.key.replace(spelling::AND, ""), ..alias.clone() });
+                    }
+                    aliases.push(alias);
+                }
+                _ => {}
+            }
+        }
+    }
+    aliases.sort_by(|one, other| one.key.cmp(&other.key));
+    (aliases, domains)
+}

@@ -1,0 +1,192 @@
+//! Guesses a category from the words of a name (`BOULANGERIE`) or of a purpose (`Miete`).
+//!
+//! The words are in `trades/`. A section's title is its category, and `[none]` has what only looks like a trade. An
+//! entry is up to four words. `boulang*` stands for the beginning of a word, and `*apotheke` for its end. `?hotel` is
+//! weak: other businesses are named after it, so any other entry wins. Otherwise the first in the text wins.
+
+use std::{collections::HashMap, sync::LazyLock};
+
+use super::{category, spelling};
+
+const PHRASE_WORDS_MAX: usize = 4;
+/// The shortest and the longest beginning or end of a word that an entry can name. Bytes.
+const AFFIX_BYTES: std::ops::RangeInclusive<usize> = 4..=24;
+/// What follows one of these says where a business is, as in `Café du Théâtre`.
+const PREPOSITIONS: [&str; 11] = ["de", "du", "des", "am", "an", "im", "beim", "zum", "zur", "at", "of"];
+/// The word after one of these is the name of a street.
+const STREET_BEFORE: [&str; 7] = ["rue", "ru", "avenu", "av", "bd", "boulevard", "quai"];
+/// The word before one of these is the name of a street.
+const STREET_AFTER: [&str; 9] = ["street", "road", "rd", "lane", "ave", "blvd", "strasse", "str", "platz"];
+
+static TRADES: LazyLock<Vocabulary> = LazyLock::new(|| Vocabulary::read(include_str!("trades/trades.txt")));
+static PURPOSES: LazyLock<Vocabulary> = LazyLock::new(|| Vocabulary::read(include_str!("trades/purposes.txt")));
+
+/// The category of the trade that a name mentions. Streets and the towns that are known are passed over.
+#[must_use]
+pub fn of_name(name: &str) -> Option<&'static str> {
+    of_words(&spelling::words(name))
+}
+
+/// The category of what a transfer, a direct debit or a bank's own charge says that it is for.
+#[must_use]
+pub fn of_purpose(text: &str) -> Option<&'static str> {
+    let found = PURPOSES.find(text)?;
+    // "Fees" are the bank's, unless they follow the name of a school.
+    if found.is_weak && found.at > 0 { of_name(text).or(found.category) } else { found.category }
+}
+
+pub(super) fn of_words(words: &[String]) -> Option<&'static str> {
+    TRADES.find_in(words)?.category
+}
+
+/// The category and the number of words of the trade with which these words begin.
+pub(super) fn leading(words: &[String]) -> Option<(&'static str, usize)> {
+    TRADES.leading(words).and_then(|(found, length)| Some((found.category?, length)))
+}
+
+/// A list of words with their categories.
+#[derive(Default)]
+pub(super) struct Vocabulary {
+    phrases: HashMap<String, Found>,
+    beginnings: HashMap<String, Found>,
+    endings: HashMap<String, Found>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Found {
+    pub(super) category: Option<&'static str>,
+    is_weak: bool,
+    /// The position of its first word in the text.
+    at: usize,
+}
+
+impl Vocabulary {
+    pub(super) fn read(list: &'static str) -> Self {
+        let mut all = Self::default();
+        for (title, entry) in spelling::entries(list) {
+            let table = match entry {
+                _ if entry.ends_with('*') => &mut all.beginnings,
+                _ if entry.contains('*') => &mut all.endings,
+                _ => &mut all.phrases,
+            };
+            let found = Found { category: category::named(title), is_weak: entry.starts_with('?'), at: 0 };
+            table.insert(without_and(spelling::words(entry)).join(" "), found);
+        }
+        all
+    }
+
+    pub(super) fn find(&self, text: &str) -> Option<Found> {
+        self.find_in(&spelling::words(text))
+    }
+
+    fn find_in(&self, words: &[String]) -> Option<Found> {
+        let words = without_and(words.to_vec());
+        let is_in = |list: &[&str], at: usize| words.get(at).is_some_and(|word| list.contains(&word.as_str()));
+        let (mut at, mut weak) = (0, None::<Found>);
+        while at < words.len() {
+            let town = spelling::town_length(&words[at..]).unwrap_or(0);
+            let Some((found, length)) = self.leading(&words[at..]).filter(|(_, length)| *length > town) else {
+                at += town.max(1);
+                continue;
+            };
+            // An article may stand between, as in `rue de la Poste`.
+            let follows = |list: &[&str], reach: usize| (at.saturating_sub(reach)..at).any(|at| is_in(list, at));
+            let is_place = follows(&STREET_BEFORE, 3)
+                || is_in(&STREET_AFTER, at + length)
+                || (follows(&PREPOSITIONS, 2) && weak.is_some_and(|weak| weak.category != Some("bank")));
+            match found.is_weak {
+                _ if is_place => {}
+                false if found.category.is_some() => return Some(Found { at, ..found }),
+                _ if weak.is_some_and(|weak| weak.category.is_some()) => {}
+                _ => weak = Some(Found { at, ..found }),
+            }
+            at += length;
+        }
+        weak
+    }
+
+    /// The longest entry with which these words begin, and its number of words.
+    fn leading(&self, words: &[String]) -> Option<(Found, usize)> {
+        let mut lengths = (1..=words.len().min(PHRASE_WORDS_MAX)).rev();
+        let phrase = lengths.find_map(|length| Some((*self.phrases.get(&words[..length].join(" "))?, length)));
+        phrase.or_else(|| {
+            let word = words.first()?;
+            let sizes = || AFFIX_BYTES.rev().filter(|size| *size <= word.len());
+            // The end of a German compound says what it is, so it comes first.
+            let ending = sizes().find_map(|size| self.endings.get(word.get(word.len() - size..)?));
+            Some((*ending.or_else(|| sizes().find_map(|size| self.beginnings.get(word.get(..size)?)))?, 1))
+        })
+    }
+}
+
+/// Many banks drop the `&`.
+fn without_and(mut words: Vec<String>) -> Vec<String> {
+    words.retain(|word| word != spelling::AND);
+    words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_entry_can_match_and_has_one_known_category() {
+        for list in [
+            include_str!("trades/trades.txt"),
+            include_str!("trades/purposes.txt"),
+            include_str!("trades/headings.txt"),
+        ] {
+            let (mut seen, mut wrong) = (HashMap::new(), Vec::new());
+            for (title, entry) in spelling::entries(list) {
+                let words = without_and(spelling::words(entry));
+                let fits = match &words[..] {
+                    [word] if entry.contains('*') => AFFIX_BYTES.contains(&word.len()),
+                    words => !entry.contains('*') && (1..=PHRASE_WORDS_MAX).contains(&words.len()),
+                };
+                let is_known = title == "none" || category::ALL.contains(&title);
+                let first = *seen.entry((words, entry.contains('*'), entry.ends_with('*'))).or_insert(title);
+                if !fits || !is_known || first != title {
+                    wrong.push((title, entry));
+                }
+            }
+            assert_eq!(wrong, []);
+        }
+    }
+
+    #[test]
+    fn a_trade_is_found_in_the_name_and_not_in_its_place() {
+        for (name, category) in [
+            ("BOULANG DU PORT", Some("groceries")),
+            ("PHIE DU MARCHE", Some("health")),
+            ("Löwenapotheke", Some("health")),
+            ("LANDBAECKEREI OTT", Some("groceries")),
+            ("THEATRE DU GARAGE", Some("leisure")),
+            ("MUSEUM CAFE", Some("restaurants")),
+            ("CHURCH ROAD TRADING", None),
+            ("DUVAL RUE DE LA PISCINE", None),
+            ("DUVAL BAR LE DUC", None),
+            ("OKAFOR LEAMINGTON SPA", None),
+            ("HOTEL DE VILLE", None),
+            ("BARNABY", None),
+        ] {
+            assert_eq!(of_name(name), category, "{name}");
+        }
+    }
+
+    #[test]
+    fn a_purpose_is_found_anywhere_in_a_label() {
+        for (label, category) in [
+            ("VIR SEPA M DUVAL LOYER MARS", Some("home")),
+            ("Kd-Nr. 4471 Abschlag Strom", Some("energy")),
+            ("FRAIS TENUE DE COMPTE", Some("bank")),
+            ("FRAIS DE CANTINE", Some("education")),
+            ("ASHDOWN SCHOOL FEES", Some("education")),
+            ("ECHEANCE PRET 0012", Some("loans")),
+            ("PRET A MANGER", None),
+            ("RETRAIT DAB 12/01", Some("cash")),
+            ("Danke für gestern", None),
+        ] {
+            assert_eq!(of_purpose(label), category, "{label}");
+        }
+    }
+}
