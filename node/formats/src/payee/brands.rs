@@ -10,11 +10,9 @@ mod tests;
 
 use std::{collections::HashMap, sync::LazyLock};
 
-use self::list::{Alias, Lists, Origin};
+use self::list::{Alias, Lists, Origin, Strength};
 use super::{spelling, trades};
 
-/// No listed name is longer. Bytes.
-const NAME_BYTES_MAX: usize = 48;
 /// A name of up to this many letters is likely to mean something else in another country.
 const SHORT_LETTERS: usize = 4;
 /// What may follow a brand's name, and what the departments of a large shop sell.
@@ -68,16 +66,6 @@ pub fn is_town(text: &str) -> bool {
     spelling::town_length(&words) == Some(words.len())
 }
 
-/// How well a listed name has to be set off from what follows it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Strength {
-    /// Only a branch, a town or a legal form may follow.
-    Weak,
-    /// Anything may follow but another trade.
-    Fair,
-    Strong,
-}
-
 /// The longest name of a sorted list with which these words begin, and the words after it.
 fn leading<'w>(
     list: &'static [Alias],
@@ -86,18 +74,25 @@ fn leading<'w>(
 ) -> Option<(&'static Alias, &'w [String])> {
     let letters = words.concat();
     let ends: Vec<usize> = (1..=words.len()).map(|count| words[..count].iter().map(String::len).sum()).collect();
-    (1..=letters.len().min(NAME_BYTES_MAX)).rev().find_map(|end| {
+    // No name shares more letters with the text than its neighbours in the list do.
+    let place = list.partition_point(|alias| alias.key < letters);
+    let shared = |alias: &Alias| alias.key.bytes().zip(letters.bytes()).take_while(|(one, other)| one == other).count();
+    (1..=list[place.saturating_sub(1)..].iter().take(2).map(shared).max()?).rev().find_map(|end| {
         let (head, last) = (letters.get(..end)?, ends.partition_point(|word_end| *word_end < end));
         let (glued, tail) = (&letters[end..ends[last]], &words[last + 1..]);
         let from = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
-        let fits = |alias: &Alias, at_most: Strength| match strength(alias, country).map(|own| own.min(at_most)) {
-            None => false,
-            Some(Strength::Weak) => glued.is_empty() && is_branch(alias, words, tail),
-            Some(_) if !glued.is_empty() && !may_be_glued(head, glued) => false,
-            Some(Strength::Fair) => !is_other_trade(alias, tail),
-            Some(Strength::Strong) => true,
-        };
-        let exact = from.iter().take_while(|alias| alias.key == head).filter(|alias| fits(alias, Strength::Strong));
+        let named = || from.iter().take_while(|alias| alias.key == head);
+        // A name that is weak in one country is weak if the country is unknown.
+        let is_doubted = country.is_none() && named().any(|alias| alias.strength == Strength::Weak);
+        let fits =
+            |alias: &Alias, at_most: Strength| match strength(alias, last + 1, country).map(|own| own.min(at_most)) {
+                None => false,
+                Some(Strength::Weak) => glued.is_empty() && is_branch(alias, words, tail),
+                Some(_) if !glued.is_empty() && !may_be_glued(head, glued) => false,
+                Some(Strength::Fair) => !is_other_trade(alias, tail),
+                Some(Strength::Strong) => true,
+            };
+        let exact = named().filter(|alias| fits(alias, if is_doubted { Strength::Weak } else { Strength::Strong }));
         let cut = from.iter().take_while(|alias| glued.is_empty() && head.len() >= 8 && alias.key.starts_with(head));
         let cut = cut.filter(|alias| alias.may_be_cut_to(end) && fits(alias, Strength::Fair));
         // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
@@ -112,23 +107,25 @@ fn agreed(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static 
     aliases.all(|other| other.brand.category == first.brand.category).then_some(first)
 }
 
-fn strength(alias: &Alias, country: Option<Country>) -> Option<Strength> {
+/// The strength of a name that a label spells in so many words, or none if it cannot be meant in that country.
+fn strength(alias: &Alias, words: usize, country: Option<Country>) -> Option<Strength> {
     let is_short = alias.key.len() <= SHORT_LETTERS;
     let is_abroad = country.is_some_and(|country| !alias.is_in(country));
-    match alias.origin {
-        _ if is_abroad && (alias.is_weak || is_short) => None,
-        _ if alias.is_weak => Some(Strength::Weak),
-        Origin::Open if is_abroad => Some(Strength::Weak),
-        Origin::Open => Some(Strength::Fair),
-        Origin::Own if is_short && country.is_none() => Some(Strength::Fair),
-        Origin::Own => Some(Strength::Strong),
-    }
+    Some(match alias.strength {
+        strength if is_abroad && (strength == Strength::Weak || is_short) => return None,
+        Strength::Fair if is_abroad => Strength::Weak,
+        // These may be somebody's initials, or other words: `AL DI LA` is not Aldi.
+        _ if is_short && words > alias.words => Strength::Weak,
+        Strength::Strong if is_abroad || (is_short && country.is_none()) => Strength::Fair,
+        strength => strength,
+    })
 }
 
 /// Whether the rest of a word leaves a name what it is: `TESCOSTORES`, but not `AMAZONIA`.
 fn may_be_glued(name: &str, rest: &str) -> bool {
     let is_known = || TAILS.contains_key(rest) || spelling::town_length(&[rest.to_owned()]).is_some();
-    name.len() >= SHORT_LETTERS && rest.len() >= if name.len() > 6 { 2 } else { 3 } && is_known()
+    // After a short name, two letters are more often the end of another word.
+    name.len() >= SHORT_LETTERS && rest.len() >= 2 && name.len() + rest.len() >= 9 && is_known()
 }
 
 fn is_other_trade(alias: &Alias, words: &[String]) -> bool {
@@ -173,7 +170,8 @@ fn with_department(brand: Brand, tail: &[String]) -> Brand {
 /// A well-known company after the word for its trade or its department, as in `HOTEL IBIS` or `STATION AUCHAN`.
 fn after_trade(words: &[String], country: Option<Country>) -> Option<Brand> {
     let (trade, length) = trades::leading(words)?;
-    let (alias, _) = leading(&LISTS.own, &words[length..], country).filter(|(alias, _)| !alias.is_weak)?;
+    let (alias, _) =
+        leading(&LISTS.own, &words[length..], country).filter(|(alias, _)| alias.strength != Strength::Weak)?;
     // The pharmacy in a supermarket's gallery is a business of its own, unlike its pumps.
     let is_fuel = trade == "transport" && TAILS.get(&words[0]) == Some(&trade);
     let is_its_own = alias.brand.category == Some(trade) || (is_fuel && alias.brand.category == Some("groceries"));

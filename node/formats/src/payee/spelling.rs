@@ -12,8 +12,10 @@ const TOWN_WORDS_MAX: usize = 5;
 /// The word that stands for `&` and for "and" in each language.
 pub(super) const AND: &str = "&";
 
-static TOWNS: LazyLock<HashSet<String>> =
-    LazyLock::new(|| entries(include_str!("brands/towns.txt")).map(|(_, town)| town_key(&words(town))).collect());
+static TOWNS: LazyLock<HashSet<String>> = LazyLock::new(|| {
+    let towns = entries(include_str!("brands/towns.txt"));
+    towns.map(|(_, town)| words(town).iter().map(|word| shortened(word)).collect()).collect()
+});
 
 /// Splits a text into words of small letters, and numbers. `Müller`, `MUELLER` and `MULLER` become the same word.
 pub(super) fn words(text: &str) -> Vec<String> {
@@ -44,17 +46,21 @@ pub(super) fn words(text: &str) -> Vec<String> {
 
 /// The number of words in the longest known town with which these words begin.
 pub(super) fn town_length(words: &[String]) -> Option<usize> {
-    (1..=words.len().min(TOWN_WORDS_MAX)).rev().find(|length| TOWNS.contains(&town_key(&words[..*length])))
+    let (mut key, mut longest) = (String::with_capacity(64), None);
+    for (word, length) in words.iter().zip(1..=TOWN_WORDS_MAX) {
+        key.push_str(shortened(word));
+        longest = TOWNS.contains(&key).then_some(length).or(longest);
+    }
+    longest
 }
 
-fn town_key(words: &[String]) -> String {
-    let shortened = words.iter().map(|word| match word.as_str() {
+fn shortened(word: &str) -> &str {
+    match word {
         "saint" | "sankt" => "st",
         "sainte" => "ste",
         "fort" => "ft",
         word => word,
-    });
-    shortened.collect()
+    }
 }
 
 /// The lines of a list, each with the title of its section.

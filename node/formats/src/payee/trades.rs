@@ -24,7 +24,7 @@ static PURPOSES: LazyLock<Vocabulary> = LazyLock::new(|| Vocabulary::read(includ
 /// The category of the trade that a name mentions. Streets and the towns that are known are passed over.
 #[must_use]
 pub fn of_name(name: &str) -> Option<&'static str> {
-    of_words(&spelling::words(name))
+    TRADES.find(name)?.category
 }
 
 /// The category of what a transfer, a direct debit or a bank's own charge says that it is for.
@@ -36,7 +36,7 @@ pub fn of_purpose(text: &str) -> Option<&'static str> {
 }
 
 pub(super) fn of_words(words: &[String]) -> Option<&'static str> {
-    TRADES.find_in(words)?.category
+    TRADES.find_in(words.to_vec())?.category
 }
 
 /// The category and the number of words of the trade with which these words begin.
@@ -76,11 +76,11 @@ impl Vocabulary {
     }
 
     pub(super) fn find(&self, text: &str) -> Option<Found> {
-        self.find_in(&spelling::words(text))
+        self.find_in(spelling::words(text))
     }
 
-    fn find_in(&self, words: &[String]) -> Option<Found> {
-        let words = without_and(words.to_vec());
+    fn find_in(&self, words: Vec<String>) -> Option<Found> {
+        let words = without_and(words);
         let is_in = |list: &[&str], at: usize| words.get(at).is_some_and(|word| list.contains(&word.as_str()));
         let (mut at, mut weak) = (0, None::<Found>);
         while at < words.len() {
@@ -107,8 +107,12 @@ impl Vocabulary {
 
     /// The longest entry with which these words begin, and its number of words.
     fn leading(&self, words: &[String]) -> Option<(Found, usize)> {
-        let mut lengths = (1..=words.len().min(PHRASE_WORDS_MAX)).rev();
-        let phrase = lengths.find_map(|length| Some((*self.phrases.get(&words[..length].join(" "))?, length)));
+        let (mut key, mut phrase) = (String::with_capacity(64), None);
+        for (word, length) in words.iter().zip(1..=PHRASE_WORDS_MAX) {
+            key.push_str(word);
+            phrase = self.phrases.get(&key).map(|found| (*found, length)).or(phrase);
+            key.push(' ');
+        }
         phrase.or_else(|| {
             let word = words.first()?;
             let sizes = || AFFIX_BYTES.rev().filter(|size| *size <= word.len());

@@ -1,7 +1,8 @@
 //! Reads the two lists of brands.
 //!
 //! A section's title has the countries (`fr,de` or `all`) and the category (or `none`). A line is one company:
-//! `Name; Other name; @domain`. `?` marks a weak name, and `=` a name that is shown but not looked for.
+//! `Name; Other name; @domain`. `?` marks a weak name, `~` one of fair [`Strength`], and `=` a name that is shown but
+//! not looked for. No name of the open list is more than fair.
 
 use std::collections::HashMap;
 
@@ -34,6 +35,16 @@ pub(super) enum Origin {
     Open,
 }
 
+/// How well a listed name has to be set off from what follows it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Strength {
+    /// Only a branch, a town or a legal form may follow.
+    Weak,
+    /// Anything may follow but another trade.
+    Fair,
+    Strong,
+}
+
 /// One name under which a company appears.
 #[derive(Clone)]
 pub(super) struct Alias {
@@ -41,12 +52,25 @@ pub(super) struct Alias {
     pub(super) key: String,
     pub(super) brand: Brand,
     pub(super) origin: Origin,
-    pub(super) is_weak: bool,
+    pub(super) strength: Strength,
+    pub(super) words: usize,
     countries: &'static str,
     last_word_bytes: usize,
 }
 
 impl Alias {
+    fn new(entry: &str, brand: Brand, origin: Origin, countries: &'static str) -> Self {
+        let strength = match origin {
+            _ if entry.starts_with('?') => Strength::Weak,
+            Origin::Own if !entry.starts_with('~') => Strength::Strong,
+            _ => Strength::Fair,
+        };
+        let words = spelling::words(entry);
+        let words = without_opening(&words);
+        let last_word_bytes = words.last().map_or(0, String::len);
+        Self { key: words.concat(), brand, origin, strength, words: words.len(), countries, last_word_bytes }
+    }
+
     pub(super) fn is_in(&self, country: Country) -> bool {
         let code = match country {
             Country::France => "fr",
@@ -61,7 +85,9 @@ impl Alias {
     pub(super) fn may_be_cut_to(&self, bytes: usize) -> bool {
         let missing = self.key.len().saturating_sub(bytes);
         let is_enough = missing > 0 && missing * 3 <= bytes && missing + 3 <= self.last_word_bytes;
-        is_enough && !self.is_weak && (self.origin == Origin::Own || bytes >= 11)
+        // Without its `s`, a name such as Marshalls is somebody's surname.
+        let is_enough = is_enough && !(missing == 1 && self.key.ends_with('s') && bytes < 12);
+        is_enough && self.strength != Strength::Weak && (self.origin == Origin::Own || bytes >= 11)
     }
 
     fn shares_a_country(&self, other: &Self) -> bool {
@@ -109,17 +135,14 @@ fn read(list: &'static str, origin: Origin, own: &[Alias]) -> (Vec<Alias>, Vec<(
     };
     for (title, line) in spelling::lines(list) {
         let (countries, category) = title.split_once(' ').unwrap_or_default();
-        let name = line.split("; ").next().unwrap_or(line).trim_start_matches(['?', '=']);
+        let name = line.split("; ").next().unwrap_or(line).trim_start_matches(['?', '~', '=']);
         let mut brand = Brand { name, category: category::named(category) };
         for (position, part) in line.split("; ").enumerate() {
             if let Some(domain) = part.strip_prefix('@') {
                 domains.push((domain, brand));
                 continue;
             }
-            let words = spelling::words(part);
-            let words = without_opening(&words);
-            let (is_weak, last_word_bytes) = (part.starts_with('?'), words.last().map_or(0, String::len));
-            let alias = Alias { key: words.concat(), brand, origin, is_weak, countries, last_word_bytes };
+            let alias = Alias::new(part, brand, origin, countries);
             match known(&alias) {
                 Some(known) if position == 0 => brand = known.brand,
                 None if !part.starts_with('=') => {

@@ -47,7 +47,7 @@ CATEGORY = {kind: category for category, kinds in KINDS.items() for kind in kind
 OPERATORS = {"operators/power/line", "operators/amenity/parking", "operators/amenity/car_sharing"}
 LEFT_OUT = {"mall", "outpost", "truck", "truck_repair", "plant_hire", "agrarian", "pawnbroker", "gold_buyer"}
 # Businesses of these kinds often bear a family's name.
-FAMILIES = {"bakery", "butcher", "estate_agent", "lawyer", "optician", "hairdresser", "funeral_directors", "car", "line"}
+FAMILIES = "bakery butcher estate_agent lawyer optician hairdresser funeral_directors car line".split()
 SITE = re.compile(r"https?://(?:www\.)?([a-z0-9-]+)(\.(?:com|org|net|fr|de|us|eu|co\.uk|org\.uk))(?:/[a-z_-]{0,5}/?)?$")
 AUTHORITY = re.compile(r"(city|town|village|borough|county|stadt|gemeinde|ville|mairie|commune)\b", re.I)
 
@@ -69,7 +69,8 @@ def is_weak(name, kind, dictionary):
     if len(parts) == 2 and parts[0] in ("le", "la", "les", "l", "el", "der", "die", "das", "au", "chez", "my", "mr"):
         parts = parts[1:]
     letters = "".join(parts)
-    return len(letters) <= 4 or letters in dictionary or (len(parts) == 1 and kind in FAMILIES)
+    is_phrase = len(letters) <= 9 and all(part in dictionary for part in parts)
+    return len(letters) <= 4 or letters in dictionary or is_phrase or (len(parts) == 1 and kind in FAMILIES)
 
 
 def countries_of(item):

@@ -13,7 +13,7 @@ fn the_lists_are_well_formed() {
         assert!(category == "none" || category::ALL.contains(&category), "{title}");
         assert!(line.split("; ").all(|part| !part.contains(';') && part == part.trim()), "{line}");
     }
-    assert!(LISTS.own.iter().chain(&LISTS.open).all(|alias| (2..=NAME_BYTES_MAX).contains(&alias.key.len())));
+    assert!(LISTS.own.iter().chain(&LISTS.open).all(|alias| alias.key.len() >= 2));
     let is_registered = |domain: &&&str| crate::text::registered_domain(domain) == Some(**domain);
     assert_eq!(LISTS.domains.keys().filter(|domain| !is_registered(domain)).collect::<Vec<_>>(), [&""; 0]);
 }
@@ -51,6 +51,7 @@ fn a_company_is_found_however_a_bank_prints_it() {
         ("ALDI SUED SAGT DANKE", Some(Germany), "Aldi: groceries"),
         ("THE HOME DEPOT #12", Some(UnitedStates), "The Home Depot: home"),
         ("TARGET T-0412", Some(UnitedStates), "Target: shopping"),
+        ("BP ASHBY CROSS", Some(Britain), "BP: transport"),
         ("ORANGE SA", Some(France), "Orange: phone"),
         ("PAUL ST ETIENNE", Some(France), "Paul: groceries"),
         ("CULVERS OF ASHBY", Some(UnitedStates), "Culver's: restaurants"),
@@ -75,6 +76,11 @@ fn a_word_a_person_or_a_town_is_no_brand() {
         "SHELL BEACH DELI",
         "GAP PNEUS",
         "AMAZONIA",
+        "FRANK OTT",
+        "MARSHALL OKAFOR",
+        "AL DI LA",
+        "ADOBE GRILL",
+        "THE GREYHOUND INN",
         "PHARMACIE CARREFOUR",
         "CA BRETAGNE",
         "APPLE TREE NURSERY",
