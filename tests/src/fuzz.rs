@@ -38,6 +38,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("ics", files::ics),
     ("ofx", files::ofx),
     ("qif", files::qif),
+    ("label", files::label),
     ("mt940", files::mt940),
     ("camt", files::camt),
     ("espi", files::espi),

@@ -6,6 +6,7 @@
 
 pub mod contracts;
 mod label;
+mod labels;
 mod movement;
 mod owner;
 pub mod readings;
@@ -17,20 +18,19 @@ mod tests;
 mod transfers;
 
 use std::{
-    collections::{BTreeSet, HashMap},
-    sync::{Arc, LazyLock, OnceLock},
+    collections::BTreeSet,
+    sync::{Arc, OnceLock},
 };
 
 use allod_formats::offer::HourRange;
 use allod_formats::payee::{
-    self, Payee,
+    self, Payee, category,
     means::Dealings,
     merged::{self, Merged},
 };
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
-use serde::Deserialize;
 
 use self::{
     contracts::Contract,
@@ -47,7 +47,7 @@ pub const KINDS: [&str; 8] =
 /// Larger amounts are left out, so that no sum can overflow.
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 /// The category of a card repayment when the card's own payments were not imported.
-pub const CARD: &str = "card";
+pub const CARD: &str = category::CARD;
 /// The category of a payment that is left out because it went to the person's own account.
 pub(crate) const OWN: &str = "own";
 /// The category of a card repayment that is left out because the card's own payments are counted.
@@ -56,26 +56,6 @@ pub(crate) const REPAID: &str = "repaid";
 pub const FUTURE: &str = "future";
 /// A company and a bank may date the same payment this many days apart.
 const BOOKED_WITHIN: i64 = 10;
-
-#[derive(Deserialize)]
-struct Rules {
-    rule: Vec<Rule>,
-}
-
-#[derive(Deserialize)]
-struct Rule {
-    category: String,
-    words: Vec<String>,
-}
-
-static RULES: LazyLock<Rules> = LazyLock::new(|| {
-    toml::from_str(include_str!("finance/categories.toml")).expect("the table is built in, and a test reads it")
-});
-/// Each word or pair of words, with the position of its first rule.
-static RULE_OF: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
-    let rules = RULES.rule.iter().enumerate().rev();
-    rules.flat_map(|(place, rule)| rule.words.iter().map(move |words| (words.as_str(), place))).collect()
-});
 
 /// A payment or a refund.
 pub struct Payment {
@@ -136,7 +116,7 @@ impl Books {
             let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
             movements.add(row, giver.or(answering), &mut owner, &zone);
         })?;
-        movements.mark_own_accounts(&owner);
+        movements.finish(&owner);
         let mut meters = readings::Meters::until(today);
         each("consumption", &mut |row| meters.add(row, &zone))?;
         each("steps", &mut |row| meters.add_steps(row, &zone))?;
@@ -231,6 +211,7 @@ fn read_owner(
                 owner.add_name(&["given_name", "additional_names", "family_name"].map(|part| row.text(part)).join(" "));
             }
             owner.add_account(row.text("iban"));
+            owner.set_country(row.label("country"));
         }
     })?;
     each("account", &mut |row| {
@@ -272,15 +253,6 @@ fn drop_booked(all: &mut Vec<Movement>) {
     all.retain(|_| twins.next() == Some(false));
 }
 
-/// The category of the first rule that matches a word of the label, or two consecutive words.
-fn category(label: &str) -> Option<&'static str> {
-    let label = payee::key(label);
-    let words: Vec<&str> = label.split(' ').collect();
-    let runs = words.windows(1).chain(words.windows(2));
-    let first = runs.filter_map(|run| RULE_OF.get(run.join(" ").as_str()).copied()).min()?;
-    Some(&RULES.rule[first].category)
-}
-
 fn amount(text: &str) -> Option<Decimal> {
     text.parse::<Decimal>().ok().filter(|amount| amount.abs() < AMOUNT_MAX.into()).map(|amount| amount.round_dp(8))
 }
@@ -299,5 +271,5 @@ pub fn days_between(earlier: Date, later: Date) -> i64 {
 
 /// Returns the name of each group that a payment can be counted in. A name may be repeated.
 pub fn groups() -> impl Iterator<Item = &'static str> {
-    RULES.rule.iter().map(|rule| rule.category.as_str()).chain([CARD, OWN, REPAID, FUTURE])
+    category::ALL.into_iter().chain([CARD, OWN, REPAID, FUTURE])
 }

@@ -5,7 +5,7 @@ use std::io::Cursor;
 use allod_core::failure::Failure;
 use allod_formats::{
     import::{self, Archive, Format, Hints, mail::Survey},
-    json, offer,
+    json, offer, payee,
 };
 use allod_node::{
     client::Client,
@@ -51,6 +51,15 @@ pub fn offer_file(bytes: &[u8]) {
     match offer::read(bytes, now, &defaults) {
         Ok(read) => assert_eq!(offer::from_value(&offer::write(&read), now, &defaults), Ok(read)),
         Err(error) => is_explained(&error.into()),
+    }
+}
+
+/// A bank's counterparty and description, on a line each. A payee's name is short and has no control characters.
+pub fn label(bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes);
+    let (counterparty, description) = text.split_once('\n').unwrap_or(("", &text));
+    if let Some(found) = payee::of(counterparty, description) {
+        assert!(!found.name.is_empty() && found.name.len() <= 400 && !found.name.contains(char::is_control));
     }
 }
 

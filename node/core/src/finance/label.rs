@@ -7,7 +7,7 @@ use std::{
     sync::LazyLock,
 };
 
-use allod_formats::payee::key;
+use allod_formats::payee::{Texts, key, means};
 use serde::Deserialize;
 
 use super::owner::Owner;
@@ -21,10 +21,13 @@ struct Lists {
     transfer: Set,
     debit: Set,
     savings: Set,
+    always_own: Set,
     not_savings: Set,
     savings_banks: Vec<String>,
     refund: Set,
     income: Set,
+    marketplaces: Set,
+    funding: Set,
     repayment: Set,
     repayment_alone: Set,
     issuers: Set,
@@ -73,6 +76,10 @@ pub(super) struct Label {
     pub(super) party: Party,
     /// It names the owner's savings, or a transfer between their accounts.
     pub(super) is_savings: bool,
+    /// It names somebody else with the owner's family name.
+    pub(super) is_relative: bool,
+    /// It names PayPal, or it is the arrival of money that PayPal took from a bank or a card.
+    pub(super) is_wallet: bool,
     pub(super) is_refund: bool,
     pub(super) is_income: bool,
     /// It repays a card, or it is that money's arrival on the card.
@@ -160,10 +167,23 @@ pub(super) fn is_not_savings(name: &str) -> bool {
     has(&phrases(&key(name)), &LISTS.not_savings)
 }
 
-/// Removes the words for a refund from a label, so that it names the payee as the purchase did.
-pub(super) fn without_refund(text: &str) -> String {
-    let says_so = |word: &&str| LISTS.refund.contains(&key(word)) || key(word) == "gutschrift";
-    text.split_whitespace().filter(|word| !says_so(word)).collect::<Vec<_>>().join(" ")
+/// Whether people also sell through the company with this key, so that its transfers may be income.
+pub(super) fn is_marketplace(key: &str) -> bool {
+    LISTS.marketplaces.contains(key)
+}
+
+/// How money moved: as the bank's words `told`, or else as the first phrase anywhere says.
+fn means_of(told: Option<means::Means>, said: &[&str]) -> Means {
+    let kinds = [(&LISTS.transfer, Means::Transfer), (&LISTS.debit, Means::DirectDebit), (&LISTS.card, Means::Card)];
+    match told {
+        Some(means::Means::Card) => Means::Card,
+        Some(means::Means::DirectDebit) => Means::DirectDebit,
+        Some(_) => Means::Transfer,
+        None => {
+            let found = said.iter().find_map(|phrase| kinds.iter().find(|(set, _)| set.contains(*phrase)));
+            found.map_or(Means::Unknown, |(_, means)| *means)
+        }
+    }
 }
 
 /// Finds what identifies a card in a text: its brand, and the last four digits of each number.
@@ -179,9 +199,11 @@ pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
 }
 
 impl Label {
-    /// Reads a movement's counterparty, description and booking text.
-    pub(super) fn read(texts: [&str; 3], is_credit: bool, owner: &Owner) -> Self {
-        let lists = &*LISTS;
+    /// Reads a movement's counterparty, description and type.
+    pub(super) fn read(texts: &Texts<'_>, told: Option<means::Means>, owner: &Owner) -> Self {
+        let (lists, is_credit) = (&*LISTS, texts.is_credit);
+        let typed = texts.types.iter().copied().find(|text| !text.is_empty()).unwrap_or_default();
+        let texts = [texts.counterparty, texts.description, typed];
         let [counterparty, description, booking] = texts.map(words);
         let all = || booking.iter().chain(&counterparty).chain(&description);
         let mut text = joined(all());
@@ -191,10 +213,7 @@ impl Label {
             }
         }
         let said = phrases(&text);
-        let kinds =
-            [(&lists.transfer, Means::Transfer), (&lists.debit, Means::DirectDebit), (&lists.card, Means::Card)];
-        let means = said.iter().find_map(|phrase| kinds.iter().find(|(set, _)| set.contains(*phrase)));
-        let means = means.map_or(Means::Unknown, |(_, means)| *means);
+        let means = means_of(told, &said);
         let tags = if is_credit { &lists.from } else { &lists.to };
         let is_french = said.iter().any(|phrase| matches!(*phrase, "vir" | "virt" | "virement"));
         let side = Side::of(&counterparty, tags, true).or_else(|| Side::of(&description, tags, false));
@@ -203,9 +222,11 @@ impl Label {
             let name = joined(side.name());
             phrases(&name).iter().any(|phrase| name.starts_with(phrase) && lists.issuers.contains(*phrase))
         });
+        let is_relative = names_relative(&counterparty, owner) || names_relative(&description, owner);
         let is_theirs = match &party {
             Party::Owner => true,
-            _ if names_relative(&counterparty, owner) || names_relative(&description, owner) => false,
+            _ if has(&said, &lists.always_own) => true,
+            _ if is_relative => false,
             Party::Bank | Party::Nobody => true,
             Party::Unsure => means != Means::Unknown,
             Party::Other(_) => means != Means::DirectDebit && !owner.has_name(),
@@ -215,10 +236,13 @@ impl Label {
             || has(&said, &lists.repayment)
             || (is_credit && has(&said, &lists.received))
             || (has(&said, &lists.repayment_alone) && (party == Party::Owner && means != Means::Card || is_alone()));
+        let is_saved = has(&said, &lists.savings) || has(&said, &lists.always_own);
         Self {
             means,
             party,
-            is_savings: is_theirs && has(&said, &lists.savings) && !has(&said, &lists.not_savings),
+            is_savings: is_theirs && is_saved && !has(&said, &lists.not_savings),
+            is_relative,
+            is_wallet: if is_credit { has(&said, &lists.funding) } else { said.contains(&"paypal") },
             is_refund: has(&said, &lists.refund),
             is_income: has(&said, &lists.income),
             is_repayment,

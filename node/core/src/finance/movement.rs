@@ -2,13 +2,14 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{self, Payee, means, merged::Merged};
+use allod_formats::payee::{self, Payee, Texts, means, merged::Merged};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
 use super::{
-    Payment, amount, category, day,
+    CARD, Payment, amount, day,
     label::{self, Label, Means, Party},
+    labels::{Labels, Reading},
     owner::{Owner, number},
     row::Row,
 };
@@ -36,7 +37,7 @@ pub(super) struct Movement {
     pub(super) payment: Payment,
     pub(super) is_credit: bool,
     pub(super) role: Role,
-    pub(super) label: Label,
+    pub(super) label: Arc<Label>,
     /// The means of payment, which shows what the payee knows about the owner.
     pub(super) paid_by: Option<means::Means>,
     /// The index of its account or file in [`Movements::ledgers`].
@@ -79,7 +80,7 @@ pub(super) struct Movements {
     pub(super) skipped: u64,
     pub(super) merged: Merged,
     places: HashMap<String, usize>,
-    payees: HashMap<String, Arc<Payee>>,
+    labels: Labels,
     currencies: [Vec<String>; 2],
 }
 
@@ -89,16 +90,11 @@ impl Movements {
         let signed = amount(row.label("amount")).filter(|amount| !amount.is_zero())?;
         let day = ["date", "at", "value_date"].iter().find_map(|field| day(row.label(field), zone))?;
         let currency = self.currency(row.label("currency"), company.is_some())?;
-        let texts = ["counterparty", "description", "booking_text"].map(|field| row.label(field));
-        let (is_credit, [counterparty, description, _]) = (signed > Decimal::ZERO, texts);
-        let label = Label::read(texts, is_credit, owner);
-        let payee = match is_credit {
-            true => payee::of(&label::without_refund(counterparty), &label::without_refund(description)),
-            false => payee::of(counterparty, description),
-        };
-        let category = category(row.label("category"))
-            .or_else(|| category(&format!("{counterparty} {description}")))
-            .unwrap_or(if payee.as_ref().is_some_and(|payee| payee.is_transfer) { "transfers" } else { "other" });
+        let is_credit = signed > Decimal::ZERO;
+        let texts = Texts::of(|field| row.label(field), is_credit, owner.country);
+        let Reading { label, payee, category, paid_by, is_filed_as_savings } =
+            self.labels.read(&texts, owner, &self.merged);
+        let description = texts.description;
         let is_charge = matches!(category, "cash" | "bank");
         let is_own = label.means != Means::Card && !is_charge && (label.party == Party::Owner || label.is_savings);
         // QIF marks a transfer between the owner's accounts with the other account in brackets as its category.
@@ -108,14 +104,11 @@ impl Movements {
         let role = match is_credit {
             _ if is_marked && label::is_card_account(other) => Role::Repayment,
             _ if is_marked && !label::is_not_savings(other) => Role::Own,
-            _ if label.is_repayment && !is_charge && company.is_none() => Role::Repayment,
-            _ if is_own || label::is_savings(row.label("category")) => Role::Own,
+            _ if (label.is_repayment || category == CARD) && !is_charge && company.is_none() => Role::Repayment,
+            _ if is_own || is_filed_as_savings => Role::Own,
             true => Role::Income,
             false => Role::Spent,
         };
-        let paid_by = payee.as_ref().and_then(|payee| means::Means::of(|field| row.label(field), payee, is_credit));
-        let payee = payee.map(|payee| self.merged.payee(payee));
-        let payee = payee.map(|payee| Arc::clone(self.payees.entry(payee.key.clone()).or_insert_with(|| payee.into())));
         let may_name_account = matches!(label.means, Means::Transfer | Means::Unknown) && !is_charge;
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
         let ledger = self.ledger(row, company.is_none().then_some(owner));
@@ -174,8 +167,10 @@ impl Movements {
         self.ledgers.len() - 1
     }
 
-    /// Marks the transfers that name another account of the owner's. All accounts are known only after the last row.
-    pub(super) fn mark_own_accounts(&mut self, owner: &Owner) {
+    /// Uses what is known only after the last row: which payees are companies, and which accounts are the owner's.
+    pub(super) fn finish(&mut self, owner: &Owner) {
+        let labels = std::mem::take(&mut self.labels);
+        self.all.iter_mut().filter_map(|one| one.payment.payee.as_mut()).for_each(|payee| labels.update(payee));
         for one in self.all.iter_mut().filter(|one| matches!(one.role, Role::Spent | Role::Income)) {
             let here = &self.ledgers[one.ledger].account;
             // A label may hold the IBAN of the account that paid, so it decides only if it names nobody else.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_formats::payee::key;
+use allod_formats::payee::{brands::Country, key};
 
 use super::row::label;
 
@@ -16,6 +16,8 @@ pub(super) struct Owner {
     names: Vec<Name>,
     accounts: BTreeSet<String>,
     ibans: Vec<String>,
+    /// Where the owner lives, if Allod knows that country's brands.
+    pub(super) country: Option<Country>,
 }
 
 /// The words of one name. Those in the middle may be left out.
@@ -60,6 +62,18 @@ impl Owner {
         if is_new && account.len() >= IBAN_MIN && self.ibans.len() < SEARCHED_MAX {
             self.ibans.push(account);
         }
+    }
+
+    pub(super) fn set_country(&mut self, country: &str) {
+        self.country = match key(country).as_str() {
+            "fr" | "france" | "frankreich" => Some(Country::France),
+            "de" | "germany" | "deutschland" | "allemagne" => Some(Country::Germany),
+            "us" | "usa" | "united states" | "united states of america" | "etats unis" => Some(Country::UnitedStates),
+            "gb" | "uk" | "united kingdom" | "great britain" | "england" | "scotland" | "wales" | "royaume uni" => {
+                Some(Country::Britain)
+            }
+            _ => None,
+        };
     }
 
     pub(super) fn has_name(&self) -> bool {

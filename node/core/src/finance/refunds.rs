@@ -6,7 +6,7 @@ use rust_decimal::Decimal;
 
 use super::{
     days_between,
-    label::Means,
+    label::{self, Means},
     movement::{Movement, Role},
 };
 
@@ -43,10 +43,11 @@ pub(super) fn settle(all: &mut [Movement]) {
         let amount = one.payment.amount;
         earlier.sort_by_key(|place| (left[*place] != amount, left[*place] < amount, std::cmp::Reverse(*place)));
         let is_transfer = one.label.means == Means::Transfer;
+        let is_store = |best: usize| all[best].payment.category == "shopping" && !label::is_marketplace(&payee.key);
         let fits = |best: &usize| match one.label.is_refund {
             true => !is_transfer || earlier.iter().map(|place| left[*place]).sum::<Decimal>() >= amount,
             // A shop may also be an employer, or pay for what one sold there.
-            false => left[*best] == amount || (left[*best] > amount && !is_transfer),
+            false => left[*best] == amount || (left[*best] > amount && (!is_transfer || is_store(*best))),
         };
         let Some(best) = earlier.first().copied().filter(fits) else {
             // The purchase may predate the files. Only a shop's labelled refund counts then, since insurers refund too.

@@ -45,16 +45,6 @@ fn left_out(books: &Books) -> Vec<String> {
 }
 
 #[test]
-fn each_rule_can_match() {
-    for rule in &RULES.rule {
-        for words in &rule.words {
-            assert_eq!(category(words), Some(rule.category.as_str()), "{words}");
-        }
-    }
-    assert_eq!(["CB UBER *EATS", "CB UBER", "CB HUBERT"].map(category), [Some("restaurants"), Some("transport"), None]);
-}
-
-#[test]
 fn a_returned_purchase_and_two_transfers_to_savings_add_nothing() {
     let lines = "11-04;-649;CB DARTY 0412 03/11
         11-05;-200;VIR SEPA EMIS /BEN CAMILLE ROUSSEL /MOTIF EPARGNE BOURSO
@@ -169,7 +159,7 @@ fn a_refund_comes_off_in_its_own_month_under_the_purchases_company_and_category(
         format!("{} {amount} {} {}", paid.day.month(), paid.category, paid.payee.as_ref().unwrap().name)
     };
     let lines: Vec<String> = books.spending().map(line).collect();
-    assert_eq!(lines, ["10 120 shopping Atelier Nord Lyon", "11 -45 shopping Atelier Nord Lyon"]);
+    assert_eq!(lines, ["10 120 shopping Atelier Nord", "11 -45 shopping Atelier Nord"]);
 }
 
 #[test]
@@ -204,6 +194,10 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         "RELEVE CARTE 10/26",
         "DEBIT MENSUEL CARTE",
         "CREDIT CARD PAYMENT",
+        "DEPENSES CARTE X9876 AU 20/10",
+        "Online Banking payment to CRD 9876 Confirmation# 55",
+        "B/CARD PLAT VISA DDR",
+        "4998 0000;booking_text=EIGENE KREDITKARTENABRECHN.",
         "DISCOVER E-PAYMENT 4411 WEB ID: 2510020270",
         "Payment to Chase card ending in 1234 09/25",
         "Kreditkartenabrechnung;counterparty=Sparkasse Nord",
@@ -230,6 +224,40 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         spent(&books("10-03;-100;CB MONOPRIX\n10-20;-200;CB SNCF\n10-21;-9;PRLV ONDELLE\n10-31;-300;RELEVE CB")),
         "309"
     );
+}
+
+#[test]
+fn money_that_passes_through_a_wallet_a_pot_or_a_partners_account_counts_once() {
+    for (lines, expected) in [
+        (
+            "11-05;-31;PP.1.PP . Spotify, Ihr Einkauf bei Spotify;counterparty=PayPal Europe;booking_text=Lastschrift
+            11-03;-31;;counterparty=Spotify;account=2\n11-03;31;;type=Bankgutschrift auf PayPal-Konto;account=2",
+            "31",
+        ),
+        ("11-05;-50;;counterparty=Rainy Day;type=Pot transfer", "0"),
+        ("11-05;-400;VIR SEPA PAUL ROUSSEL\n11-06;400;VIR DE CAMILLE ROUSSEL;account=2", "0"),
+        ("11-05;-400;VIR COMPTE JOINT\n11-06;400;VIR DE PAUL ROUSSEL;account=2", "0"),
+        ("11-05;-400;VIR SEPA PAUL ROUSSEL\n11-06;400;VIR DE CAMILLE ROUSSEL", "400"),
+        (
+            "10-03;-61.27;TESCO STORES 12;account=2\n11-05;-61.27;DIRECT DEBIT OAKHAM STORES
+            11-05;61.27;PAYMENT RECEIVED - THANK YOU;account=2",
+            "61.27",
+        ),
+        ("11-05;-90;PRLV ZALANDO\n11-20;30;VIR SEPA ZALANDO", "60"),
+        ("11-05;-90;CB VINTED\n11-20;30;VIR SEPA VINTED", "90"),
+    ] {
+        assert_eq!(spent(&books(lines)), expected, "{lines}");
+    }
+}
+
+#[test]
+fn one_payment_shows_that_a_payee_is_a_company_and_a_written_category_wins() {
+    let books = books(
+        "11-02;-9;VIR ONDELLE\n11-03;-9;PRLV ONDELLE\n11-04;-9;CB LIDL 0311;category=Restaurants\n11-05;-9;CB LIDL 0411",
+    );
+    let read: Vec<_> =
+        books.payments.iter().map(|paid| (paid.payee.as_ref().unwrap().is_company(), paid.category)).collect();
+    assert_eq!(read, [(true, "transfers"), (true, "other"), (true, "restaurants"), (true, "groceries")]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use rust_decimal::Decimal;
 
 use super::{
     days_between,
-    label::{Means, Party, card_marks},
+    label::{Label, Means, Party, card_marks},
     movement::{Ledger, Movement, Role},
 };
 
@@ -71,8 +71,8 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
         };
         alike.remove(&found);
         let credit = found.1;
-        let role =
-            if [at, credit].iter().any(|end| all[*end].role == Role::Repayment) { Role::Repayment } else { Role::Own };
+        let is_repayment = [at, credit].iter().any(|end| all[*end].role == Role::Repayment);
+        let role = if is_repayment && !all[credit].label.is_wallet { Role::Repayment } else { Role::Own };
         (all[at].role, all[credit].role) = (role, role);
         arrivals.insert(at, all[credit].ledger);
     }
@@ -86,8 +86,19 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
         return false;
     }
     let (out, back) = (&debit.label, &credit.label);
+    if out.is_wallet && back.is_wallet {
+        return true;
+    }
     if credit.role == Role::Repayment {
-        return debit.role != Role::Spent || (out.means != Means::Card && is_plain(debit) && !is_other(&out.party));
+        // Many shops issue cards under their own names, and an amount with cents is seldom the same by chance.
+        let is_telling = !debit.payment.amount.is_integer() || (is_plain(debit) && !is_other(&out.party));
+        return debit.role != Role::Spent || (out.means != Means::Card && is_telling);
+    }
+    // The accounts of one household have different holders.
+    let is_household = |label: &Label| label.is_relative || label.party == Party::Owner;
+    let is_sent = out.means == Means::Transfer && !debit.payment.payee.as_ref().is_some_and(|payee| payee.is_company());
+    if is_sent && is_household(back) && (is_household(out) || out.party == Party::Nobody) && !back.is_refund {
+        return true;
     }
     if !credit.other_account.is_empty() && credit.other_account == ledgers[debit.ledger].account {
         return debit.role != Role::Spent || (out.means != Means::Card && is_plain(debit));
@@ -112,9 +123,10 @@ fn is_other(party: &Party) -> bool {
     matches!(party, Party::Other(_))
 }
 
-/// Whether nothing in its label says what it bought.
+/// Whether nothing in its label says what it bought. A transfer that names only a purpose may still be to oneself.
 fn is_plain(debit: &Movement) -> bool {
-    matches!(debit.payment.category, "transfers" | "other")
+    let is_purpose = debit.payment.payee.as_ref().is_some_and(|payee| payee.is_charge() && payee.is_transfer);
+    is_purpose || matches!(debit.payment.category, "transfers" | "other")
 }
 
 fn shifted(day: Date, days: i64) -> Date {

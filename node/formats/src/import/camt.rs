@@ -93,6 +93,7 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
         let other = other(direction);
         entry
             .text("counterparty", details.text(&format!("{other}/Nm")))
+            .text("ultimate_counterparty", details.text(&format!("Ultmt{other}/Nm")))
             .text("counterparty_account", details.text(&format!("{other}Acct/Id")))
             .text("counterparty_bank", details.text(&format!("{other}Agt")))
             .text("reference", details.text("CdtrRefInf/Ref"))

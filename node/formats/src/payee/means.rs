@@ -8,21 +8,14 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{Payee, key};
-
-/// How many leading words of a label are searched. The bank writes those, and anybody may have written the rest.
-const LEADING_WORDS: usize = 4;
-/// The fields in which a file names the type of a payment.
-const TYPE_FIELDS: [&str; 6] = ["type_code", "booking_text", "type", "mutatiesoort", "vorgang", "payment_method"];
-/// The fields that only a direct debit has.
-const MANDATE_FIELDS: [&str; 6] =
-    ["mandate", "creditor_id", "mandatsreferenz", "glaeubiger_id", "machtigingskenmerk", "incassant_id"];
+use super::{
+    Payee, Texts, key,
+    words::{self, Class, Word},
+};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Phrases {
-    labels: BTreeMap<Means, Vec<String>>,
-    codes: BTreeMap<Means, Vec<String>>,
     wallets: Vec<String>,
     online: Vec<String>,
     salary: Vec<String>,
@@ -51,39 +44,33 @@ pub enum Means {
 }
 
 impl Means {
-    /// Detects the means from the payment's fields, whose texts `field` gives. Money in has a means only if it is a
-    /// salary.
-    pub fn of<'t>(field: impl Fn(&str) -> &'t str, payee: &Payee, is_income: bool) -> Option<Self> {
-        let types = key(&TYPE_FIELDS.map(&field).join(" "));
-        let labels = [key(field("counterparty")), key(field("description"))];
-        let whole = format!("{types} {}", labels.join(" "));
-        let typed = |means| {
-            [&PHRASES.labels, &PHRASES.codes].iter().any(|table| table.get(&means).is_some_and(|all| has(&types, all)))
-        };
-        let says = |means| typed(means) || labels.iter().any(|label| leading(label) == Some(means));
+    /// The means that a column for the type tells. [`Self::Rent`] stands for any standing order.
+    pub(super) fn typed(words: &[Word<'_>]) -> Option<Self> {
         // Some banks book a card payment as a debit, so the card is looked for first.
-        if says(Self::Card) {
-            let is_online = has(&whole, &PHRASES.online) || has(&whole, &PHRASES.wallets);
-            return (!is_income).then_some(if is_online { Self::Online } else { Self::Card });
-        }
-        if is_income {
-            return (typed(Self::Salary) || has(&whole, &PHRASES.salary)).then_some(Self::Salary);
+        let all = [
+            ([Class::Card, Class::CardCode], Self::Card),
+            ([Class::Debit, Class::DebitCode], Self::DirectDebit),
+            ([Class::Standing, Class::StandingCode], Self::Rent),
+            ([Class::Transfer, Class::TransferCode], Self::Transfer),
+        ];
+        all.iter().find(|(classes, _)| words::has(words, classes)).map(|(_, means)| *means)
+    }
+
+    /// Refines the means that the bank's words `told` by the rest of the payment. Money in has a means only if it is a
+    /// salary.
+    pub(super) fn refined(told: Option<Self>, texts: &Texts<'_>, payee: &Payee) -> Option<Self> {
+        let whole = key(&[texts.types.join(" ").as_str(), texts.counterparty, texts.description].join(" "));
+        if texts.is_credit {
+            return (told != Some(Self::Card) && has(&whole, &PHRASES.salary)).then_some(Self::Salary);
         }
         // The wallet knows the account, but the shop behind it does not.
-        if has(&whole, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets) {
-            return Some(Self::Online);
-        }
-        let is_mandate = |name: &&str| !matches!(field(name), "" | "NOTPROVIDED");
-        let is_transfer = payee.is_transfer || says(Self::Transfer) || says(Self::Rent);
-        let is_standing = says(Self::Rent) || has(&labels.join(" "), &PHRASES.labels[&Self::Rent]);
-        Some(if says(Self::DirectDebit) || MANDATE_FIELDS.iter().any(is_mandate) {
-            Self::DirectDebit
-        } else if !is_transfer {
-            Self::Unknown
-        } else if has(&whole, &PHRASES.rent) || (is_standing && has(&whole, &PHRASES.firms)) {
-            Self::Rent
-        } else {
-            Self::Transfer
+        let is_behind_wallet = has(&whole, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets);
+        Some(match told {
+            _ if is_behind_wallet => Self::Online,
+            Some(Self::Card) if has(&whole, &PHRASES.online) || has(&whole, &PHRASES.wallets) => Self::Online,
+            Some(Self::Transfer | Self::Rent) if has(&whole, &PHRASES.rent) => Self::Rent,
+            Some(Self::Rent) if !has(&whole, &PHRASES.firms) => Self::Transfer,
+            told => told.unwrap_or(Self::Unknown),
         })
     }
 
@@ -104,14 +91,13 @@ fn is_whole(text: &str, at: usize, phrase: &str) -> bool {
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
 }
 
-/// The first means that the start of a label names. The longest phrase wins, so "debit card" is a card.
-fn leading(label: &str) -> Option<Means> {
-    let starts = std::iter::once(0).chain(label.match_indices(' ').map(|(at, _)| at + 1));
-    starts.take(LEADING_WORDS).find_map(|at| {
-        let all = PHRASES.labels.iter().flat_map(|(means, all)| all.iter().map(move |phrase| (phrase, *means)));
-        let fitting = all.filter(|(phrase, _)| label[at..].starts_with(*phrase) && is_whole(label, at, phrase));
-        fitting.max_by_key(|(phrase, _)| phrase.len()).map(|(_, means)| means)
-    })
+/// The means that two fields tell together. The first decides, but a debit may be a card's and a transfer a standing
+/// order.
+pub(super) fn combined(first: Option<Means>, second: Option<Means>) -> Option<Means> {
+    match (first, second) {
+        (Some(Means::DirectDebit), Some(Means::Card)) | (Some(Means::Transfer), Some(Means::Rent)) => second,
+        _ => first.or(second),
+    }
 }
 
 /// The count and period of the payments with one payee by one means.
@@ -141,10 +127,10 @@ mod tests {
     /// A payment is `TYPE|COUNTERPARTY|DESCRIPTION`, with `+` in front if the money came in.
     fn read(payment: &str) -> (String, Option<Means>) {
         let parts: Vec<&str> = payment.trim_start_matches('+').split('|').collect();
-        let place = |name: &str| ["booking_text", "counterparty", "description"].iter().position(|one| *one == name);
-        let payee = crate::payee::of(parts[1], parts[2]).unwrap();
-        let means = Means::of(|name| place(name).map_or("", |place| parts[place]), &payee, payment.starts_with('+'));
-        (payee.name, means)
+        let (types, is_credit) = (vec![parts[0]], payment.starts_with('+'));
+        let texts = Texts { types, counterparty: parts[1], description: parts[2], is_credit, ..Texts::default() };
+        let guess = crate::payee::Guess::of(&texts);
+        (guess.payee.unwrap().name, guess.means)
     }
 
     #[test]
@@ -156,7 +142,7 @@ mod tests {
             ("||SEPA Incasso algemeen doorlopend Naam: Kabelnet Machtiging: 7", "Kabelnet", Some(DirectDebit)),
             ("DIRECTDEBIT|Clairval|", "Clairval", Some(DirectDebit)),
             ("RDDT ESDD|Clairval|", "Clairval", Some(DirectDebit)),
-            ("||PRLV SEPA PAYPAL EUROPE", "Paypal Europe", Some(DirectDebit)),
+            ("||PRLV SEPA PAYPAL EUROPE", "PayPal", Some(DirectDebit)),
             ("||PRLV SEPA PAYPAL *SONORA", "Sonora", Some(Online)),
             ("||CB LIVRES.COM 12/01", "Livres.com", Some(Online)),
             ("||CB AU FOURNIL 12/01", "Au Fournil", Some(Card)),
@@ -176,7 +162,7 @@ mod tests {
             ("+||VIR SALAIRE ATELIER MOREL", "Atelier Morel", Some(Salary)),
             ("+Lohn/Gehalt|Werk Au GmbH|", "Werk Au", Some(Salary)),
             ("+|Molen BV|Salaris mei", "Molen", Some(Salary)),
-            ("+||VIR CHLOE BESSON je te paie le resto", "Chloe Besson je te paie", None),
+            ("+||VIR CHLOE BESSON je te paie le resto", "Chloe Besson", None),
             ("+||AVOIR CB DARTY", "Darty", None),
         ] {
             assert_eq!(read(payment), (name.to_owned(), means), "{payment}");

@@ -58,9 +58,8 @@ impl PaidJson {
             let proofs = runs.iter().filter(|(means, _)| means.proves_account());
             paid.account_since = proofs.map(|(_, run)| noon(run.first)).min();
             let is_bound = paid.account_since.is_some() || runs.contains_key(&Means::Rent);
-            let is_transfer = paid.means.iter().all(|means| matches!(means, Means::Transfer | Means::Rent));
             paid.contract = is_bound || contracts.contains(key);
-            *is_company = (*is_company && !is_transfer) || (is_bound && !payee.is_charge());
+            *is_company |= is_bound && !payee.is_charge();
         }
         Ok(all.into_values().collect())
     }

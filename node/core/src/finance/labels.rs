@@ -1,0 +1,76 @@
+//! Reads each distinct label once, since most payments repeat an earlier one's with another date or reference.
+
+use std::{collections::HashMap, sync::Arc};
+
+use allod_formats::payee::{Guess, Payee, Texts, means::Means, merged::Merged};
+
+use super::{
+    label::{self, Label},
+    owner::Owner,
+};
+
+/// The most labels that are remembered, and the most bytes of each. Others are read again each time.
+const REMEMBERED_MAX: usize = 30_000;
+const PATTERN_MAX_BYTES: usize = 400;
+
+/// All that the texts of a payment say.
+#[derive(Clone)]
+pub(super) struct Reading {
+    pub(super) label: Arc<Label>,
+    pub(super) payee: Option<Arc<Payee>>,
+    pub(super) category: &'static str,
+    pub(super) paid_by: Option<Means>,
+    /// The file's own category says that the money stayed with its owner.
+    pub(super) is_filed_as_savings: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Labels {
+    readings: HashMap<Box<[u8]>, Reading>,
+    /// The one payee for each key.
+    payees: HashMap<String, Arc<Payee>>,
+    pattern: Vec<u8>,
+}
+
+impl Labels {
+    pub(super) fn read(&mut self, texts: &Texts<'_>, owner: &Owner, merged: &Merged) -> Reading {
+        self.pattern.clear();
+        texts.write_pattern(&mut self.pattern);
+        if let Some(known) = self.readings.get(&self.pattern[..]) {
+            return known.clone();
+        }
+        let Guess { payee, category, means, told } = Guess::of(texts);
+        let reading = Reading {
+            label: Label::read(texts, told, owner).into(),
+            payee: payee.map(|payee| self.shared(merged.payee(payee))),
+            category,
+            paid_by: means,
+            is_filed_as_savings: label::is_savings(texts.heading),
+        };
+        // The digits of a repayment tell which card it repays.
+        if !reading.label.is_repayment
+            && self.readings.len() < REMEMBERED_MAX
+            && self.pattern.len() <= PATTERN_MAX_BYTES
+        {
+            self.readings.insert(self.pattern[..].into(), reading.clone());
+        }
+        reading
+    }
+
+    fn shared(&mut self, payee: Payee) -> Arc<Payee> {
+        let known = self.payees.entry(payee.key.clone()).or_insert_with(|| payee.clone().into());
+        if payee.is_company() && !known.is_company() {
+            *known = payee.into();
+        }
+        Arc::clone(known)
+    }
+
+    /// Makes a payee a company if any other of its payments showed that it is one.
+    pub(super) fn update(&self, payee: &mut Arc<Payee>) {
+        if !payee.is_company()
+            && let Some(known) = self.payees.get(&payee.key)
+        {
+            *payee = Arc::clone(known);
+        }
+    }
+}

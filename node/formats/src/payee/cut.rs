@@ -1,0 +1,308 @@
+//! Cuts the name out of one text of a payment, and says what kind of name it is.
+//!
+//! A label is the bank's words (see `lead`), a name, and a tail of numbers, places and purposes. Some banks put the
+//! name behind a tag instead.
+
+use super::{
+    brands::{self, Brand, Country},
+    lead::Lead,
+    means::{self, Means},
+    places::{self, Address},
+    trades,
+    words::{Class, Gap, Word, begins, has, phrase, split},
+};
+
+/// The most words in a name, and the most bytes in a word.
+const WORDS_MAX: usize = 5;
+const WORD_MAX_BYTES: usize = 40;
+/// The shop behind a wallet or an acquirer follows one of these.
+const SHOP_TAGS: [&str; 7] =
+    ["ihr einkauf bei", "purchase at ", "votre achat chez", "abwa+", "abwa:", "abwe+", "des:inst xfer id:"];
+/// The other party follows one of these.
+const PARTY_TAGS: [&str; 15] = [
+    "/ben ",
+    "/de ",
+    "/frm ",
+    " de:",
+    " pour:",
+    " pour :",
+    "beneficiaire:",
+    "beneficiaire :",
+    "empfänger:",
+    "empfaenger:",
+    "auftraggeber:",
+    "naam:",
+    "co name:",
+    " co: ",
+    "payee:",
+];
+/// These end a name even when they touch it.
+const GLUED_ENDS: [&str; 7] = ["kto/iban", "buchungstext:", "eref+", "kref+", "mref+", "cred+", "svwz+"];
+
+/// What a text names.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Sort {
+    #[default]
+    Nothing,
+    Cash,
+    Cheque,
+    /// A fee of the bank's.
+    Fee,
+    /// What was paid, such as the rent, or other words that are nobody's name.
+    Charge,
+    Person,
+    /// A payment processor, with no shop behind it.
+    Processor,
+    Name,
+}
+
+#[derive(Default)]
+pub(super) struct Cut {
+    pub(super) sort: Sort,
+    pub(super) name: String,
+    pub(super) brand: Option<Brand>,
+    /// The means that the text itself tells.
+    pub(super) means: Option<Means>,
+    /// The name has a legal form, a word such as "agency", or is a web address.
+    pub(super) is_firm: bool,
+    /// The text has the shape that a card terminal or a processor gives it, or tags the name as a shop's.
+    pub(super) is_shop: bool,
+    /// The name is in capitals, and has several words or a number behind it, as on a card's statement.
+    pub(super) is_printed: bool,
+}
+
+impl Cut {
+    /// `known` is the means that another field tells. `is_exact` says that the field is meant for the name alone.
+    pub(super) fn of(text: &str, known: Option<Means>, country: Option<Country>, is_exact: bool) -> Self {
+        if text.is_empty() {
+            return Self::default();
+        }
+        let small = text.to_ascii_lowercase();
+        let behind = |tags: &[&str]| tags.iter().filter_map(|tag| Some(small.find(tag)? + tag.len())).min();
+        let words = split(before_glued_end(text));
+        let lead = Lead::read(&words, known, country);
+        let means = lead.means.or_else(|| marked(&words[lead.length..], &small));
+        let (both, country) = (means::combined(known, means), lead.country);
+        let tagged = |at: Option<usize>, is_exact| {
+            let words = split(before_glued_end(&text[at?..]));
+            let cut = Self::named(&words, &Lead::read(&words, both, country), both, is_exact);
+            (cut.sort != Sort::Nothing).then_some(cut)
+        };
+        let cut = tagged(behind(&SHOP_TAGS), true)
+            .map(|cut| Self { is_shop: true, ..cut })
+            .or_else(|| tagged(behind(&PARTY_TAGS), true).filter(|_| both != Some(Means::Card) || lead.length == 0))
+            .or_else(|| tagged(behind(&["svwz+"]), false))
+            .unwrap_or_else(|| Self::named(&words, &lead, both, is_exact));
+        Self { means: means::combined(means, cut.means), ..cut }
+    }
+
+    fn named(all: &[Word<'_>], lead: &Lead, means: Option<Means>, is_exact: bool) -> Self {
+        let mut words = &all[lead.length..];
+        if lead.is_cash || lead.is_cheque {
+            let is_fee = has(&all[..all.iter().take_while(|word| !word.is_code()).count()], &[Class::Fee]);
+            let sort = if lead.is_cash { Sort::Cash } else { Sort::Cheque };
+            return if is_fee { Self::charge(Sort::Fee, all) } else { Self { sort, ..Self::default() } };
+        }
+        // In `LOYER SCI LES TILLEULS`, the name follows what was paid.
+        if let Some((length, _)) = phrase(words, &[Class::Charge]).filter(|_| !begins(words, &[Class::Fee]))
+            && let Some(next) = words.get(length)
+            && matches!(means, Some(Means::DirectDebit | Means::Transfer | Means::Rent))
+            && (next.is(&[Class::Firm, Class::Title, Class::Given])
+                || brands::find(next.rest, lead.country).is_some_and(|one| one.category.is_some()))
+        {
+            words = &words[length..];
+        }
+        let cut = Self::name(words, lead, means, is_exact);
+        let Some(processor) = lead.processor.clone().map(|place| &all[place]) else { return cut };
+        // Without a star, a word such as `Europe` goes on with the processor's own name.
+        let is_own =
+            words.first().is_some_and(|first| first.gap != Gap::Star && first.is(&[Class::Generic, Class::Form]));
+        if matches!(cut.sort, Sort::Name | Sort::Person) && !is_own {
+            return Self { is_shop: true, means: Some(Means::Card), ..cut };
+        }
+        let name = written(processor);
+        Self { sort: Sort::Processor, brand: brands::find(&name, lead.country), name, ..Self::default() }
+    }
+
+    /// Reads the words from the name's first on.
+    fn name(words: &[Word<'_>], lead: &Lead, means: Option<Means>, is_exact: bool) -> Self {
+        let Some(first) = words.first() else { return Self::default() };
+        let address = Address::find(words, lead.country);
+        let is_american = address.as_ref().is_some_and(|address| address.is_american);
+        let country = if is_american { Some(Country::UnitedStates) } else { lead.country };
+        let is_transfer = matches!(means, Some(Means::Transfer | Means::Rent));
+        let is_slashed = is_slashed(words);
+        let is_shop = is_slashed || (address.is_some() && !is_transfer);
+        let is_card = is_shop || means == Some(Means::Card) || (lead.processor.is_some() && !is_transfer);
+        let has_town = is_card || (means.is_none() && !is_exact && first.is_in_capitals());
+        let name = taken(
+            &words[..address.filter(|_| is_shop).map_or(words.len(), |address| address.start)],
+            is_card,
+            has_town,
+        );
+        let after = &words[name.len()..];
+        let is_firm = lead.has_form
+            || after.iter().take(2).any(|word| word.is(&[Class::Form]))
+            || has(&name, &[Class::Firm])
+            || name.iter().any(Word::is_domain);
+        let person = person(&name, is_exact).filter(|_| !is_firm && means != Some(Means::DirectDebit));
+        let text = written(&name);
+        let brand = || brands::find(first.rest, country).or_else(|| brands::find(&text, country));
+        let brand = if is_transfer && person.is_some() { None } else { brand() };
+        let is_fee = || has(&name, &[Class::Fee]) || trades::of_purpose(&text) == Some("bank");
+        let is_bank_fee = || {
+            (!is_card || name.last().is_some_and(|last| last.is(&[Class::Fee])))
+                && is_fee()
+                && trades::of_purpose(first.rest) == Some("bank")
+                && !has_trade(&text)
+        };
+        let sort = match person {
+            _ if brand.is_some_and(|brand| brand.category.is_some()) => Sort::Name,
+            _ if name.iter().any(|word| word.key == "atm") && !is_fee() => Sort::Cash,
+            _ if !name.is_empty() && !is_firm && !is_shop && is_bank_fee() => Sort::Fee,
+            _ if brand.is_some() => Sort::Name,
+            _ if name.iter().map(|word| word.key.len()).sum::<usize>() < 2 => Sort::Nothing,
+            _ if is_generic(&name) && !is_firm && has(&name, &[Class::Fee]) => Sort::Fee,
+            _ if !is_firm && (is_generic(&name) || (!is_card && begins(words, &[Class::Charge]))) => Sort::Charge,
+            _ if !is_firm && places::is_town(&name) => Sort::Nothing,
+            // A card pays a trader, whatever the trader is called. A wallet pays friends too.
+            Some(person) if !is_card || lead.is_wallet => {
+                return Self { sort: Sort::Person, name: written(person), ..Self::default() };
+            }
+            _ => Sort::Name,
+        };
+        let is_printed = name.iter().all(Word::is_in_capitals)
+            && name.iter().any(|word| word.key.len() >= 4)
+            && (name.len() > 1 || !after.is_empty());
+        let brand = brand.filter(|_| sort == Sort::Name);
+        Self { sort, name: text, brand, means: is_slashed.then_some(Means::Card), is_firm, is_shop, is_printed }
+    }
+
+    fn charge(sort: Sort, words: &[Word<'_>]) -> Self {
+        let fits = |word: &&Word<'_>| word.text.len() <= WORD_MAX_BYTES && !word.is_code();
+        Self { sort, name: written(&words[..words.iter().take(WORDS_MAX).take_while(fits).count()]), ..Self::default() }
+    }
+}
+
+fn before_glued_end(text: &str) -> &str {
+    let small = text.to_ascii_lowercase();
+    &text[..GLUED_ENDS.iter().filter_map(|end| small.find(end)).min().unwrap_or(text.len())]
+}
+
+/// The means that a mark behind the name tells. Some British banks end a label with a code.
+fn marked(words: &[Word<'_>], small: &str) -> Option<Means> {
+    let tail = words.get(1..).unwrap_or_default();
+    let last = tail.last().filter(|last| last.is_in_capitals() && last.key.len() == 2);
+    let says = |mark, code| has(tail, &[mark]) || last.is_some_and(|last| last.is(&[code]) && last.key != "ba");
+    if has(tail, &[Class::CardMark]) && !has(tail, &[Class::DebitMark]) || small.contains(")))") {
+        Some(Means::Card)
+    } else if says(Class::DebitMark, Class::DebitCode) || small.contains(" des:") || small.contains("mref+") {
+        Some(Means::DirectDebit)
+    } else if last.is_some_and(|last| last.is(&[Class::StandingCode])) {
+        Some(Means::Rent)
+    } else {
+        says(Class::TransferMark, Class::TransferCode).then_some(Means::Transfer)
+    }
+}
+
+/// Whether the words have the shape of a German card payment, `NAME//TOWN/DE` or `NAME/STREET/TOWN/DE`.
+fn is_slashed(words: &[Word<'_>]) -> bool {
+    let mut slashed = words.iter().skip(1).filter(|word| word.gap == Gap::Slash);
+    let has_two_slashes = words.first().is_some_and(|first| first.rest.contains("//") && !first.rest.contains("://"));
+    slashed.next().is_some() && (has_two_slashes || slashed.any(|word| word.text == "DE"))
+}
+
+/// The words of the name, without a number that is glued to the last and without a town.
+fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>> {
+    let charge = phrase(words, &[Class::Charge]).map_or(0, |(length, _)| length);
+    let mut name: Vec<Word<'t>> = words[..charge].to_vec();
+    for (at, word) in words.iter().enumerate().skip(charge) {
+        let is_open = name.last().is_some_and(is_small);
+        let is_tag = word.is(&[Class::Tag]) && words.get(at + 1).is_some_and(|next| next.gap == Gap::Colon);
+        // A gap ends neither `THE  OLD BELL` nor `Vogt, Lena`.
+        let goes_on = at == 1 && (is_open || (!is_card && words.len() == 2 && word.is(&[Class::Given])));
+        let is_apart = word.gap > Gap::Wide || (word.gap == Gap::Wide && !goes_on);
+        let is_repeated = at > 1 && word.key == words[0].key && !is_open && !is_small(word);
+        let is_purpose = !is_card && !is_open && begins(&words[at..], &[Class::Purpose]);
+        let ends = is_apart || is_repeated || is_purpose || begins(&words[at..], &[Class::Form]) || word.is_domain();
+        if (at > 0 && ends) || is_tag || word.text.len() > WORD_MAX_BYTES || begins(&words[at..], &[Class::End]) {
+            break;
+        }
+        // A short number belongs to `Le 17` and to `Pharmacie du 8 Mai`.
+        let is_of_name = is_open && word.text.len() <= 2 && words[at - 1].key != "on" && words[at - 1].key != "at";
+        if word.is_code() && !is_of_name {
+            name.extend(word.before_digits().filter(|letters| is_card || at == 0 || letters.key.len() > 4));
+            break;
+        }
+        name.push(word.clone());
+    }
+    trim(&mut name);
+    // The town stays in `Café de Paris` and in `Pharmacie Lyon`, which would name any café or chemist without it.
+    if let Some(length) = places::known_at_end(&name).filter(|_| has_town) {
+        let kept = &name[..name.len() - length];
+        if !kept.last().is_some_and(is_small)
+            && (kept.len() > 1 || !(has_trade(kept[0].text) || kept[0].is(&[Class::Firm])))
+        {
+            name.truncate(name.len() - length);
+        }
+    }
+    name.truncate(WORDS_MAX);
+    trim(&mut name);
+    name
+}
+
+fn trim(name: &mut Vec<Word<'_>>) {
+    while name.len() > 1 && name.last().is_some_and(|last| is_small(last) || last.is(&[Class::End])) {
+        name.pop();
+    }
+}
+
+fn is_small(word: &Word<'_>) -> bool {
+    word.key.is_empty() || word.is(&[Class::Small])
+}
+
+fn has_trade(name: &str) -> bool {
+    trades::of_name(name).is_some_and(|category| category != "bank")
+}
+
+fn is_generic(name: &[Word<'_>]) -> bool {
+    use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Small, Transfer};
+    name.iter().all(|word| word.is(&[Generic, Small, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month]))
+}
+
+/// The words that name a person, without titles. Unless the name `is_exact`, a purpose may follow them.
+fn person<'n, 't>(name: &'n [Word<'t>], is_exact: bool) -> Option<&'n [Word<'t>]> {
+    let title = phrase(name, &[Class::Title]).map_or(0, |(length, _)| length);
+    let name = &name[title..];
+    let is_given = |word: &Word<'_>| word.is(&[Class::Given]) || (word.key.len() == 1 && word.digits == 0);
+    let given = name.iter().take_while(|word| is_given(word)).count();
+    let length = match name {
+        [] => return None,
+        [family] if family.is(&[Class::Family]) => return Some(name),
+        _ if given > 0 => given + name[given..].iter().take_while(|word| is_small(word)).count() + 1,
+        [family, second, ..] if is_given(second) && !is_small(family) && (name.len() == 2 || !is_exact) => 2,
+        _ if title > 0 => 2,
+        _ => return None,
+    };
+    let words = if is_exact { name } else { &name[..length.min(name.len())] };
+    let has_and = words.iter().take(2).any(|word| word.key.is_empty() || word.text.contains('\''));
+    (!has_and && !has_trade(&written(words))).then_some(words)
+}
+
+/// Writes a name as people do. Words in a bank's capitals get title case, unless they look like abbreviations.
+fn written(name: &[Word<'_>]) -> String {
+    let word = |word: &Word<'_>| {
+        let text = word.text.trim_matches(['-', '\'', '#']).trim_start_matches(['.']);
+        let text = if text.matches('.').count() == 1 { text.trim_end_matches('.') } else { text };
+        let is_short = name.len() == 1 && text.len() <= 3;
+        let has_vowel = word.key.contains(['a', 'e', 'i', 'o', 'u', 'y']) || word.is(&[Class::Title, Class::TownStart]);
+        if is_short || !has_vowel || !word.is_in_capitals() {
+            return text.to_owned();
+        }
+        let (article, rest) = text.split_at(if text.get(1..2) == Some("'") && text.len() > 3 { 2 } else { 0 });
+        let title_case =
+            |part: &str| -> String { part.chars().take(1).chain(part.to_lowercase().chars().skip(1)).collect() };
+        article.to_owned() + &rest.split_inclusive('-').map(title_case).collect::<String>()
+    };
+    name.iter().map(word).collect::<Vec<String>>().join(" ")
+}

@@ -1,0 +1,232 @@
+//! Joins what the fields of one payment say into its payee, its category and its means.
+
+use super::{
+    Kind, Payee,
+    brands::Country,
+    category,
+    cut::{Cut, Sort},
+    key,
+    means::{Means, combined},
+    trades,
+    words::{Class, begins, has, split},
+};
+
+/// The fields in which a file names the type of a payment. The first may hold the whole label instead.
+const TYPE_FIELDS: [&str; 7] =
+    ["booking_text", "type_code", "type", "mutatiesoort", "vorgang", "payment_method", "posting_text"];
+/// The fields that only a direct debit has, and those that only a card's statement has.
+const MANDATE_FIELDS: [&str; 6] =
+    ["mandate", "creditor_id", "mandatsreferenz", "glaeubiger_id", "machtigingskenmerk", "incassant_id"];
+const CARD_FIELDS: [&str; 5] = ["card_no", "card_number", "card_member", "cardholder", "member_name"];
+/// The fields for a merchant category code. OFX calls it SIC.
+const CODE_FIELDS: [&str; 5] = ["mcc", "mcc_code", "merchant_category_code", "sic", "mcc_sic_code"];
+/// The fields for the shop behind an acquirer.
+const ULTIMATE_FIELDS: [&str; 3] = ["ultimate_counterparty", "abweichender_empfanger", "ultimate_receiver_name"];
+/// A longer type is a sentence, whose words may be about anything.
+const TYPE_WORDS_MAX: usize = 4;
+
+/// All that a guess is made from.
+#[derive(Default)]
+pub struct Texts<'t> {
+    pub counterparty: &'t str,
+    /// The one for whom the counterparty collects.
+    pub ultimate: &'t str,
+    pub description: &'t str,
+    /// What the file says about the type of the payment, with the booking text first.
+    pub types: Vec<&'t str>,
+    /// The category that the file or the person wrote.
+    pub heading: &'t str,
+    /// The merchant category code.
+    pub code: Option<u16>,
+    /// The means that a mandate or a card's number shows.
+    pub shown: Option<Means>,
+    /// The file gives the counterparty's account, as it does for a transfer.
+    pub has_account: bool,
+    pub is_credit: bool,
+    /// Where the person probably pays. The label's language and shape win over it.
+    pub country: Option<Country>,
+}
+
+impl<'t> Texts<'t> {
+    /// Collects the texts of a transaction, whose fields `field` gives. `home` is the person's country.
+    pub fn of(field: impl Fn(&str) -> &'t str, is_credit: bool, home: Option<Country>) -> Self {
+        let first =
+            |names: &[&str]| names.iter().map(|name| field(name)).find(|text| !matches!(*text, "" | "NOTPROVIDED"));
+        let code = first(&CODE_FIELDS).and_then(|code| code.parse().ok()).filter(|code| *code > 0);
+        let card = first(&CARD_FIELDS).map(|_| Means::Card);
+        Self {
+            counterparty: field("counterparty"),
+            ultimate: first(&ULTIMATE_FIELDS).unwrap_or_default(),
+            description: first(&["description", "vwz1", "reason", "payment_reference"]).unwrap_or_default(),
+            types: TYPE_FIELDS.map(&field).into(),
+            heading: field("category"),
+            code,
+            shown: first(&MANDATE_FIELDS).map(|_| Means::DirectDebit).or(card).or(code.map(|_| Means::Card)),
+            has_account: !field("counterparty_account").is_empty(),
+            is_credit,
+            country: match field("currency") {
+                "GBP" | "£" => Some(Country::Britain),
+                "USD" => Some(Country::UnitedStates),
+                "EUR" | "€" => home.filter(|home| matches!(home, Country::France | Country::Germany)),
+                _ => home,
+            },
+        }
+    }
+
+    /// Writes a text that is the same for payments that get the same guess, although their dates and references differ.
+    pub fn write_pattern(&self, pattern: &mut Vec<u8>) {
+        let texts = [self.counterparty, self.ultimate, self.description];
+        for text in texts.iter().chain(&self.types[..self.types.len().min(1)]) {
+            for word in text.as_bytes().split_inclusive(|byte| *byte == b' ') {
+                // A few digits may be part of a name, and `GVC105` is a type.
+                let is_number = word.iter().filter(|byte| byte.is_ascii_digit()).count() >= 4;
+                pattern.extend(word.iter().map(|byte| if is_number && byte.is_ascii_digit() { b'0' } else { *byte }));
+            }
+            pattern.push(u8::MAX);
+        }
+        for text in self.types.iter().skip(1).chain([&self.heading]) {
+            pattern.extend(text.bytes().chain([u8::MAX]));
+        }
+        pattern.extend(self.code.unwrap_or(0).to_le_bytes());
+        let (shown, country) = (self.shown.map(|means| means as u8), self.country.map(|country| country as u8));
+        pattern.extend([
+            shown.unwrap_or(u8::MAX),
+            country.unwrap_or(u8::MAX),
+            self.is_credit.into(),
+            self.has_account.into(),
+        ]);
+    }
+}
+
+/// What a payment's texts suggest.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Guess {
+    /// Cash, cheques and labels without a name have none.
+    pub payee: Option<Payee>,
+    /// One of [`category::ALL`], or else [`category::TRANSFERS`] or [`category::OTHER`].
+    pub category: &'static str,
+    /// How the payee was paid. Money in has a means only if it is a salary.
+    pub means: Option<Means>,
+    /// The means that the bank's own words tell, also for money in. [`Means::Rent`] stands for any standing order.
+    pub told: Option<Means>,
+}
+
+impl Guess {
+    #[must_use]
+    pub fn of(texts: &Texts<'_>) -> Self {
+        let (mut description, mut types) = (texts.description, &texts.types[..]);
+        if let ("", "", [booking_text, others @ ..]) = (texts.counterparty, description, types) {
+            (description, types) = (booking_text, others);
+        }
+        let types = types.join(" ");
+        let type_words = split(&types);
+        let contactless = types.contains(")))").then_some(Means::Card);
+        let typed = combined(contactless.or_else(|| Means::typed(&type_words)), texts.shown);
+        let second = Cut::of(description, typed, texts.country, false);
+        let mut first = Cut::of(texts.counterparty, combined(typed, second.means), texts.country, true);
+        let told = combined(combined(typed, first.means), second.means);
+        let ultimate = Cut::of(texts.ultimate, told, texts.country, true);
+        if is_shop_behind(&first, &ultimate) || (ultimate.sort == Sort::Name && first.sort == Sort::Processor) {
+            first = ultimate;
+        }
+        let (mut cut, is_field) = chosen(first, second);
+        let is_type = |classes: &[Class]| type_words.len() <= TYPE_WORDS_MAX && has(&type_words, classes);
+        let is_shop = cut.brand.is_some_and(|brand| brand.category.is_some());
+        if is_type(&[Class::FeeCode]) && !is_shop {
+            cut.sort = Sort::Fee;
+        } else if cut.sort != Sort::Fee && is_type(&[Class::Cash, Class::CashCode]) && !is_type(&[Class::CardCode]) {
+            cut.sort = Sort::Cash;
+        } else if cut.sort == Sort::Nothing && begins(&type_words, &[Class::Cheque]) {
+            cut.sort = Sort::Cheque;
+        }
+        let is_transfer = matches!(told, Some(Means::Transfer | Means::Rent));
+        let whole = [&types, texts.counterparty, description].join(" ");
+        let guessed = texts.code.and_then(category::of_code);
+        let guessed = cut.brand.and_then(|brand| brand.category).or(guessed).or_else(|| by_words(&cut, told, &whole));
+        let guessed = match cut.sort {
+            Sort::Cash => Some("cash"),
+            Sort::Fee => Some("bank"),
+            // An oil company takes a card for fuel, and a direct debit for gas and electricity.
+            _ if guessed == Some("transport")
+                && told == Some(Means::DirectDebit)
+                && key(&cut.name).contains("energie") =>
+            {
+                Some("energy")
+            }
+            _ => guessed,
+        };
+        let is_sent = is_transfer || cut.sort == Sort::Person;
+        let fallback = if is_sent && !cut.is_firm { category::TRANSFERS } else { category::OTHER };
+        let category = category::of_heading(texts.heading).or(guessed).unwrap_or(fallback);
+        let payee = kind(&cut, told, is_field, texts.has_account)
+            .filter(|_| !cut.name.is_empty() || cut.brand.is_some())
+            .map(|kind| {
+                let name = cut.brand.filter(|_| kind == Kind::Company).map_or(cut.name, |brand| brand.name.to_owned());
+                Payee { key: key(&name), name, is_transfer, kind }
+            });
+        let means = payee.as_ref().and_then(|payee| Means::refined(told, texts, payee));
+        Self { payee, category, means, told }
+    }
+}
+
+/// Whether the second text names the shop for which the first, a processor or a bank, collects.
+fn is_shop_behind(first: &Cut, second: &Cut) -> bool {
+    let is_known = |cut: &Cut| cut.brand.is_some_and(|brand| brand.category.is_some());
+    let is_named = second.sort == Sort::Name || (second.sort == Sort::Person && second.is_shop);
+    match first.sort {
+        Sort::Processor => is_named && (second.is_shop || is_known(second) || second.is_firm),
+        Sort::Name => {
+            let is_bank = first.brand.is_some() || key(&first.name).split(' ').any(|word| word.ends_with("bank"));
+            is_named && is_bank && !is_known(first) && second.is_shop
+        }
+        _ => false,
+    }
+}
+
+/// Chooses between the counterparty and the description, and says whether it took the counterparty.
+fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
+    let is_known = first.brand.is_some_and(|brand| brand.category.is_some());
+    let is_second = match (first.sort, second.sort) {
+        (Sort::Nothing, _) => true,
+        (Sort::Charge, Sort::Name) => second.is_shop || second.brand.is_some() || first.means == Some(Means::Card),
+        // The counterparty of a withdrawal is the machine's bank, and that of a fee is one's own.
+        (Sort::Name | Sort::Charge, Sort::Cash) => !is_known && !matches!(first.means, Some(Means::Transfer)),
+        _ => is_shop_behind(&first, &second),
+    };
+    if is_second { (second, false) } else { (first, true) }
+}
+
+/// The category that the words of the name or of the purpose give.
+fn by_words(cut: &Cut, told: Option<Means>, whole: &str) -> Option<&'static str> {
+    let purpose = || trades::of_purpose(whole);
+    // A club's fee is no bank's, and cash for a friend is no withdrawal.
+    let for_payee = || purpose().filter(|category| !matches!(*category, "bank" | "cash"));
+    match cut.sort {
+        Sort::Name if cut.brand.is_some() => purpose().filter(|_| told != Some(Means::Card)),
+        Sort::Name if cut.is_shop || told == Some(Means::Card) => trades::of_name(&cut.name),
+        Sort::Name => trades::of_name(&cut.name).filter(|category| *category != "bank").or_else(for_payee),
+        Sort::Person | Sort::Processor => for_payee(),
+        Sort::Charge => purpose().or_else(|| trades::of_name(&cut.name).filter(|_| told != Some(Means::Transfer))),
+        Sort::Nothing => purpose(),
+        Sort::Cash | Sort::Cheque | Sort::Fee => None,
+    }
+}
+
+fn kind(cut: &Cut, told: Option<Means>, is_field: bool, has_account: bool) -> Option<Kind> {
+    let has_trade = || cut.name.contains([' ', '-']) && trades::of_name(&cut.name).is_some();
+    let has_evidence = || match told {
+        _ if cut.brand.is_some() || cut.is_firm || cut.is_shop => true,
+        Some(Means::Card | Means::DirectDebit) => true,
+        Some(_) => has_trade() || (is_field && trades::of_name(&cut.name).is_some()),
+        // Two words with an account may be a person whose given name is not in the table.
+        None if has_account && cut.name.split(' ').count() == 2 => has_trade(),
+        None => is_field || cut.is_printed || has_trade(),
+    };
+    match cut.sort {
+        Sort::Nothing | Sort::Cash | Sort::Cheque => None,
+        Sort::Fee | Sort::Charge => Some(Kind::Charge),
+        Sort::Processor => Some(Kind::Company),
+        Sort::Name if has_evidence() => Some(Kind::Company),
+        Sort::Name | Sort::Person => Some(Kind::Unknown),
+    }
+}

@@ -1,0 +1,154 @@
+//! Reads the bank's words in front of a name: the means of payment, dates, card numbers and payment processors.
+
+use std::ops::Range;
+
+use super::{
+    brands::{self, Country},
+    key,
+    means::Means,
+    places,
+    words::{Class, Entry, Gap, Word, begins, phrase},
+};
+
+const MEANS: [(Class, Means); 4] = [
+    (Class::Card, Means::Card),
+    (Class::Standing, Means::Rent),
+    (Class::Debit, Means::DirectDebit),
+    (Class::Transfer, Means::Transfer),
+];
+const SKIPPED: [Class; 7] =
+    [Class::Card, Class::Debit, Class::Transfer, Class::Standing, Class::Lead, Class::Cash, Class::Cheque];
+
+/// What the words in front of a name said.
+#[derive(Default)]
+pub(super) struct Lead {
+    /// The number of these words.
+    pub(super) length: usize,
+    /// [`Means::Rent`] stands for any standing order.
+    pub(super) means: Option<Means>,
+    pub(super) country: Option<Country>,
+    /// The words of the last payment processor among them.
+    pub(super) processor: Option<Range<usize>>,
+    /// That processor is one through which friends pay each other too.
+    pub(super) is_wallet: bool,
+    pub(super) is_cash: bool,
+    pub(super) is_cheque: bool,
+    pub(super) has_form: bool,
+    /// Another field says that a card was used.
+    is_known_card: bool,
+}
+
+impl Lead {
+    /// `country` is where the payment was probably made, unless the words tell another.
+    pub(super) fn read(words: &[Word<'_>], known: Option<Means>, country: Option<Country>) -> Self {
+        let mut lead = Self { country, is_known_card: known == Some(Means::Card), ..Self::default() };
+        while lead.length < words.len() {
+            let skipped = lead.step(words);
+            if skipped == 0 {
+                break;
+            }
+            lead.length += skipped;
+        }
+        lead
+    }
+
+    /// Reads the next word or phrase, and returns its length, or 0 if the name begins there.
+    fn step(&mut self, all: &[Word<'_>]) -> usize {
+        let (before, words) = all.split_at(self.length);
+        let (word, next) = (&words[0], words.get(1));
+        if is_date_before_town(before, word) {
+            self.means = Some(Means::Card);
+            return 1 + places::at_start(&words[1..]);
+        }
+        let processor = phrase(words, &[Class::Processor]).map(|(length, _)| length);
+        if let Some((length, entry)) = phrase(words, &SKIPPED).filter(|_| processor.is_none()) {
+            let is_name = self.begins_brand(word) || self.is_word_of_shop(entry, words, length);
+            return if is_name { 0 } else { self.note(entry, length) };
+        }
+        if word.is_code() {
+            return self.code(word);
+        }
+        let has_star = next.is_some_and(|next| next.gap == Gap::Star);
+        // Many small processors put two or three letters and a star before the shop.
+        let is_short = || word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word);
+        if let Some(length) = processor.or((has_star && (word.is(&[Class::StarProcessor]) || is_short())).then_some(1))
+        {
+            (self.processor, self.is_wallet) =
+                (Some(self.length..self.length + length), matches!(word.key.as_str(), "paypal" | "venmo" | "cash"));
+            return length;
+        }
+        let Some(last) = before.last() else {
+            self.has_form = word.is(&[Class::FirstForm]) && next.is_some();
+            self.means = (word.text == "To" && !self.is_known_card).then_some(Means::Transfer);
+            return usize::from(self.has_form || self.means.is_some() || word.key.is_empty());
+        };
+        self.has_form |= word.is(&[Class::FirstForm]);
+        // After a card's words, `A` and `DE` begin a French shop's name.
+        let is_french_card =
+            self.means == Some(Means::Card) && word.key.len() <= 2 && self.country == Some(Country::France);
+        let is_link =
+            word.is(&[Class::Link]) && !is_french_card && (word.key != "a" || self.country == Some(Country::France));
+        let is_of_date = (word.is(&[Class::BeforeDate]) && next.is_some_and(|next| next.digits > 2))
+            || (last.is_code() && word.is(&[Class::Month]));
+        // NatWest writes `C`, `D` or `CD` between the date and the name.
+        let is_letter = last.is_code()
+            && word.key.len() <= 2
+            && next.is_some_and(|next| next.text != "&" && next.gap == Gap::Wide)
+            && matches!(word.key.as_str(), "c" | "d" | "cd");
+        usize::from(is_link || is_of_date || is_letter || word.key.is_empty() || word.is(&[Class::FirstForm]))
+    }
+
+    fn code(&mut self, word: &Word<'_>) -> usize {
+        if word.digits <= 4 && self.begins_brand(word) {
+            return 0;
+        }
+        // The letters that are glued to a number are the bank's (`POS31AUG`), or else a name (`FOURNIL75`).
+        match word.before_digits().map(|letters| (phrase(std::slice::from_ref(&letters), &SKIPPED), letters)) {
+            Some((Some((_, entry)), _)) => self.note(entry, 1),
+            Some((None, letters)) => {
+                let has_vowel = letters.key.contains(['a', 'e', 'i', 'o', 'u']);
+                usize::from(letters.key.len() < 4 || !has_vowel || letters.is(&[Class::End]))
+            }
+            None => 1,
+        }
+    }
+
+    fn note(&mut self, entry: Entry, length: usize) -> usize {
+        let means = MEANS.iter().find(|(class, _)| entry.is(&[*class])).map(|(_, means)| *means);
+        if self.processor.is_none() && (self.means.is_none() || means == Some(Means::Rent)) {
+            self.means = means;
+        }
+        self.country = entry.country.or(self.country);
+        self.is_cash |= entry.is(&[Class::Cash]);
+        self.is_cheque |= entry.is(&[Class::Cheque]);
+        length
+    }
+
+    /// Whether a word that banks use too begins a shop's name here, as in `CB CASH PISCINES`.
+    fn is_word_of_shop(&self, entry: Entry, words: &[Word<'_>], length: usize) -> bool {
+        let goes_on = words.get(length).is_some_and(|next| next.gap == Gap::Space && !next.is_code())
+            && !begins(&words[length..], &SKIPPED);
+        let is_common = matches!(words[0].key.as_str(), "cash" | "check" | "online" | "pin" | "tip" | "giro" | "ben");
+        let is_after_card = self.is_known_card || self.means == Some(Means::Card) || self.processor.is_some();
+        length == 1 && goes_on && ((is_common && is_after_card) || entry.is(&[Class::Given]))
+    }
+
+    fn is_brand(&self, word: &Word<'_>) -> bool {
+        brands::find(word.rest, self.country).is_some()
+    }
+
+    /// Whether a brand's name begins with this word, as Card Factory's and 24 Hour Fitness's do.
+    fn begins_brand(&self, word: &Word<'_>) -> bool {
+        brands::find(word.rest, self.country).is_some_and(|brand| {
+            let name = key(brand.name).replace(' ', "");
+            name.starts_with(&word.key) && (name != word.key || (word.digits > 0 && word.digits < word.text.len()))
+        })
+    }
+}
+
+/// Crédit Mutuel and CIC write `PAIEMENT CB 1203 TOWN NAME`.
+fn is_date_before_town(before: &[Word<'_>], word: &Word<'_>) -> bool {
+    let is_date = word.digits == 4 && word.text.len() == 4;
+    is_date
+        && matches!(before, [.., one, two] if one.key == "paiement" && matches!(two.key.as_str(), "cb" | "psc" | "mob"))
+}

@@ -1,0 +1,100 @@
+//! Finds the town that a card terminal writes beside a shop's name.
+
+use super::{
+    brands::{self, Country},
+    words::{Class, Gap, Word, begins, phrase},
+};
+
+const TOWN_WORDS_MAX: usize = 4;
+/// Crédit Mutuel and CIC cut a town's name after this many letters.
+const TOWN_LETTERS_MAX: usize = 13;
+
+fn joined(words: &[Word<'_>]) -> String {
+    words.iter().map(|word| word.text).collect::<Vec<_>>().join(" ")
+}
+
+pub(super) fn is_town(words: &[Word<'_>]) -> bool {
+    !words.is_empty() && brands::is_town(&joined(words))
+}
+
+/// How many of the last words are a known town. The first word never is.
+pub(super) fn known_at_end(words: &[Word<'_>]) -> Option<usize> {
+    (1..words.len().min(TOWN_WORDS_MAX + 1)).rev().find(|length| is_town(&words[words.len() - length..]))
+}
+
+/// How many of the last words are the town, where the label's shape says that it ends with one.
+fn any_at_end(words: &[Word<'_>]) -> usize {
+    let is = |from_end: usize, class| words.len() > from_end && words[words.len() - from_end].is(&[class]);
+    let length = known_at_end(words).unwrap_or(if words.len() > 2 && is(1, Class::TownEnd) { 2 } else { 1 });
+    length + usize::from(is(length + 1, Class::TownStart))
+}
+
+/// The end of a label that has the shape `NAME TOWN STATE` or `NAME TOWN COUNTRY`.
+pub(super) struct Address {
+    /// Where the town begins, counted in words from the name's first.
+    pub(super) start: usize,
+    pub(super) is_american: bool,
+}
+
+impl Address {
+    pub(super) fn find(words: &[Word<'_>], country: Option<Country>) -> Option<Self> {
+        let may_be_american = matches!(country, None | Some(Country::UnitedStates));
+        (1..words.len()).find_map(|at| {
+            let (before, word, after) = (&words[..at], &words[at], &words[at + 1..]);
+            let is_last = after.first().is_none_or(|next| next.is_code() || next.gap >= Gap::Wide)
+                || begins(after, &[Class::End, Class::Country]);
+            if !is_last || word.text.contains('.') {
+                return None;
+            }
+            if !word.is(&[Class::State, Class::Country]) {
+                return Self::glued(before, word).filter(|_| may_be_american);
+            }
+            let is_known = known_at_end(before).is_some();
+            // These are also a word, or the end of a name that was cut short.
+            let is_ambiguous = matches!(word.key.as_str(), "co" | "de" | "in" | "or" | "me" | "la" | "id");
+            let is_state = word.is(&[Class::State]) && may_be_american && (word.key != "de" || !is_known);
+            let is_plain = word.is_in_capitals() || country == Some(Country::UnitedStates);
+            let is_sure = is_plain && at >= if is_ambiguous { 3 } else { 2 } && after.first().is_none_or(is_no_value);
+            let has_town = is_known || (is_sure && (is_state || (word.is(&[Class::Country]) && !is_ambiguous)));
+            has_town.then(|| Self { start: at.saturating_sub(any_at_end(before)).max(1), is_american: is_state })
+        })
+    }
+
+    /// A town that fills its column touches the state: `SAN FRANCISCOCA`.
+    fn glued(before: &[Word<'_>], word: &Word<'_>) -> Option<Self> {
+        let (end, state) = word.text.split_at_checked(word.text.len().checked_sub(2).filter(|at| *at >= 4)?)?;
+        if !word.is_in_capitals() || !Word::new(state, state, Gap::Space).is(&[Class::State]) {
+            return None;
+        }
+        let first = before.len().saturating_sub(2).max(1);
+        let start = (first..=before.len()).find(|at| {
+            let town = format!("{} {end}", joined(&before[*at..]));
+            town.trim().len() >= 10 && brands::is_town(town.trim())
+        })?;
+        Some(Self { start, is_american: true })
+    }
+}
+
+/// `ID: 123` has no state in it.
+fn is_no_value(next: &Word<'_>) -> bool {
+    next.gap != Gap::Colon
+}
+
+/// How many of the first words are the town, in a label that puts it before the name.
+pub(super) fn at_start(words: &[Word<'_>]) -> usize {
+    let known = (1..=words.len().min(TOWN_WORDS_MAX)).rev().find(|length| is_town(&words[..*length]));
+    let known = phrase(words, &[Class::CutTown]).map(|(length, _)| length).or(known);
+    let is_brand_at =
+        |at: &usize| words.get(*at).is_some_and(|word| brands::find(word.rest, Some(Country::France)).is_some());
+    let is = |at: usize, class| words.get(at).is_some_and(|word| word.is(&[class]));
+    let fits = |length: usize| words.get(..length).is_some_and(|town| joined(town).len() <= TOWN_LETTERS_MAX);
+    let mut length = known.unwrap_or(1 + usize::from(is(0, Class::TownStart)));
+    // After a known town, an article begins the shop's name.
+    if fits(length + 1) && (is(length, Class::TownLink) || (known.is_none() && is(length, Class::TownArticle))) {
+        length += if fits(length + 2) { 2 } else { usize::from(!is(length, Class::TownStart)) };
+    }
+    let first = known.unwrap_or(1);
+    let before_brand = (first..=TOWN_WORDS_MAX).take_while(|at| *at == first || fits(*at)).find(is_brand_at);
+    let has_name = words.get(length).is_some() && !begins(&words[length..], &[Class::End]);
+    before_brand.unwrap_or(if has_name { length } else { 0 })
+}

@@ -1,0 +1,276 @@
+//! Splits a bank's label into words, and looks them up in `words.toml`.
+
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::LazyLock,
+};
+
+use serde::Deserialize;
+
+use super::{brands::Country, key};
+
+/// The most words that are read of one label, and the most in an entry of the table.
+const WORDS_MAX: usize = 48;
+const PHRASE_WORDS_MAX: usize = 4;
+const DOMAIN_ENDINGS: [&str; 13] = ["com", "fr", "de", "co", "uk", "net", "org", "eu", "io", "gov", "gouv", "tv", "ai"];
+
+/// What a word or a phrase does in a label. It may have several classes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Class {
+    /// These four stand in front of the name, or in a column for the type, and tell the means of payment.
+    Card,
+    Debit,
+    Transfer,
+    Standing,
+    /// Any other word of the bank's in front of the name.
+    Lead,
+    /// Joins the bank's words to the name: `to`, `vers`.
+    Link,
+    /// Belongs to the bank's words if a number follows it.
+    BeforeDate,
+    /// Belongs to the bank's words if it follows a number.
+    Month,
+    /// A label that begins with one of these two names nobody.
+    Cash,
+    Cheque,
+    /// A name that begins with it says what was paid, and not to whom.
+    Charge,
+    /// Says anywhere in a name that it is a fee.
+    Fee,
+    /// Ends a name, and never begins one.
+    End,
+    /// Ends a name, except in a card payment, which has no purpose.
+    Purpose,
+    /// Ends a name if a colon follows it.
+    Tag,
+    /// A legal form behind a name, and one in front of it.
+    Form,
+    FirstForm,
+    /// Stays in the name, and shows that it is no person's.
+    Firm,
+    /// Takes payments for a shop, whose name follows. The second kind does so only before a star.
+    Processor,
+    StarProcessor,
+    /// An article or a preposition, with which no name ends.
+    Small,
+    /// A name that has only such words, and others of the bank's, is nobody's.
+    Generic,
+    Title,
+    Given,
+    Family,
+    /// These three tell the means of payment from behind the name.
+    CardMark,
+    DebitMark,
+    TransferMark,
+    /// These count in a column for the type: the codes of OFX, ISO 20022, SWIFT and of single banks.
+    CardCode,
+    DebitCode,
+    TransferCode,
+    StandingCode,
+    CashCode,
+    FeeCode,
+    /// The code of an American state, and that of a country.
+    State,
+    Country,
+    /// The first, two kinds of middle and the last word of a town's name that has several.
+    TownStart,
+    TownLink,
+    TownArticle,
+    TownEnd,
+    /// A large town's name as it is cut short in front of a shop's.
+    CutTown,
+}
+
+/// What the table says about a word or a phrase.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Entry {
+    classes: u64,
+    /// The country, if only its language has this entry.
+    pub(super) country: Option<Country>,
+    begins_phrase: bool,
+}
+
+impl Entry {
+    pub(super) fn is(self, classes: &[Class]) -> bool {
+        classes.iter().any(|class| self.classes & (1 << *class as u8) != 0)
+    }
+}
+
+static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(|| {
+    let languages: BTreeMap<String, BTreeMap<Class, String>> =
+        toml::from_str(include_str!("words.toml")).expect("the table is built in, and a test reads it");
+    let mut table: HashMap<String, Entry> = HashMap::new();
+    for (language, lists) in &languages {
+        let country = match language.as_str() {
+            "fr" => Some(Country::France),
+            "de" => Some(Country::Germany),
+            _ => None,
+        };
+        for (class, list) in lists {
+            for phrase in list.split(',').map(str::trim) {
+                let entry = table.entry(phrase.to_owned()).or_default();
+                entry.country = country.filter(|_| entry.classes == 0 || entry.country == country);
+                entry.classes |= 1 << *class as u8;
+                if let Some((first, _)) = phrase.split_once(' ') {
+                    table.entry(first.to_owned()).or_default().begins_phrase = true;
+                }
+            }
+        }
+    }
+    table
+});
+
+/// What stands between a word and the one before it. Of several, the last in this order counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gap {
+    Space,
+    /// Several spaces, a comma, a dash or a new line.
+    Wide,
+    Colon,
+    Slash,
+    Star,
+}
+
+#[derive(Clone)]
+pub(super) struct Word<'t> {
+    pub(super) text: &'t str,
+    /// The label from this word on.
+    pub(super) rest: &'t str,
+    /// Its letters and digits, as [`key`] writes them.
+    pub(super) key: String,
+    pub(super) gap: Gap,
+    pub(super) digits: usize,
+    entry: Entry,
+}
+
+impl<'t> Word<'t> {
+    pub(super) fn new(text: &'t str, rest: &'t str, gap: Gap) -> Self {
+        let key = compact(text);
+        let mut entry = TABLE.get(&key).copied().unwrap_or_default();
+        if entry.classes == 0 && text.contains('-') {
+            // `Online-Überweisung` counts as its parts do, and `Jean-Luc` as a given name.
+            let parts: Vec<Entry> =
+                text.split('-').map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default()).collect();
+            let banks = [Class::Lead, Class::Card, Class::Debit, Class::Transfer, Class::Standing, Class::Generic];
+            if parts.iter().all(|part| part.is(&banks)) || parts.iter().all(|part| part.is(&[Class::Given])) {
+                let classes = parts.iter().fold(0, |all, part| all | part.classes);
+                entry = Entry { classes, ..parts.last().copied().unwrap_or_default() };
+            }
+        }
+        Self { text, rest, gap, digits: key.bytes().filter(u8::is_ascii_digit).count(), key, entry }
+    }
+
+    pub(super) fn is(&self, classes: &[Class]) -> bool {
+        self.entry.is(classes)
+    }
+
+    /// Whether it is a number, a date, a reference or a masked card number.
+    pub(super) fn is_code(&self) -> bool {
+        let is_masked = self.key.len() > 2 && self.key.bytes().all(|letter| letter == b'x');
+        self.digits > 1 || (self.digits == 1 && self.key.len() == 1) || is_masked || self.text.starts_with('#')
+    }
+
+    /// The letters in front of a number that is glued to them, as in `FOURNIL75PARIS`.
+    pub(super) fn before_digits(&self) -> Option<Self> {
+        let (letters, rest) = self.text.split_at(self.text.find(|letter: char| letter.is_ascii_digit())?);
+        let is_one_number = !rest.trim_start_matches(|letter: char| !letter.is_alphabetic()).contains(char::is_numeric);
+        let letters = letters.trim_end_matches(|letter: char| !letter.is_alphabetic());
+        (is_one_number && letters.len() >= 3).then(|| Self::new(letters, self.rest, self.gap))
+    }
+
+    pub(super) fn is_domain(&self) -> bool {
+        self.text.rsplit_once('.').is_some_and(|(name, ending)| name.len() > 1 && is_domain_ending(ending))
+    }
+
+    pub(super) fn is_in_capitals(&self) -> bool {
+        !self.text.contains(char::is_lowercase)
+    }
+}
+
+fn compact(text: &str) -> String {
+    let mut key = key(text);
+    key.retain(|letter| letter != ' ');
+    key
+}
+
+fn is_domain_ending(text: &str) -> bool {
+    DOMAIN_ENDINGS.iter().any(|ending| ending.eq_ignore_ascii_case(text))
+}
+
+/// The gap that a character makes, given the word so far and the text after it.
+fn gap(letter: char, word: &str, after: &str) -> Option<Gap> {
+    let is_digit = |letter: char| letter.is_ascii_digit();
+    match letter {
+        ',' | ':' | '/' if word.ends_with(is_digit) && after.starts_with(is_digit) => None,
+        '/' if word.len() == 1 && after.starts_with(char::is_alphabetic) => None,
+        '.' => {
+            let next = after.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or_default();
+            let follows_word = word.chars().rev().take_while(|letter| letter.is_alphabetic()).count() >= 3;
+            let is_space = follows_word && next.len() >= 2 && !is_domain_ending(next);
+            (is_space || word.eq_ignore_ascii_case("www")).then_some(Gap::Space)
+        }
+        '*' => Some(Gap::Star),
+        '/' | '\\' => Some(Gap::Slash),
+        ':' => Some(Gap::Colon),
+        ',' | ';' | '|' | '(' | ')' | '[' | ']' | '<' | '>' | '~' | '"' => Some(Gap::Wide),
+        _ if letter.is_control() => Some(Gap::Wide),
+        _ => (letter.is_whitespace() || letter == '_').then_some(Gap::Space),
+    }
+}
+
+pub(super) fn split(label: &str) -> Vec<Word<'_>> {
+    let (mut words, mut start, mut before) = (Vec::new(), 0, None);
+    for (at, letter) in label.char_indices().chain([(label.len(), ' ')]) {
+        let (text, next) = (&label[start..at], at + letter.len_utf8());
+        let found = gap(letter, text, label.get(next..).unwrap_or_default());
+        // A number sign begins a word of its own.
+        let Some(found) = found.or((letter == '#' && !text.is_empty()).then_some(Gap::Space)) else { continue };
+        if text.contains(char::is_alphanumeric) || matches!(text, "&" | "+") {
+            words.push(Word::new(text, &label[start..], before.unwrap_or(Gap::Space)));
+            before = Some(found);
+        } else {
+            before = before.max(Some(found)).max(Some(Gap::Wide));
+        }
+        start = if letter == '#' { at } else { next };
+        if words.len() == WORDS_MAX {
+            break;
+        }
+    }
+    words
+}
+
+/// The longest entry of one of these classes with which the words begin, and the number of its words.
+pub(super) fn phrase(words: &[Word<'_>], classes: &[Class]) -> Option<(usize, Entry)> {
+    let first = words.first()?;
+    let mut found = first.is(classes).then_some((1, first.entry));
+    if first.entry.begins_phrase {
+        let mut text = first.key.clone();
+        for (length, word) in (2..=PHRASE_WORDS_MAX).zip(&words[1..]) {
+            text.extend([" ", word.key.as_str()]);
+            found = TABLE.get(&text).filter(|entry| entry.is(classes)).map(|entry| (length, *entry)).or(found);
+        }
+    }
+    found
+}
+
+pub(super) fn begins(words: &[Word<'_>], classes: &[Class]) -> bool {
+    phrase(words, classes).is_some()
+}
+
+/// Whether an entry of one of these classes stands anywhere among the words.
+pub(super) fn has(words: &[Word<'_>], classes: &[Class]) -> bool {
+    (0..words.len()).any(|at| begins(&words[at..], classes))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_entry_is_written_as_a_label_is_read() {
+        for entry in TABLE.keys() {
+            assert!(*entry == key(entry) && (1..=PHRASE_WORDS_MAX).contains(&split(entry).len()), "{entry:?}");
+        }
+    }
+}
