@@ -7,4 +7,5 @@ pub mod import;
 pub(crate) mod listing;
 pub(crate) mod migrate_ids;
 pub mod restore;
+pub mod scan;
 pub mod view;

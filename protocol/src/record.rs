@@ -65,6 +65,16 @@ pub(crate) struct FieldRow {
     pub(crate) source: String,
 }
 
+impl FieldRow {
+    /// Its value, unless that has a row of its own.
+    pub(crate) const fn here(&self) -> Option<&Value> {
+        match &self.value {
+            Kept::Here(value) => Some(value),
+            Kept::Apart => None,
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Kept {
     Here(Value),
@@ -244,7 +254,7 @@ fn record_view(tx: &Tx<'_>, row: &RecordRow) -> Result<RecordView, StoreFault> {
 }
 
 /// One row more than the page holds, so that the caller sees whether there is a next one.
-fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>, StepError> {
+pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>, StepError> {
     let after = match &page.after {
         Some(cursor) => {
             let record: RecordPath = cursor.parse().map_err(|error| Refusal::bad_path(cursor, &error))?;

@@ -104,10 +104,10 @@ impl AsOf {
 pub fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> rusqlite::Result<Result<Scalar, Lack>> {
     let integer = |number: i64| Scalar::Integer(number.into());
     Ok(match answer {
-        ComputedAnswer::Over18 => age(&own(index, "birthday")?, as_of).map(|age| Scalar::Boolean(age >= 18)),
-        ComputedAnswer::AgeBand => age(&own(index, "birthday")?, as_of).map(|age| integer(band(age).into())),
+        ComputedAnswer::Over18 => age(&own(index, "birthday"), as_of).map(|age| Scalar::Boolean(age >= 18)),
+        ComputedAnswer::AgeBand => age(&own(index, "birthday"), as_of).map(|age| integer(band(age).into())),
         ComputedAnswer::HomeArea => {
-            area(&own(index, "country")?, &own(index, "postcode")?).map(|area| Scalar::Text(area.to_string()))
+            area(&own(index, "country"), &own(index, "postcode")).map(|area| Scalar::Text(area.to_string()))
         }
         ComputedAnswer::EnergyYearly => yearly(&*index.books()?, as_of).map(integer),
         ComputedAnswer::NightShare => night_share(index.books()?.electricity(), as_of).map(integer),
@@ -123,8 +123,8 @@ pub fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> rusql
 }
 
 /// One of the person's own details, or an empty text.
-fn own(index: &Index, field: &str) -> rusqlite::Result<String> {
-    Ok(index.text("contact/me", field)?.unwrap_or_default())
+fn own(index: &Index, field: &str) -> String {
+    index.text("contact/me", field).unwrap_or_default()
 }
 
 /// Whole years on the first of the month. Somebody born on 29 February is a year older on 1 March.

@@ -5,6 +5,7 @@
 //! what is left out is kept with its reason and can be shown.
 
 pub mod contracts;
+mod derived;
 mod label;
 mod labels;
 mod movement;
@@ -94,6 +95,7 @@ pub struct Books {
     pub off_peak: Vec<HourRange>,
     merged: Merged,
     year: OnceLock<Year>,
+    derived: derived::Derived,
 }
 
 impl Books {
@@ -110,9 +112,7 @@ impl Books {
         })?;
         each("company", &mut |row| movements.merged.add(row.label("name"), row.text(merged::FIELD)))?;
         each("transaction", &mut |row| {
-            // An answer to a letter is imported as `COMPANY/FILE`.
-            let file = row.source.strip_prefix("import:").and_then(|name| name.split_once('/'));
-            let answering = file.map(|(company, _)| company).filter(|company| asked.contains(*company));
+            let answering = row::folder(&row.source).filter(|company| asked.contains(*company));
             let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
             movements.add(row, giver.or(answering), &mut owner, &zone);
         })?;

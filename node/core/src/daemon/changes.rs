@@ -14,8 +14,8 @@ use tokio::sync::watch;
 /// How many changed relationships are remembered. Reading more of them one by one takes longer than reading all at
 /// once.
 const KEPT_MAX: usize = 128;
-/// Changes of records that are remembered, which takes about ten megabytes. Beyond them the index is filled anew.
-const RECORDS_MAX: usize = 65_536;
+/// Changes of records that are remembered. Reading more one by one takes longer than filling a large index anew.
+const RECORDS_MAX: usize = 16_384;
 
 /// The relationships and records that changed last.
 #[derive(Default)]

@@ -15,6 +15,7 @@ pub struct Row {
 }
 
 /// One field of a [`Row`].
+#[derive(Default)]
 pub struct Cell {
     pub field: String,
     pub of: Option<Type>,
@@ -39,6 +40,11 @@ impl Row {
     pub fn is_given(&self) -> bool {
         self.id.starts_with(ID_PREFIX)
     }
+}
+
+/// The folder of an imported file. An answer to a letter is imported as `COMPANY/FILE`.
+pub(crate) fn folder(source: &str) -> Option<&str> {
+    Some(source.strip_prefix("import:")?.split_once('/')?.0)
 }
 
 /// The first [`LABEL_MAX_BYTES`] of a text. Labels are copied, so this bounds the memory for each record.

@@ -1,19 +1,18 @@
 //! Finds a company's records by whether they are linked, which means about one customer or about everybody.
 
-use allod_formats::payee;
 use allod_protocol::operations::customer_list::NUMBER;
-use rusqlite::{params, params_from_iter};
-use serde_json::Value as Json;
 
-use super::Index;
+use super::{
+    Index,
+    encoding::{Record, as_str},
+    page,
+    words::{self, Fit, Words},
+};
 
 /// Phone numbers are compared by this many last digits, so that a country's prefix makes no difference.
 const PHONE_DIGITS: usize = 9;
-/// The signs that people write between the digits of a phone number.
-const PHONE_SIGNS: [char; 8] = [' ', '.', '-', '/', '(', ')', '\u{a0}', '\u{202f}'];
-/// SQLite uses a partial index only for a query that repeats its condition.
-const IS_PHONE: &str = "field GLOB '*phone*'";
-const IS_LISTED: &str = "kind = 'contact' AND record <> 'contact/me'";
+/// Part of the name of each field that holds a phone number.
+const PHONE: &str = "phone";
 /// Most records that one look-up returns.
 const FOUND_MAX: usize = 1_000;
 /// Most words of one look-up. Further ones are ignored.
@@ -39,73 +38,76 @@ pub fn phone_key(text: &str) -> Option<String> {
     digits.len().checked_sub(PHONE_DIGITS).map(|start| digits[start..].to_owned())
 }
 
-/// The same in SQL.
-fn phone_sql() -> String {
-    let digits = PHONE_SIGNS.iter().fold("text".to_owned(), |text, sign| format!("replace({text}, '{sign}', '')"));
-    format!("substr({digits}, -{PHONE_DIGITS})")
-}
-
-pub(super) fn indexes() -> String {
-    format!(
-        "CREATE INDEX by_link ON records (linked, sorted) WHERE {IS_LISTED};
-         CREATE INDEX by_phone ON fields ({}) WHERE {IS_PHONE};",
-        phone_sql()
-    )
-}
-
 impl Index {
-    /// A record's fields, in the form of [`Index::records`].
-    pub fn fields(&self, record: &str) -> rusqlite::Result<Json> {
-        let mut query = self.tables.prepare_cached(
-            "SELECT json_group_object(field, json_object('value', json(value), 'type', type)) FROM fields
-             WHERE record = ?1",
-        )?;
-        Ok(serde_json::from_str(&query.query_row([record], |row| row.get::<_, String>(0))?).unwrap_or_default())
-    }
-
     /// How many contacts are linked, or are not. The company's own card is none of them.
-    pub fn count_contacts(&self, are_linked: bool) -> rusqlite::Result<u64> {
-        let sql = format!("SELECT count(*) FROM records INDEXED BY by_link WHERE {IS_LISTED} AND linked = ?1");
-        self.tables.prepare_cached(&sql)?.query_row([are_linked], |row| Ok(row.get::<_, i64>(0)?.unsigned_abs()))
+    #[must_use]
+    pub fn count_contacts(&self, are_linked: bool) -> u64 {
+        self.listed(are_linked).count() as u64
     }
 
     /// A page of these contacts, by name.
-    pub fn contacts(&self, are_linked: bool, skip: u32, limit: u32) -> rusqlite::Result<Vec<String>> {
-        let sql = format!(
-            "SELECT record FROM records INDEXED BY by_link WHERE {IS_LISTED} AND linked = ?1
-             ORDER BY sorted LIMIT ?2 OFFSET ?3"
-        );
-        self.tables.prepare_cached(&sql)?.query_map(params![are_linked, limit, skip], |row| row.get(0))?.collect()
+    #[must_use]
+    pub fn contacts(&self, are_linked: bool, skip: u32, limit: u32) -> Vec<String> {
+        page(self.listed(are_linked).collect(), Record::by_name, skip, limit).map(|one| one.path("contact")).collect()
     }
 
     /// Each record about nobody that carries a customer number, with that number.
-    pub fn unlinked_numbers(&self) -> rusqlite::Result<Vec<(String, String)>> {
-        let sql = "SELECT record, text FROM fields CROSS JOIN records USING (record) WHERE field = ?1 AND NOT linked";
-        self.tables.prepare_cached(sql)?.query_map([NUMBER], |row| Ok((row.get(0)?, row.get(1)?)))?.collect()
+    #[must_use]
+    pub fn unlinked_numbers(&self) -> Vec<(String, String)> {
+        let numbered = |(kind, record): (&str, Record<'_>)| {
+            let number = record.fields().find(|field| field.name == NUMBER.as_bytes())?;
+            Some((record.path(kind), as_str(number.text).to_owned()))
+        };
+        self.all_unlinked().filter_map(numbered).collect()
     }
 
-    /// Up to 1,000 records about nobody.
-    pub fn unlinked(&self, lookup: Lookup<'_>) -> rusqlite::Result<Vec<String>> {
-        let each_word = |text: &str, end: &str| {
-            payee::key(text).split_whitespace().take(WORDS_MAX).map(|word| format!("\"{word}\"{end}")).collect()
+    /// Up to 1,000 records about nobody, by the order of their paths.
+    #[must_use]
+    pub fn unlinked(&self, lookup: Lookup<'_>) -> Vec<String> {
+        let each_word = |text, least: Fit| {
+            let words = Words::of(text, WORDS_MAX)?;
+            Some(self.unlinked_with(words.longest(), |record| {
+                let has =
+                    |word| record.fields().any(|one| words::fit(word, one.searched).is_some_and(|fit| fit <= least));
+                words.iter().all(has)
+            }))
         };
-        let terms: Vec<String> = match lookup {
-            Lookup::Phrase(text) => vec![format!("\"{}\"", payee::key(text))],
-            Lookup::Words(text) => each_word(text, ""),
-            Lookup::Beginnings(text) => each_word(text, "*"),
-            Lookup::Phone(text) => phone_key(text).into_iter().collect(),
+        let found = match lookup {
+            Lookup::Words(text) => each_word(text, Fit::Whole),
+            Lookup::Beginnings(text) => each_word(text, Fit::Beginning),
+            Lookup::Phrase(text) => Words::of(text, usize::MAX).map(|words| {
+                self.unlinked_with(words.longest(), |record| {
+                    record.fields().any(|one| words.are_phrase_in(one.searched))
+                })
+            }),
+            Lookup::Phone(text) => phone_key(text).map(|key| {
+                self.unlinked_with(PHONE.as_bytes(), |record| {
+                    let mut phones = record.fields().filter(|field| as_str(field.name).contains(PHONE));
+                    phones.any(|phone| phone_key(as_str(phone.searched)).as_ref() == Some(&key))
+                })
+            }),
         };
-        if terms.is_empty() {
-            return Ok(Vec::new());
+        found.unwrap_or_default()
+    }
+
+    /// The first records about nobody that fit. Each of them has these bytes in a text or in the name of a field.
+    fn unlinked_with(&self, folded: &[u8], fits: impl Fn(Record<'_>) -> bool) -> Vec<String> {
+        let mut paths = Vec::new();
+        for (kind, table) in &self.tables {
+            let mut found = Vec::new();
+            table.pages().scan(folded, |record| found.extend((!record.is_linked() && fits(record)).then_some(record)));
+            let first = page(found, |one, other| one.id().cmp(other.id()), 0, (FOUND_MAX - paths.len()) as u32);
+            paths.extend(first.map(|record| record.path(kind)));
         }
-        let one = match lookup {
-            Lookup::Phone(_) => {
-                format!("SELECT record FROM fields INDEXED BY by_phone WHERE {IS_PHONE} AND {} = ?", phone_sql())
-            }
-            _ => "SELECT record FROM words CROSS JOIN fields ON fields.id = words.rowid WHERE words MATCH ?".to_owned(),
-        };
-        let all = vec![one; terms.len()].join(" INTERSECT ");
-        let sql = format!("SELECT record FROM records WHERE record IN ({all}) AND NOT linked LIMIT {FOUND_MAX}");
-        self.tables.prepare_cached(&sql)?.query_map(params_from_iter(terms), |row| row.get(0))?.collect()
+        paths
+    }
+
+    fn all_unlinked(&self) -> impl Iterator<Item = (&str, Record<'_>)> {
+        let all = self.tables.iter().flat_map(|(kind, table)| table.pages().records().map(|one| (kind.as_str(), one)));
+        all.filter(|(_, record)| !record.is_linked())
+    }
+
+    fn listed(&self, are_linked: bool) -> impl Iterator<Item = Record<'_>> {
+        self.of_kind("contact").filter(move |record| record.is_linked() == are_linked && record.id() != b"me")
     }
 }

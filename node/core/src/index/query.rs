@@ -21,7 +21,10 @@ use rusqlite::{
 use rust_decimal::Decimal;
 use serde_json::{Map, Value as Json};
 
-use super::Index;
+use super::{
+    Index,
+    encoding::{Record, as_str},
+};
 use crate::finance::row::Cell;
 
 /// SQLite allows 2,000 columns, and one is `id`.
@@ -53,12 +56,10 @@ impl Index {
         let names: Vec<String> =
             tokens.iter().map(|token| token.trim_matches(['"', '`', '[', ']']).to_lowercase()).collect();
         let wants_all = names.iter().any(|name| name.starts_with("sqlite_"));
-        let mut kinds: Vec<String> = self.kinds()?.into_iter().map(|(kind, _)| kind).collect();
-        let mut own = self
-            .tables
-            .prepare_cached("SELECT 1 FROM fields WHERE record > ?1 || '/' AND record < ?1 || '0' AND NOT waits")?;
+        let mut kinds: Vec<String> = self.tables.keys().cloned().collect();
+        let has_own = |kind: &str| self.of_kind(kind).flat_map(Record::own_fields).next().is_some();
         // A kind that has only unaccepted records becomes an empty table, and only if the query names it.
-        kinds.retain(|kind| names.contains(kind) || (wants_all && own.exists([kind]).unwrap_or(true)));
+        kinds.retain(|kind| names.contains(kind) || (wants_all && has_own(kind)));
         kinds.retain(|kind| !kind.starts_with("sqlite_"));
         kinds.extend(names.iter().filter(|name| !wants_all && schema(name).is_some()).cloned());
         kinds.sort();
@@ -75,14 +76,17 @@ impl Index {
     }
 
     fn copy(&self, kind: &str, named: &[String], into: &Connection) -> rusqlite::Result<()> {
-        let mut fields = self.tables.prepare_cached(
-            "SELECT field, min(waits OR type = 'text'), min(waits) FROM fields
-             WHERE record > ?1 || '/' AND record < ?1 || '0' GROUP BY field",
-        )?;
+        // For each field, whether all its own values are texts, and whether it has any.
+        let mut fields: BTreeMap<&[u8], (bool, bool)> = BTreeMap::new();
+        for field in self.of_kind(kind).flat_map(Record::fields) {
+            let (is_text, has_own) = fields.entry(field.name).or_insert((true, false));
+            *is_text &= field.waits || field.of == Type::Text;
+            *has_own |= !field.waits;
+        }
         let mut is_text: BTreeMap<String, bool> = BTreeMap::new();
-        for field in fields.query_map([kind], |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))? {
-            let (field, text, waits): (String, bool, bool) = field?;
-            if !waits || named.contains(&field) {
+        for (field, (text, has_own)) in fields {
+            let field = as_str(field).to_owned();
+            if has_own || named.contains(&field) {
                 is_text.insert(field, text);
             }
         }
@@ -285,21 +289,20 @@ mod tests {
     #[test]
     fn a_query_without_an_end_is_stopped() {
         let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
-        let error = Index::new().unwrap().query(sql).unwrap().run(0, 1, Duration::ZERO, || false).unwrap_err();
+        let error = Index::new("").query(sql).unwrap().run(0, 1, Duration::ZERO, || false).unwrap_err();
         assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
     }
 
     #[test]
     fn a_query_ends_with_the_node() {
         let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000) SELECT max(i) FROM n";
-        let error = Index::new().unwrap().query(sql).unwrap().run(0, 1, Duration::MAX, || true).unwrap_err();
+        let error = Index::new("").query(sql).unwrap().run(0, 1, Duration::MAX, || true).unwrap_err();
         assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
     }
 
     #[test]
     fn a_query_of_few_slow_steps_is_stopped_too() {
-        let error =
-            |sql: &str, within| Index::new().unwrap().query(sql).unwrap().run(0, 1, within, || false).unwrap_err();
+        let error = |sql: &str, within| Index::new("").query(sql).unwrap().run(0, 1, within, || false).unwrap_err();
         let few = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 20) SELECT max(i) FROM n";
         assert_eq!(error(few, Duration::ZERO).sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
         assert!(error("SELECT 'a' LIKE hex(zeroblob(200))", Duration::MAX).to_string().contains("too complex"));

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use allod_core::{failure::Failure, index::Index};
+use allod_core::failure::Failure;
 use allod_formats::payee::{self, Payee, means::Means};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{api::Api, features::records::search::with_index};
+use crate::{api::Api, features::records::search};
 
 /// A payment in one of these categories was made at a till, unless its label says otherwise.
 const AT_A_TILL: [&str; 2] = ["groceries", "restaurants"];
@@ -35,7 +35,7 @@ pub struct PaidJson {
 impl PaidJson {
     /// Returns every payee and employer, each with whether a payment shows that it is a company.
     pub async fn all(api: &Api) -> Result<Vec<(Self, bool)>, Failure> {
-        let books = with_index(api, Index::books).await?;
+        let books = search::books(api).await?;
         let mut all: BTreeMap<&str, (Self, bool)> = BTreeMap::new();
         let mut tills = HashSet::new();
         for payment in &books.payments {

@@ -97,9 +97,9 @@ async fn customer_list(api: Api, parameters: Parameters) -> Reply<CustomerListJs
     let (are_linked, limit) = (parameters.flag("linked")?, parameters.page()?.limit as u32);
     let skip: u32 = parameters.read("after", "a cursor")?.unwrap_or(0);
     let (linked, unlinked, rows) = with_index(&api, move |index| {
-        let with_fields = |record: String| index.fields(&record).map(|fields| (record, fields));
-        let rows: Result<Vec<_>, _> = index.contacts(are_linked, skip, limit)?.into_iter().map(with_fields).collect();
-        Ok((index.count_contacts(true)?, index.count_contacts(false)?, rows?))
+        let with_fields = |record: String| (record.clone(), index.fields(&record));
+        let rows: Vec<_> = index.contacts(are_linked, skip, limit).into_iter().map(with_fields).collect();
+        Ok((index.count_contacts(true), index.count_contacts(false), rows))
     })
     .await?;
     let paths = rows.iter().map(|(record, _)| record_path(record)).collect::<Result<_, _>>()?;
@@ -130,7 +130,7 @@ async fn link_record(api: Api, Body(request): Body<LinkRecordRequest>) -> Reply<
 /// Links each record that is about nobody, and whose `customer_number` is that of exactly one customer.
 #[utoipa::path(post, path = "/v1/customer-list/link", responses((status = 200, body = LinkedJson)))]
 async fn link_by_number(api: Api) -> Reply<LinkedJson> {
-    let unlinked = with_index(&api, |index| index.unlinked_numbers()).await?;
+    let unlinked = with_index(&api, |index| Ok(index.unlinked_numbers())).await?;
     let (records, numbers): (Vec<_>, Vec<_>) = unlinked.into_iter().unzip();
     let known = records.iter().zip(with_numbers(&api, &numbers).await?).filter(|(_, person)| person.is_some());
     let records = known.map(|(record, _)| record_path(record)).collect::<Result<Vec<_>, _>>()?;

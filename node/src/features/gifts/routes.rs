@@ -67,7 +67,7 @@ impl GiftJson {
 /// Each giver and kind that has records or a decision, by name and kind.
 #[utoipa::path(get, path = "/v1/gifts", responses((status = 200, body = Items<GiftJson>)))]
 async fn list_gifts(api: Api) -> Reply<Items<GiftJson>> {
-    let given = with_index(&api, |index| index.gifts()).await?.into_iter();
+    let given = with_index(&api, |index| Ok(index.gifts())).await?.into_iter();
     let counts: BTreeMap<_, _> =
         given.filter_map(|(giver, kind, records)| Some(((giver, Kind::parse(&kind).ok()?), records))).collect();
     let (decisions, _) = api.run(Decisions(counts.keys().cloned().collect())).await?;
@@ -85,7 +85,7 @@ async fn one_gift(api: Api, PathPart(peer): PathPart, parameters: Parameters) ->
     let kind = parameters.required("kind")?;
     let (decision, _) = api.run(Decided { peer, kind: read_kind(&kind)? }).await?;
     let giver = decision.giver;
-    let mut newest = with_index(&api, move |index| index.given(giver, &kind)).await?;
+    let mut newest = with_index(&api, move |index| Ok(index.given(giver, &kind))).await?;
     let gift = GiftJson::of(decision, newest.len() as u64);
     newest.truncate(NEWEST_SHOWN);
     Ok(Json(GiftJson { newest, ..gift }))
@@ -114,7 +114,7 @@ async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
     let decided = api.node().to_its_end(|_| async move {
         let ((decision, unwanted), _) = own.run(decide).await?;
         let (giver, kind) = (decision.giver, decision.kind.to_string());
-        let records = with_index(&own, move |index| index.given(giver, &kind)).await?;
+        let records = with_index(&own, move |index| Ok(index.given(giver, &kind))).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);
         for grant in unwanted {
             let (_, peers) = own.run(command::GiveBack { grant: grant.long() }).await?;

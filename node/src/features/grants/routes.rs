@@ -328,7 +328,7 @@ async fn give_back(api: Api, PathPart(id): PathPart, Body(request): Body<GiveBac
     }
     if answer.removed.is_some_and(|removed| removed > 0) {
         // The removed values leave memory now, and not only at the next search.
-        *api.index().lock().await = None;
+        crate::features::records::search::forget(&api).await;
     }
     Ok(Json(answer))
 }

@@ -43,6 +43,7 @@ use crate::{
         input::{Whole, path, read_kind},
         known_time, routes, time,
     },
+    features::records::search,
     messages::Lang,
 };
 
@@ -429,6 +430,9 @@ impl Writing {
             add(&mut all, page);
         }
         let _ = tokio::task::spawn_blocking(process::give_back_memory).await;
+        if !dry_run {
+            tokio::spawn(search::prepare(api.clone()));
+        }
         let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
         Ok(ImportedJson {
             import: all.so_far.import.map(|import| import.long()),
@@ -522,7 +526,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
         if page.next.is_none() {
             // The removed values leave memory now, and not only at the next search.
-            *api.index().lock().await = None;
+            search::forget(api).await;
             tables::forget(api, page.import.import.long()).await?;
             return Ok(UndoneJson {
                 import: page.import.into(),

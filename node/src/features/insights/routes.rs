@@ -7,7 +7,6 @@ use std::{collections::BTreeMap, num::NonZeroUsize, sync::Arc, time::Duration};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{Books, contracts::Contract, days_between, readings::Usage},
-    index::Index,
 };
 use axum::Json;
 use clap::ValueEnum;
@@ -19,7 +18,7 @@ use utoipa::ToSchema;
 
 use crate::{
     api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, internal, routes},
-    features::records::search::with_index,
+    features::records::search::{self, with_index},
 };
 
 /// The value of `of` for payments that are not spending. [`REFUNDS`] is the group of the refunds among them.
@@ -122,7 +121,7 @@ pub struct SumJson {
 }
 
 async fn books(api: &Api) -> Result<Arc<Books>, Failure> {
-    with_index(api, Index::books).await
+    search::books(api).await
 }
 
 fn written(amount: Decimal) -> String {

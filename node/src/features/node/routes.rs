@@ -158,7 +158,7 @@ async fn status(api: Api, parameters: Parameters) -> Reply<StatusJson> {
         vault: if counts.is_some() || is_brief && !store.locked { "open".into() } else { "sealed".into() },
         store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
         rss_bytes: process::resident_bytes(),
-        index_bytes: api.index().try_lock().ok().and_then(|index| index.as_ref()?.bytes().ok()),
+        index_bytes: api.index().try_lock().ok().and_then(|index| Some(index.as_ref()?.bytes())),
         process: std::process::id(),
         role: ROLE.to_owned(),
         shard: 0,
@@ -217,7 +217,7 @@ pub async fn lock(api: Api) -> Reply<VaultJson> {
     let locked = node.to_its_end(|node| async move {
         node.lock().await?;
         api.shown().clear();
-        *api.index().lock().await = None;
+        crate::features::records::search::forget(&api).await;
         crate::features::customers::roster::forget(&api).await;
         Page::beside(&api).forget().await;
         Ok(())

@@ -1,23 +1,14 @@
 //! Routes that search values (`/v1/search`) and list records by kind (`/v1/kinds`).
 
+use std::sync::Arc;
+
 use allod_core::{
     failure::{Failure, NodeRefusal},
+    finance::Books,
     index::{Found, Index},
 };
-use allod_protocol::{
-    model::{
-        limits::EXPORT_PAGE_MAX_BYTES,
-        path::{FieldName, RecordPath},
-    },
-    peer::about,
-    record,
-    sharing::gift::acceptance,
-    step::{
-        command::{self, ExportedRecord, FieldView, Page},
-        task::Task,
-        tx::{RecordChange, StepError, Tx},
-    },
-};
+use allod_platform::process;
+use allod_protocol::step::command::FieldView;
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -29,8 +20,6 @@ use crate::api::{
     internal, known_time, routes,
 };
 
-/// Records that are read at once while the index is filled.
-const PAGE_RECORDS: usize = 500;
 /// The most results in one answer.
 const FOUND_MAX: usize = 1_000;
 
@@ -93,7 +82,7 @@ pub async fn with_index<T: Send + 'static>(
     // This runs in its own task, so that the index is not lost when a caller hangs up.
     let done = api.node().to_its_end(|_| async move {
         let mut held = own.index().lock().await;
-        let mut index = refreshed(&own, held.take()).await?;
+        let mut index = Index::refreshed(held.take(), own.node()).await?;
         let worked = tokio::task::spawn_blocking(move || (work(&mut index), index));
         let (outcome, index) = worked.await.map_err(|_| internal("index"))?;
         *held = Some(index);
@@ -102,86 +91,36 @@ pub async fn with_index<T: Send + 'static>(
     done.await
 }
 
-async fn refreshed(api: &Api, index: Option<Index>) -> Result<Index, Failure> {
-    let Some((changes, mut index)) = api.event_buffer().changes.take_records().zip(index) else {
-        return filled(api).await;
-    };
-    let mut stale = Vec::new();
-    for change in changes {
-        match change {
-            RecordChange::Record(record) => stale.push(record),
-            RecordChange::Gift(giver, kind) => {
-                let given = index.given(giver, kind.as_str()).map_err(failed)?;
-                stale.extend(given.iter().flat_map(|record| record.parse::<RecordPath>()));
-            }
+/// Held while books are made, so that only one set is in the making at a time.
+#[derive(Default)]
+struct Bookkeeping(tokio::sync::Mutex<()>);
+
+/// The books as of now. Searches and lists go on while they are made.
+pub async fn books(api: &Api) -> Result<Arc<Books>, Failure> {
+    let own = api.clone();
+    let made = api.node().to_its_end(|_| async move {
+        let bookkeeping = own.kept::<Bookkeeping>();
+        let _turn = bookkeeping.0.lock().await;
+        let lazy = with_index(&own, |index| Ok(index.lazy_books())).await?;
+        if let Some(books) = lazy.made() {
+            return Ok(books);
         }
-    }
-    let mut rest = &stale[..];
-    while !rest.is_empty() {
-        let ((records, read), _) = api.run(ReadAgain(rest[..rest.len().min(PAGE_RECORDS)].to_vec())).await?;
-        index = put(index, records).await?;
-        rest = &rest[read..];
-    }
-    if index.is_worth_refilling() {
-        drop(index);
-        return filled(api).await;
-    }
-    Ok(index)
+        let made = tokio::task::spawn_blocking(move || lazy.get().inspect(|_| process::give_back_memory()));
+        made.await.map_err(|_| internal("books"))?.map_err(failed)
+    });
+    made.await
 }
 
-/// Reads records as they are now. One that was removed has no fields.
-#[derive(Debug)]
-struct ReadAgain(Vec<RecordPath>);
-
-impl Task for ReadAgain {
-    /// The records, and how many of the list were read. Large records end the batch early.
-    type Output = (Vec<ExportedRecord>, usize);
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
-        let named = |view: FieldView| Some((FieldName::parse(view.path.rsplit('/').next()?).ok()?, view));
-        let (mut records, mut read, mut bytes) = (Vec::new(), 0, 0);
-        for record in self.0 {
-            if bytes > EXPORT_PAGE_MAX_BYTES {
-                break;
-            }
-            read += 1;
-            let fields = match record::fields(tx, &record) {
-                Err(StepError::Refused(_)) => Vec::new(),
-                fields => fields?.into_iter().filter_map(named).collect(),
-            };
-            let about = about::named(tx, &record)?;
-            let mut exported = ExportedRecord { about, ..ExportedRecord::new(record, fields) };
-            acceptance::mark(tx, &mut exported)?;
-            bytes += exported.bytes();
-            records.push(exported);
-        }
-        Ok((records, read))
-    }
-}
-
-async fn put(mut index: Index, records: Vec<ExportedRecord>) -> Result<Index, Failure> {
-    let put = tokio::task::spawn_blocking(move || index.put(&records).map(|()| index));
-    put.await.map_err(|_| internal("index"))?.map_err(failed)
-}
-
-async fn filled(api: &Api) -> Result<Index, Failure> {
-    let mut index = Index::new().map_err(failed)?;
-    index.owner.clone_from(&api.node().settings().name);
-    let mut after = None;
-    loop {
-        let page = Page { limit: PAGE_RECORDS, after };
-        let (listing, _) = api.run(command::Export { kind: None, page }).await?;
-        index = put(index, listing.items).await?;
-        after = listing.next;
-        if after.is_none() {
-            return Ok(index);
-        }
-    }
-}
-
-/// Builds the index ahead of its first use. A locked node has none.
+/// Brings the index and the books up to date ahead of their next use. A locked node has neither.
 pub async fn prepare(api: Api) {
-    let _ = with_index(&api, Index::books).await;
+    let _ = books(&api).await;
+}
+
+/// Wipes the index. It waits for books that are being made, since those hold a part of it.
+pub async fn forget(api: &Api) {
+    let bookkeeping = api.kept::<Bookkeeping>();
+    let _turn = bookkeeping.0.lock().await;
+    *api.index().lock().await = None;
 }
 
 /// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a
@@ -203,7 +142,8 @@ async fn search(api: Api, parameters: Parameters) -> Reply<Items<FoundJson>> {
         (found.into_iter().map(Into::into).collect(), has_more)
     } else {
         let kind = kind.map(|kind| kind.to_string());
-        let found = with_index(&api, move |index| index.search(&text, kind.as_deref(), end.saturating_add(1))).await?;
+        let found =
+            with_index(&api, move |index| Ok(index.search(&text, kind.as_deref(), end.saturating_add(1)))).await?;
         let has_more = found.len() > end;
         (found.into_iter().take(end).skip(skip).map(Into::into).collect(), has_more)
     };
@@ -213,7 +153,7 @@ async fn search(api: Api, parameters: Parameters) -> Reply<Items<FoundJson>> {
 /// Each kind with how many records it has.
 #[utoipa::path(get, path = "/v1/kinds", responses((status = 200, body = Items<KindJson>)))]
 async fn kinds(api: Api) -> Reply<Items<KindJson>> {
-    let kinds = with_index(&api, |index| index.kinds()).await?;
+    let kinds = with_index(&api, |index| Ok(index.kinds())).await?;
     Ok(Json(Items::all(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect())))
 }
 
@@ -233,6 +173,6 @@ async fn of_kind(api: Api, PathPart(kind): PathPart, parameters: Parameters) -> 
     let skip: usize = parameters.read("skip", "a number")?.unwrap_or(0);
     let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
     let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let records = with_index(&api, move |index| index.records(&kind, skip, limit)).await?;
+    let records = with_index(&api, move |index| Ok(index.records(&kind, skip, limit))).await?;
     Ok(Json(Items::all(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect())))
 }

@@ -106,7 +106,7 @@ pub struct Sought {
 /// Returns `None` for a request whose answer takes no records.
 pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Result<Option<GuessesJson>, Failure> {
     let Some(clues) = asker.clues else { return Ok(None) };
-    let mut all = with_index(api, move |index| guesses(index, &clues, &asker.paths, sought)).await?;
+    let mut all = with_index(api, move |index| Ok(guesses(index, &clues, &asker.paths, sought))).await?;
     let number = asker.chosen.number();
     for list in [&mut all.probable, &mut all.found] {
         let anothers = anothers(api, list, number.as_deref()).await?;
@@ -131,18 +131,14 @@ async fn anothers(api: &Api, list: &[UnlinkedJson], number: Option<&str>) -> Res
     Ok(anothers)
 }
 
-fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> rusqlite::Result<GuessesJson> {
-    let read = |record: String| -> rusqlite::Result<Option<UnlinkedJson>> {
-        let fields = index.fields(&record)?;
-        Ok(is_covered(&record, &fields, paths).then(|| UnlinkedJson {
-            evidence: evidence(&fields, clues),
-            record,
-            fields,
-        }))
+fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> GuessesJson {
+    let read = |record: String| {
+        let fields = index.fields(&record);
+        is_covered(&record, &fields, paths).then(|| UnlinkedJson { evidence: evidence(&fields, clues), record, fields })
     };
     let mut probable = Vec::new();
-    for record in candidates(index, clues)? {
-        probable.extend(read(record)?.filter(|one| !one.evidence.is_empty()));
+    for record in candidates(index, clues) {
+        probable.extend(read(record).filter(|one| !one.evidence.is_empty()));
     }
     let is_vague = |one: &UnlinkedJson| one.evidence.iter().all(|one| one.same == SameWord::PartOfName);
     probable.sort_by_key(|one| (is_vague(one), one.evidence[0], std::cmp::Reverse(one.evidence.len())));
@@ -151,17 +147,17 @@ fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> r
 
     let (named, mut records) = (sought.records.len(), sought.records);
     if let Some(words) = &sought.words {
-        records.extend(index.unlinked(Lookup::Phone(words))?);
-        records.extend(index.unlinked(Lookup::Phrase(words))?);
-        records.extend(index.unlinked(Lookup::Beginnings(words))?);
+        records.extend(index.unlinked(Lookup::Phone(words)));
+        records.extend(index.unlinked(Lookup::Phrase(words)));
+        records.extend(index.unlinked(Lookup::Beginnings(words)));
     }
     let (mut seen, mut found) = (BTreeSet::from_iter(probable.iter().map(|one| one.record.clone())), Vec::new());
     for record in records.into_iter().filter(|record| seen.insert(record.clone())) {
         if found.len() < named + LISTED_MAX {
-            found.extend(read(record)?);
+            found.extend(read(record));
         }
     }
-    Ok(GuessesJson { more: (all - probable.len()) as u64, probable, found })
+    GuessesJson { more: (all - probable.len()) as u64, probable, found }
 }
 
 /// Whether the request asks for some of this record. None asks for the company's own card or for Allod's own records.
@@ -176,22 +172,22 @@ fn texts(fields: &Value) -> impl Iterator<Item = (&str, String)> {
 }
 
 /// The records in which the words of some clue stand.
-fn candidates(index: &Index, clues: &[Clue]) -> rusqlite::Result<BTreeSet<String>> {
+fn candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
     let mut records = BTreeSet::new();
     for Clue { sort, text, .. } in clues {
         let found = match sort {
-            Sort::Number | Sort::Email => index.unlinked(Lookup::Phrase(text))?,
-            Sort::Phone => index.unlinked(Lookup::Phone(text))?,
-            Sort::Name => index.unlinked(Lookup::Words(text))?,
+            Sort::Number | Sort::Email => index.unlinked(Lookup::Phrase(text)),
+            Sort::Phone => index.unlinked(Lookup::Phone(text)),
+            Sort::Name => index.unlinked(Lookup::Words(text)),
             Sort::Postcode => continue,
         };
         records.extend(found);
         // A common name has more records than one look-up returns.
         for postcode in clues.iter().filter(|clue| *sort == Sort::Name && clue.sort == Sort::Postcode).take(2) {
-            records.extend(index.unlinked(Lookup::Words(&format!("{} {text}", postcode.text)))?);
+            records.extend(index.unlinked(Lookup::Words(&format!("{} {text}", postcode.text))));
         }
     }
-    Ok(records)
+    records
 }
 
 fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {

@@ -8,7 +8,6 @@ use allod_core::{
         Books,
         tariff::{self, Cost, Verdict},
     },
-    index::Index,
 };
 use allod_formats::{
     json::to_json,
@@ -31,7 +30,7 @@ use super::{
 };
 use crate::{
     api::{Api, known_time},
-    features::{answers, records::search::with_index},
+    features::{answers, records::search},
     messages::quotable,
 };
 
@@ -56,7 +55,7 @@ impl Judge {
     pub async fn of(api: &Api, wish: &WishView) -> Result<Self, Failure> {
         let (peers, _) = api.run(command::Peers {}).await?;
         Ok(Self {
-            books: with_index(api, Index::books).await?,
+            books: search::books(api).await?,
             answers: answers::current(api).await?,
             proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
             highest: views::highest_price(wish),

@@ -191,18 +191,27 @@ fn is_before(count: Option<u64>, loan: &Grant) -> bool {
     count.is_some_and(|count| count <= loan.gifts_before)
 }
 
-/// Fills in who gave a record unasked, and which of its fields wait for acceptance. Fields that the person overwrote
-/// are their own.
-pub fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), StoreFault> {
-    if !is_given(&exported.record) {
-        return Ok(());
+/// Who gave a field's value unasked, and whether it waits for acceptance. A field that the person overwrote is their
+/// own.
+pub(crate) fn of_field(
+    tx: &Tx<'_>,
+    record: &RecordPath,
+    field: &FieldName,
+    source: &str,
+) -> Result<(Option<RelationshipId>, bool), StoreFault> {
+    if !is_given(record) || !source.starts_with(SOURCE_PREFIX) {
+        return Ok((None, false));
     }
-    for (field, _) in exported.fields.iter().filter(|(_, view)| view.source.starts_with(SOURCE_PREFIX)) {
-        let standing = standing(tx, &exported.record.kind, &key(tx, &exported.record, field))?;
-        exported.giver = exported.giver.or(standing.giver);
-        if standing.since.is_none() {
-            exported.waiting.push(field.clone());
-        }
+    let standing = standing(tx, &record.kind, &key(tx, record, field))?;
+    Ok((standing.giver, standing.since.is_none()))
+}
+
+/// Fills in who gave a record unasked, and which of its fields wait for acceptance.
+pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), StoreFault> {
+    for (field, view) in &exported.fields {
+        let (giver, waits) = of_field(tx, &exported.record, field, &view.source)?;
+        exported.giver = exported.giver.or(giver);
+        exported.waiting.extend(waits.then(|| field.clone()));
     }
     Ok(())
 }

@@ -1,0 +1,290 @@
+//! The bytes in which the index holds a record. They never leave memory, so they may change with any release.
+//!
+//! ```text
+//! record: length u32, day u64, offset of the naming field u32, flags u8, [giver], id, fields
+//! field:  flags and type u8, name, [time u64, source], text, [searched text]
+//! ```
+//!
+//! A text has its length in front, as a varint. Time and source are left out where they are those of the field before.
+
+use std::{borrow::Cow, cmp::Ordering, fmt::Write};
+
+use allod_formats::json;
+use allod_protocol::{
+    model::{
+        id::RelationshipId,
+        limits::LABEL_MAX_BYTES,
+        time::Timestamp,
+        value::{Scalar, Type, Value},
+    },
+    operations::scan::{Scanned, ScannedField},
+};
+use serde_json::{Value as Json, json};
+
+use super::words;
+
+/// Only this much of a text is searched, and kept of a value that waits for a yes.
+pub(super) const TEXT_MAX_BYTES: usize = 4_096;
+
+/// Fields by which a person would name a record, best first.
+const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description", "given_name", "organisation"];
+/// The fields of the kinds that have most records. Each is written as one byte, counted from [`FIRST_COMMON`].
+const COMMON: [&str; 12] = [
+    "date",
+    "amount",
+    "currency",
+    "counterparty",
+    "description",
+    "account",
+    "category",
+    "start",
+    "end",
+    "unit",
+    "meter",
+    "source_id",
+];
+/// Any other name begins with its length, which is less.
+const FIRST_COMMON: u8 = 128;
+
+const DAY_AT: usize = 4;
+const NAME_AT: usize = 12;
+const FLAGS_AT: usize = 16;
+
+const IS_LINKED: u8 = 1;
+const HAS_GIVER: u8 = 2;
+
+const TYPE_BITS: u8 = 15;
+const WAITS: u8 = 16;
+const HAS_ORIGIN: u8 = 32;
+const HAS_SEARCHED: u8 = 64;
+
+/// Appends a record without its files, and without the values that wait unless there is room for them.
+pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
+    let start = into.len();
+    into.extend([0; FLAGS_AT]);
+    into.push(flag(record.is_linked, IS_LINKED) | flag(record.giver.is_some(), HAS_GIVER));
+    into.extend(record.giver.iter().flat_map(RelationshipId::as_bytes));
+    put_text(record.id, into);
+    let (mut origin, mut best_name, mut written) = (None, NAMES.len(), String::new());
+    for field in record.fields.iter().filter(|field| field.value.kind_of() != Type::Bytes && (has_room || !field.waits))
+    {
+        let text = match &*field.value {
+            Value::Scalar(Scalar::Text(text)) => text,
+            other => {
+                written.clear();
+                let _ = write!(written, "{other}");
+                &written
+            }
+        };
+        if field.name == "date" {
+            into[start + DAY_AT..][..8].copy_from_slice(&day_of(text).to_le_bytes());
+        }
+        if let Some(better) = NAMES[..best_name].iter().position(|name| *name == field.name) {
+            best_name = better;
+            note_length(into, start, NAME_AT);
+        }
+        let is_new_origin = origin.replace((field.at, field.source)) != Some((field.at, field.source));
+        put_field(field, text, is_new_origin, into);
+    }
+    note_length(into, start, 0);
+}
+
+fn put_field(field: &ScannedField<'_>, written: &str, has_origin: bool, into: &mut Vec<u8>) {
+    let cut = &written[..written.floor_char_boundary(TEXT_MAX_BYTES)];
+    let (of, text) = match field.value.kind_of() {
+        _ if field.waits && cut.len() > LABEL_MAX_BYTES => (Type::Text, Cow::Borrowed(cut)),
+        of @ (Type::List | Type::Map) => (of, json::to_json(&field.value).to_string().into()),
+        of => (of, written.into()),
+    };
+    let searched = (matches!(of, Type::List | Type::Map) || !cut.is_ascii()).then(|| words::fold(cut));
+    into.push(
+        of as u8 | flag(field.waits, WAITS) | flag(has_origin, HAS_ORIGIN) | flag(searched.is_some(), HAS_SEARCHED),
+    );
+    match COMMON.iter().zip(FIRST_COMMON..).find(|(name, _)| **name == field.name) {
+        Some((_, code)) => into.push(code),
+        None => put_text(field.name, into),
+    }
+    if has_origin {
+        into.extend(field.at.as_millis().to_le_bytes());
+        put_text(field.source, into);
+    }
+    put_text(&text, into);
+    if let Some(searched) = searched {
+        put_text(&searched, into);
+    }
+}
+
+const fn flag(is_set: bool, bit: u8) -> u8 {
+    if is_set { bit } else { 0 }
+}
+
+fn put_text(text: &str, into: &mut Vec<u8>) {
+    let mut length = text.len();
+    while length >= 128 {
+        into.push(length as u8 | 128);
+        length >>= 7;
+    }
+    into.push(length as u8);
+    into.extend_from_slice(text.as_bytes());
+}
+
+/// Writes into a record's head how long the record is so far.
+fn note_length(bytes: &mut [u8], start: usize, at: usize) {
+    let length = u32::try_from(bytes.len() - start).expect("512 values of 256 KiB are far less, also as JSON");
+    bytes[start + at..][..4].copy_from_slice(&length.to_le_bytes());
+}
+
+/// The digits of a date or an instant as the number `YYYYMMDDhhmmss`, and 0 for a text without digits.
+fn day_of(text: &str) -> u64 {
+    let digits = text.bytes().filter(u8::is_ascii_digit).chain(std::iter::repeat(b'0'));
+    digits.take(14).fold(0, |number, digit| number * 10 + u64::from(digit - b'0'))
+}
+
+/// An encoded record.
+#[derive(Clone, Copy)]
+pub(super) struct Record<'a>(&'a [u8]);
+
+impl<'a> Record<'a> {
+    /// The record at the beginning of these bytes, unless they are empty.
+    pub(super) fn first(bytes: &'a [u8]) -> Option<Self> {
+        bytes.get(..u32::from_le_bytes(*bytes.first_chunk()?) as usize).map(Self)
+    }
+
+    pub(super) const fn bytes(self) -> &'a [u8] {
+        self.0
+    }
+
+    /// A number that grows with the field `date`, and is 0 without one.
+    pub(super) fn day(self) -> u64 {
+        self.0[DAY_AT..].first_chunk().map_or(0, |day| u64::from_le_bytes(*day))
+    }
+
+    pub(super) fn is_linked(self) -> bool {
+        self.0[FLAGS_AT] & IS_LINKED != 0
+    }
+
+    pub(super) fn giver(self) -> Option<RelationshipId> {
+        let giver = self.0[FLAGS_AT + 1..].first_chunk().filter(|_| self.0[FLAGS_AT] & HAS_GIVER != 0);
+        giver.copied().map(RelationshipId::from_bytes)
+    }
+
+    pub(super) fn id(self) -> &'a [u8] {
+        take_text(&mut self.after_head()).unwrap_or_default()
+    }
+
+    pub(super) fn path(self, kind: &str) -> String {
+        format!("{kind}/{}", as_str(self.id()))
+    }
+
+    pub(super) fn fields(self) -> Fields<'a> {
+        let mut rest = self.after_head();
+        take_text(&mut rest);
+        Fields { rest, at: 0, source: &[] }
+    }
+
+    /// The fields that do not wait for a yes.
+    pub(super) fn own_fields(self) -> impl Iterator<Item = Field<'a>> {
+        self.fields().filter(|field| !field.waits)
+    }
+
+    /// The field that names it. Its time and source may be missing.
+    pub(super) fn name(self) -> Option<Field<'a>> {
+        let at = u32::from_le_bytes(*self.0[NAME_AT..].first_chunk()?) as usize;
+        Fields { rest: self.0.get(at..).filter(|_| at > 0)?, at: 0, source: &[] }.next()
+    }
+
+    /// The order of lists by name. The id decides between equal names, so that pages never overlap.
+    pub(super) fn by_name(&self, other: &Self) -> Ordering {
+        let name = |record: &Self| record.name().map_or(&[][..], |field| field.searched);
+        words::compare(name(self), name(other)).then_with(|| self.id().cmp(other.id()))
+    }
+
+    /// The order of lists: newest first, and then by name.
+    pub(super) fn by_day(&self, other: &Self) -> Ordering {
+        other.day().cmp(&self.day()).then_with(|| self.by_name(other))
+    }
+
+    /// Maps the names of the wanted fields to `{"value","type"}`.
+    pub(super) fn json(self, is_wanted: impl Fn(&str) -> bool) -> Json {
+        let wanted = self.fields().filter(|field| is_wanted(as_str(field.name)));
+        wanted.map(|field| (as_str(field.name), json!({ "value": field.value(), "type": field.of.as_str() }))).collect()
+    }
+
+    fn after_head(self) -> &'a [u8] {
+        &self.0[FLAGS_AT + 1 + self.giver().map_or(0, |giver| giver.as_bytes().len())..]
+    }
+}
+
+/// One field of a [`Record`]. Its texts are UTF-8, which is checked only where they are shown ([`as_str`]).
+#[derive(Clone, Copy)]
+pub(super) struct Field<'a> {
+    pub name: &'a [u8],
+    pub of: Type,
+    pub waits: bool,
+    pub at: Timestamp,
+    pub source: &'a [u8],
+    /// The written form of a scalar, or the JSON of a list or a map.
+    pub text: &'a [u8],
+    /// The form in which [`words`] compares it.
+    pub searched: &'a [u8],
+}
+
+impl Field<'_> {
+    pub(super) fn value(&self) -> Json {
+        let text = as_str(self.text);
+        match self.of {
+            Type::List | Type::Map => serde_json::from_str(text).unwrap_or_default(),
+            of => Scalar::parse(of, text).map_or(Json::Null, |scalar| json::to_json(&Value::Scalar(scalar))),
+        }
+    }
+}
+
+/// The fields of a [`Record`].
+pub(super) struct Fields<'a> {
+    rest: &'a [u8],
+    at: u64,
+    source: &'a [u8],
+}
+
+impl<'a> Iterator for Fields<'a> {
+    type Item = Field<'a>;
+
+    #[inline]
+    fn next(&mut self) -> Option<Field<'a>> {
+        let flags = *self.rest.split_off_first()?;
+        let name = match self.rest.first()?.checked_sub(FIRST_COMMON) {
+            Some(common) => self.rest.split_off_first().and(COMMON.get(usize::from(common)))?.as_bytes(),
+            None => take_text(&mut self.rest)?,
+        };
+        if flags & HAS_ORIGIN != 0 {
+            self.at = u64::from_le_bytes(*self.rest.split_off(..8)?.first_chunk()?);
+            self.source = take_text(&mut self.rest)?;
+        }
+        let text = take_text(&mut self.rest)?;
+        let searched = if flags & HAS_SEARCHED == 0 {
+            &text[..text.len().min(TEXT_MAX_BYTES)]
+        } else {
+            take_text(&mut self.rest)?
+        };
+        let (of, at) = (*Type::ALL.get(usize::from(flags & TYPE_BITS))?, Timestamp::from_millis(self.at));
+        Some(Field { name, of, waits: flags & WAITS != 0, at, source: self.source, text, searched })
+    }
+}
+
+#[inline]
+fn take_text<'a>(rest: &mut &'a [u8]) -> Option<&'a [u8]> {
+    let (mut length, mut shift) = (0, 0);
+    loop {
+        let byte = *rest.split_off_first()?;
+        length |= usize::from(byte & 127) << shift;
+        if byte < 128 {
+            return rest.split_off(..length);
+        }
+        shift += 7;
+    }
+}
+
+/// A text of a record, which was encoded from a `str`.
+pub(super) fn as_str(text: &[u8]) -> &str {
+    std::str::from_utf8(text).unwrap_or_default()
+}

@@ -1,0 +1,229 @@
+//! The encoded records of one kind, one after the other in pages.
+//!
+//! A page never grows, since growing would leave a copy of its text behind. Removing a record closes the gap and zeroes
+//! what became free, and a page is wiped when it is dropped.
+
+use std::{
+    collections::{BTreeMap, btree_map::Entry},
+    hash::{BuildHasher, RandomState},
+    sync::Arc,
+};
+
+use allod_protocol::model::id::RelationshipId;
+use memchr::memmem::Finder;
+use zeroize::{Zeroize, Zeroizing};
+
+use super::encoding::{Record, as_str};
+use crate::finance::row::{Cell, Row};
+
+/// A record is found by walking its page, and removed by moving the rest of it. Both take about a microsecond.
+const PAGE_BYTES: usize = 16 << 10;
+
+#[derive(Default)]
+struct Page(Zeroizing<Vec<u8>>);
+
+impl Page {
+    fn of(bytes: &[u8], capacity: usize) -> Self {
+        let mut page = Vec::with_capacity(capacity.max(bytes.len()));
+        page.extend_from_slice(bytes);
+        Self(page.into())
+    }
+
+    /// Each record with its offset.
+    fn records(&self) -> impl Iterator<Item = (usize, Record<'_>)> {
+        let mut next = 0;
+        std::iter::from_fn(move || {
+            let (start, record) = (next, Record::first(&self.0[next..])?);
+            next += record.bytes().len();
+            Some((start, record))
+        })
+    }
+}
+
+impl Clone for Page {
+    fn clone(&self) -> Self {
+        Self::of(&self.0, self.0.capacity())
+    }
+}
+
+/// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes it.
+#[derive(Clone, Default)]
+pub(super) struct Pages(Vec<Arc<Page>>);
+
+impl Pages {
+    /// All records, in no particular order.
+    pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
+        self.0.iter().flat_map(|page| page.records().map(|(_, record)| record))
+    }
+
+    /// Visits at least those records in whose searched texts these folded bytes stand.
+    pub(super) fn scan<'a>(&'a self, folded: &[u8], mut visit: impl FnMut(Record<'a>)) {
+        let finder = Finder::new(folded);
+        let longest = self.0.iter().map(|page| page.0.len()).max().unwrap_or_default();
+        let mut buffer = Zeroizing::new(vec![0; longest]);
+        for page in &self.0 {
+            let lower = &mut buffer[..page.0.len()];
+            lower.copy_from_slice(&page.0);
+            lower.make_ascii_lowercase();
+            let (mut records, mut from) = (page.records(), 0);
+            while let Some(hit) = finder.find(&lower[from..]).map(|at| from + at)
+                && let Some((start, record)) = records.find(|(start, record)| hit < start + record.bytes().len())
+            {
+                visit(record);
+                from = start + record.bytes().len();
+            }
+        }
+    }
+
+    /// Visits each record by the order of ids, without the given values that are not accepted.
+    pub(super) fn each(&self, visit: &mut dyn FnMut(&Row)) {
+        // Most ids differ in their first bytes, and those are compared without a look at the pages.
+        let beginning = |id: &[u8]| u128::from_be_bytes(std::array::from_fn(|at| id.get(at).copied().unwrap_or(0)));
+        let mut records = Vec::with_capacity(self.records().count());
+        records.extend(self.records().map(|record| (beginning(record.id()), record)));
+        records.sort_unstable_by(|one, other| one.0.cmp(&other.0).then_with(|| one.1.id().cmp(other.1.id())));
+        // One row is filled again and again, so that no cell costs an allocation.
+        let (mut row, mut spare) = (Row::default(), Vec::new());
+        let fill = |text: &mut String, bytes| {
+            text.clear();
+            text.push_str(as_str(bytes));
+        };
+        for (_, record) in records {
+            spare.extend(row.cells.drain(..).rev());
+            fill(&mut row.id, record.id());
+            for field in record.own_fields() {
+                if row.cells.is_empty() {
+                    fill(&mut row.source, field.source);
+                }
+                let mut cell: Cell = spare.pop().unwrap_or_default();
+                fill(&mut cell.field, field.name);
+                fill(&mut cell.text, field.text);
+                row.cells.push(Cell { of: Some(field.of), ..cell });
+            }
+            if !row.cells.is_empty() {
+                visit(&row);
+            }
+        }
+    }
+}
+
+/// The records of one kind.
+#[derive(Default)]
+pub(super) struct Table {
+    pages: Pages,
+    /// The page that takes new records.
+    open: usize,
+    /// Other pages that have become empty.
+    empty: Vec<usize>,
+    /// How many records with this hash of their id lie in this page. The hash is keyed, since givers choose ids.
+    places: BTreeMap<(u32, u32), u32>,
+    hasher: RandomState,
+    records: u64,
+    /// How many records each giver gave unasked.
+    givers: BTreeMap<RelationshipId, u32>,
+}
+
+impl Table {
+    /// Adds a record whose id the table does not have.
+    pub(super) fn insert(&mut self, record: Record<'_>) {
+        let (pages, bytes) = (&mut self.pages.0, record.bytes());
+        match pages.get_mut(self.open) {
+            Some(page) if page.0.capacity() - page.0.len() >= bytes.len() => {
+                Arc::make_mut(page).0.extend_from_slice(bytes);
+            }
+            // A small kind gets a small page, since a giver can invent many kinds.
+            Some(page) if page.0.len() + bytes.len() <= PAGE_BYTES => {
+                let mut larger = Page::of(&page.0, PAGE_BYTES.min(2 * (page.0.len() + bytes.len())));
+                larger.0.extend_from_slice(bytes);
+                *page = Arc::new(larger);
+            }
+            full => {
+                let page = Arc::new(Page::of(bytes, full.map_or(0, |_| PAGE_BYTES)));
+                let former = std::mem::replace(&mut self.open, self.empty.pop().unwrap_or(pages.len()));
+                match pages.get_mut(self.open) {
+                    Some(empty) => *empty = page,
+                    None => pages.push(page),
+                }
+                self.shrink(former);
+            }
+        }
+        *self.places.entry((self.hash(record.id()), self.open as u32)).or_default() += 1;
+        self.records += 1;
+        if let Some(giver) = record.giver() {
+            *self.givers.entry(giver).or_default() += 1;
+        }
+    }
+
+    /// Removes a record, if it is there, and zeroes its bytes.
+    pub(super) fn remove(&mut self, id: &str) {
+        let Some((number, start, record)) = self.find(id) else { return };
+        let (length, giver) = (record.bytes().len(), record.giver());
+        let page = &mut Arc::make_mut(&mut self.pages.0[number]).0;
+        let end = page.len() - length;
+        page.copy_within(start + length.., start);
+        page[end..].zeroize();
+        page.truncate(end);
+        self.shrink(number);
+        let hash = self.hash(id.as_bytes());
+        count_down(self.places.entry((hash, number as u32)));
+        self.records -= 1;
+        if let Some(giver) = giver {
+            count_down(self.givers.entry(giver));
+        }
+    }
+
+    /// Gives back the room of a page that is more than half empty and takes no new records.
+    fn shrink(&mut self, number: usize) {
+        let page = &mut self.pages.0[number];
+        if number != self.open && page.0.len() * 2 < page.0.capacity() {
+            *page = Arc::new(Page::of(&page.0, 0));
+            self.empty.extend(page.0.is_empty().then_some(number));
+        }
+    }
+
+    pub(super) fn get(&self, id: &str) -> Option<Record<'_>> {
+        self.find(id).map(|(_, _, record)| record)
+    }
+
+    pub(super) const fn pages(&self) -> &Pages {
+        &self.pages
+    }
+
+    pub(super) const fn records(&self) -> u64 {
+        self.records
+    }
+
+    pub(super) const fn givers(&self) -> &BTreeMap<RelationshipId, u32> {
+        &self.givers
+    }
+
+    /// About the memory that it takes.
+    pub(super) fn bytes(&self) -> usize {
+        let places = self.places.len() * 2 * size_of::<((u32, u32), u32)>();
+        self.pages.0.iter().map(|page| page.0.capacity()).sum::<usize>() + places
+    }
+
+    /// A record with its page and its offset there.
+    fn find(&self, id: &str) -> Option<(usize, usize, Record<'_>)> {
+        let hash = self.hash(id.as_bytes());
+        self.places.range((hash, 0)..=(hash, u32::MAX)).find_map(|((_, number), _)| {
+            let mut records = self.pages.0[*number as usize].records();
+            let (start, record) = records.find(|(_, record)| record.id() == id.as_bytes())?;
+            Some((*number as usize, start, record))
+        })
+    }
+
+    fn hash(&self, id: &[u8]) -> u32 {
+        self.hasher.hash_one(id) as u32
+    }
+}
+
+/// Takes one off a count, and removes it at zero.
+fn count_down<K: Ord>(count: Entry<'_, K, u32>) {
+    if let Entry::Occupied(mut count) = count {
+        *count.get_mut() -= 1;
+        if *count.get() == 0 {
+            count.remove();
+        }
+    }
+}
