@@ -253,7 +253,8 @@ fn money_that_passes_through_a_wallet_a_pot_or_a_partners_account_counts_once() 
 #[test]
 fn one_payment_shows_that_a_payee_is_a_company_and_a_written_category_wins() {
     let books = books(
-        "11-02;-9;VIR ONDELLE\n11-03;-9;PRLV ONDELLE\n11-04;-9;CB LIDL 0311;category=Restaurants\n11-05;-9;CB LIDL 0411",
+        "11-02;-9;VIR ONDELLE\n11-03;-9;PRLV ONDELLE
+        11-04;-9;CB LIDL 0311;category=Restaurants\n11-05;-9;CB LIDL 0411",
     );
     let read: Vec<_> =
         books.payments.iter().map(|paid| (paid.payee.as_ref().unwrap().is_company(), paid.category)).collect();

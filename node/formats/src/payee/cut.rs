@@ -79,7 +79,7 @@ impl Cut {
         }
         let small = text.to_ascii_lowercase();
         let behind = |tags: &[&str]| tags.iter().filter_map(|tag| Some(small.find(tag)? + tag.len())).min();
-        let words = split(before_glued_end(text));
+        let words = split(places::before_column(before_glued_end(text)));
         let lead = Lead::read(&words, known, country);
         let means = lead.means.or_else(|| marked(&words[lead.length..], &small));
         let (both, country) = (means::combined(known, means), lead.country);
@@ -94,6 +94,11 @@ impl Cut {
             .or_else(|| tagged(behind(&["svwz+"]), false))
             .unwrap_or_else(|| Self::named(&words, &lead, both, is_exact));
         Self { means: means::combined(means, cut.means), ..cut }
+    }
+
+    /// The category of its brand. Banks and processors have none.
+    pub(super) fn category(&self) -> Option<&'static str> {
+        self.brand?.category
     }
 
     fn named(all: &[Word<'_>], lead: &Lead, means: Option<Means>, is_exact: bool) -> Self {
@@ -160,6 +165,15 @@ impl Cut {
             _ if brand.is_some_and(|brand| brand.category.is_some()) => Sort::Name,
             _ if name.iter().any(|word| word.key == "atm") && !is_fee() => Sort::Cash,
             _ if !name.is_empty() && !is_firm && !is_shop && is_bank_fee() => Sort::Fee,
+            _ if means.is_none()
+                && !is_shop
+                && !is_firm
+                && !has_trade(&text)
+                && first.is(&[Class::Fee])
+                && brand.is_none() =>
+            {
+                Sort::Fee
+            }
             _ if brand.is_some() => Sort::Name,
             _ if name.iter().map(|word| word.key.len()).sum::<usize>() < 2 => Sort::Nothing,
             _ if is_generic(&name) && !is_firm && has(&name, &[Class::Fee]) => Sort::Fee,
@@ -229,7 +243,8 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
             break;
         }
         // A short number belongs to `Le 17` and to `Pharmacie du 8 Mai`.
-        let is_of_name = is_open && word.text.len() <= 2 && words[at - 1].key != "on" && words[at - 1].key != "at";
+        let goes_on = |last: &Word<'_>| (is_open || last.key.len() == 1) && !matches!(last.key.as_str(), "on" | "at");
+        let is_of_name = word.text.len() <= 2 && name.last().is_some_and(goes_on);
         if word.is_code() && !is_of_name {
             name.extend(word.before_digits().filter(|letters| is_card || at == 0 || letters.key.len() > 4));
             break;

@@ -8,7 +8,7 @@ use super::{
     key,
     means::{Means, combined},
     trades,
-    words::{Class, begins, has, split},
+    words::{Class, Word, begins, has, split},
 };
 
 /// The fields in which a file names the type of a payment. The first may hold the whole label instead.
@@ -24,6 +24,8 @@ const CODE_FIELDS: [&str; 5] = ["mcc", "mcc_code", "merchant_category_code", "si
 const ULTIMATE_FIELDS: [&str; 3] = ["ultimate_counterparty", "abweichender_empfanger", "ultimate_receiver_name"];
 /// A longer type is a sentence, whose words may be about anything.
 const TYPE_WORDS_MAX: usize = 4;
+/// A name of at least this many bytes may have been cut short. OFX allows 32, and some banks fewer.
+const CUT_SHORT_MIN: usize = 22;
 
 /// All that a guess is made from.
 #[derive(Default)]
@@ -77,11 +79,7 @@ impl<'t> Texts<'t> {
     pub fn write_pattern(&self, pattern: &mut Vec<u8>) {
         let texts = [self.counterparty, self.ultimate, self.description];
         for text in texts.iter().chain(&self.types[..self.types.len().min(1)]) {
-            for word in text.as_bytes().split_inclusive(|byte| *byte == b' ') {
-                // A few digits may be part of a name, and `GVC105` is a type.
-                let is_number = word.iter().filter(|byte| byte.is_ascii_digit()).count() >= 4;
-                pattern.extend(word.iter().map(|byte| if is_number && byte.is_ascii_digit() { b'0' } else { *byte }));
-            }
+            text.as_bytes().split_inclusive(|byte| *byte == b' ').for_each(|word| write_masked(word, pattern));
             pattern.push(u8::MAX);
         }
         for text in self.types.iter().skip(1).chain([&self.heading]) {
@@ -95,6 +93,20 @@ impl<'t> Texts<'t> {
             self.is_credit.into(),
             self.has_account.into(),
         ]);
+    }
+}
+
+/// Writes a word with zeros for a long number, and for a reference in which letters and digits alternate.
+fn write_masked(word: &[u8], pattern: &mut Vec<u8>) {
+    // A few digits may be part of a name, and `GVC105` is a type.
+    let is_number = word.iter().filter(|byte| byte.is_ascii_digit()).count() >= 4;
+    for run in word.split_inclusive(|byte| !byte.is_ascii_alphanumeric()) {
+        let numbers = || run.split(|byte| !byte.is_ascii_digit()).filter(|number| !number.is_empty()).count();
+        let letters = run.iter().take_while(|byte| !byte.is_ascii_digit()).count();
+        let is_reference = run.len() > 6 && letters < 3 && numbers() > 1;
+        let is_masked =
+            |byte: u8| (is_number && byte.is_ascii_digit()) || (is_reference && byte.is_ascii_alphanumeric());
+        pattern.extend(run.iter().map(|byte| if is_masked(*byte) { b'0' } else { *byte }));
     }
 }
 
@@ -122,39 +134,21 @@ impl Guess {
         let type_words = split(&types);
         let contactless = types.contains(")))").then_some(Means::Card);
         let typed = combined(contactless.or_else(|| Means::typed(&type_words)), texts.shown);
-        let second = Cut::of(description, typed, texts.country, false);
-        let mut first = Cut::of(texts.counterparty, combined(typed, second.means), texts.country, true);
+        let (mut first, second) = both(texts.counterparty, description, typed, texts.country);
         let told = combined(combined(typed, first.means), second.means);
         let ultimate = Cut::of(texts.ultimate, told, texts.country, true);
         if is_shop_behind(&first, &ultimate) || (ultimate.sort == Sort::Name && first.sort == Sort::Processor) {
             first = ultimate;
         }
         let (mut cut, is_field) = chosen(first, second);
-        let is_type = |classes: &[Class]| type_words.len() <= TYPE_WORDS_MAX && has(&type_words, classes);
-        let is_shop = cut.brand.is_some_and(|brand| brand.category.is_some());
-        if is_type(&[Class::FeeCode]) && !is_shop {
-            cut.sort = Sort::Fee;
-        } else if cut.sort != Sort::Fee && is_type(&[Class::Cash, Class::CashCode]) && !is_type(&[Class::CardCode]) {
-            cut.sort = Sort::Cash;
-        } else if cut.sort == Sort::Nothing && begins(&type_words, &[Class::Cheque]) {
-            cut.sort = Sort::Cheque;
-        }
+        cut.sort = sort_by_type(&cut, &type_words);
         let is_transfer = matches!(told, Some(Means::Transfer | Means::Rent));
         let whole = [&types, texts.counterparty, description].join(" ");
-        let guessed = texts.code.and_then(category::of_code);
-        let guessed = cut.brand.and_then(|brand| brand.category).or(guessed).or_else(|| by_words(&cut, told, &whole));
-        let guessed = match cut.sort {
-            Sort::Cash => Some("cash"),
-            Sort::Fee => Some("bank"),
-            // An oil company takes a card for fuel, and a direct debit for gas and electricity.
-            _ if guessed == Some("transport")
-                && told == Some(Means::DirectDebit)
-                && key(&cut.name).contains("energie") =>
-            {
-                Some("energy")
-            }
-            _ => guessed,
-        };
+        // American Express writes a number and the shop's trade as the memo.
+        let trade = description.split_once("  ").filter(|(number, _)| is_field && number.parse::<u64>().is_ok());
+        let guessed = by_evidence(&cut, told, texts.code)
+            .or_else(|| by_words(&cut, told, &whole))
+            .or_else(|| trades::of_name(trade?.1));
         let is_sent = is_transfer || cut.sort == Sort::Person;
         let fallback = if is_sent && !cut.is_firm { category::TRANSFERS } else { category::OTHER };
         let category = category::of_heading(texts.heading).or(guessed).unwrap_or(fallback);
@@ -169,9 +163,25 @@ impl Guess {
     }
 }
 
+/// Cuts the counterparty and the description, each with the means that the other tells.
+fn both(counterparty: &str, description: &str, typed: Option<Means>, country: Option<Country>) -> (Cut, Cut) {
+    // OFX cuts the name short, and the memo may have all of it.
+    let is_cut_short = counterparty.len() >= CUT_SHORT_MIN && description.starts_with(counterparty);
+    let counterparty = if is_cut_short { description } else { counterparty };
+    let first = Cut::of(counterparty, typed, country, true);
+    let second = Cut::of(description, combined(typed, first.means), country, false);
+    let means = combined(typed, second.means);
+    match first.sort {
+        Sort::Name | Sort::Person if means != typed && first.means.is_none() => {
+            (Cut::of(counterparty, means, country, true), second)
+        }
+        _ => (first, second),
+    }
+}
+
 /// Whether the second text names the shop for which the first, a processor or a bank, collects.
 fn is_shop_behind(first: &Cut, second: &Cut) -> bool {
-    let is_known = |cut: &Cut| cut.brand.is_some_and(|brand| brand.category.is_some());
+    let is_known = |cut: &Cut| cut.category().is_some();
     let is_named = second.sort == Sort::Name || (second.sort == Sort::Person && second.is_shop);
     match first.sort {
         Sort::Processor => is_named && (second.is_shop || is_known(second) || second.is_firm),
@@ -185,7 +195,7 @@ fn is_shop_behind(first: &Cut, second: &Cut) -> bool {
 
 /// Chooses between the counterparty and the description, and says whether it took the counterparty.
 fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
-    let is_known = first.brand.is_some_and(|brand| brand.category.is_some());
+    let is_known = first.category().is_some();
     let is_second = match (first.sort, second.sort) {
         (Sort::Nothing, _) => true,
         (Sort::Charge, Sort::Name) => second.is_shop || second.brand.is_some() || first.means == Some(Means::Card),
@@ -194,6 +204,33 @@ fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
         _ => is_shop_behind(&first, &second),
     };
     if is_second { (second, false) } else { (first, true) }
+}
+
+/// What the text names, given that a column for the type may say "fee", "cash" or "cheque".
+fn sort_by_type(cut: &Cut, types: &[Word<'_>]) -> Sort {
+    let is_type = |classes: &[Class]| types.len() <= TYPE_WORDS_MAX && has(types, classes);
+    // Some banks give a direct debit the type `CASH`.
+    let is_paid = is_type(&[Class::CardCode]) || (cut.sort == Sort::Name && cut.means == Some(Means::DirectDebit));
+    match cut.sort {
+        _ if is_type(&[Class::FeeCode]) && cut.category().is_none() => Sort::Fee,
+        Sort::Fee => Sort::Fee,
+        _ if is_type(&[Class::Cash, Class::CashCode]) && !is_paid => Sort::Cash,
+        Sort::Nothing if begins(types, &[Class::Cheque]) => Sort::Cheque,
+        sort => sort,
+    }
+}
+
+/// The category that the kind of payment, the brand or the merchant category code gives.
+fn by_evidence(cut: &Cut, told: Option<Means>, code: Option<u16>) -> Option<&'static str> {
+    match (cut.sort, cut.category()) {
+        (Sort::Cash, _) => Some("cash"),
+        (Sort::Fee, _) => Some("bank"),
+        // An oil company takes a card for fuel, and a direct debit for gas and electricity.
+        (_, Some("transport")) if told == Some(Means::DirectDebit) && key(&cut.name).contains("energie") => {
+            Some("energy")
+        }
+        (_, known) => known.or_else(|| code.and_then(category::of_code)),
+    }
 }
 
 /// The category that the words of the name or of the purpose give.

@@ -29,6 +29,17 @@ fn any_at_end(words: &[Word<'_>]) -> usize {
     length + usize::from(is(length + 1, Class::TownStart))
 }
 
+/// Cuts off a town or a country that touches the name, in labels that give the name a column of fixed width.
+pub(super) fn before_column(label: &str) -> &str {
+    // Banque Populaire gives it 15 letters. A payment abroad goes on with a country's code and ends with a rate.
+    let card = label.find("CB*").and_then(|card| Some(card + label[card..].find(' ')? + 1)).unwrap_or(0);
+    let is_code = |rest: &str| matches!(rest.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b' ', ..]);
+    // American Express gives it 20.
+    let is_glued = |(name, town): &(&str, &str)| !name.ends_with(' ') && town.len() >= 6 && brands::is_town(town);
+    let abroad = label.split_at_checked(card + 15).filter(|(_, rest)| is_code(rest) && rest.contains("1 EURO ="));
+    abroad.or_else(|| label.split_at_checked(20).filter(is_glued)).map_or(label, |(name, _)| name)
+}
+
 /// The end of a label that has the shape `NAME TOWN STATE` or `NAME TOWN COUNTRY`.
 pub(super) struct Address {
     /// Where the town begins, counted in words from the name's first.

@@ -35,6 +35,10 @@ fn french_labels_are_cut_by_their_banks_shape() {
         PAIEMENT CB 1203 35314369001 PAYPAL *SONORA PAYWEB1234 => Sonora
         120326 CB****1234 BOUCHERIE MOREL44NANTES => Boucherie Morel, groceries
         CARTE 120326 CB:*1234567 CINELUNE       44REZE => Cinelune
+        CHECK|120326 CB****1234|JOEL MOREL     44REZE => Joel Morel
+        120326 CB****1234|SUMUP  *CINELUNFR NANTES 9,00EUR 1 EURO = 1,000000 => Cinelun
+        120326 CB****1234 CINELUNE DU PARFR NANTES 9,00EUR 1 EURO = 1,000000 => Cinelune
+        FRAIS ACHAT LOINTAIN|X200 COMMISSION CB 120326 => ?Frais Achat Lointain, bank
         CB CINELUNE FACT 120326 => Cinelune
         ACHAT CB SARL CINELUNE 12.03.26 CARTE NUMERO 123 => Cinelune
         CARTE 12/03/26 44 CINELUNE CB*1234 => Cinelune
@@ -119,6 +123,9 @@ fn american_labels_lose_their_towns_and_states() {
         TST* OAK GRILL - DOWNTOWN AUSTIN TX => Oak Grill, restaurants
         AplPay OAK BOOKS SAN FRANCISCOCA => Oak Books
         POS Withdrawal OAK BOOKS #14 12 MAIN ST => Oak Books
+        DEBIT CARD PURCHASE  POS9876 OAK|DEBIT CARD PURCHASE  POS9876 OAK BOOKS #12 => Oak Books
+        CASH||DIRECT DEBIT OAKNET => Oaknet, other
+        OAK AND ASH PROVISIOCHICAGO|5512   GROCERY STORE => Oak And Ash Provisio, groceries
         7-ELEVEN 3312 DALLAS TX => 7-Eleven
         AMZN Mktp US*2K4AB7 Amzn.com/bill WA => Amazon, shopping
         OAKNET DES:BILLPAY ID:123 INDN:ANN LEE CO ID:99 PPD => Oaknet
@@ -137,13 +144,15 @@ fn american_labels_lose_their_towns_and_states() {
 }
 
 #[test]
-fn payments_with_the_same_pattern_differ_only_in_long_numbers() {
+fn payments_with_the_same_pattern_differ_only_in_numbers_and_references() {
     let pattern = |description| {
         let mut pattern = Vec::new();
         Texts { description, ..Texts::default() }.write_pattern(&mut pattern);
         pattern
     };
     assert_eq!(pattern("CB LIDL1234 12/03"), pattern("CB LIDL5678 14/04"));
+    assert_eq!(pattern("AMZN*2K4AB7Z"), pattern("AMZN*R81XC0P"));
+    assert_ne!(pattern("CB LIDL12X3"), pattern("CB ALDI12X3"));
     assert_ne!(pattern("CB LIDL1234"), pattern("CB ALDI1234"));
     assert_ne!(pattern("CB LE 17"), pattern("CB LE 18"));
 }
