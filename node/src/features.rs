@@ -12,6 +12,7 @@ pub mod backup;
 pub mod codes;
 pub mod collect;
 pub mod companies;
+pub mod corrections;
 pub mod customer_list;
 pub mod customers;
 pub mod domain;

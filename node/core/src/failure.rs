@@ -229,6 +229,10 @@ allod_protocol::refusals! {
     /// A person or an assistant can't be merged.
     MergesNoCompany { name: Text } = "node-merges-no-company", Usage;
     NotMerged { name: Text } = "node-not-merged", Conflict;
+    NoCorrection { id: Text } = "node-no-correction", NotFound;
+    NoPayment { id: Text } = "node-no-payment", NotFound;
+    NoCategory { name: Text, known: Text } = "node-no-category", Usage;
+    RenamesToAPeer { who: Text, name: Text } = "node-renames-to-a-peer", Conflict;
     /// `what` is `name`, `thing`, `email`, `address` or `web`.
     BadCompanyDetail { what: Text } = "node-bad-company-detail", Usage;
     /// A company stays in the register while its relationship runs.

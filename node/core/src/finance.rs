@@ -5,6 +5,7 @@
 //! what is left out is kept with its reason and can be shown.
 
 pub mod contracts;
+pub mod corrections;
 mod derived;
 mod label;
 mod labels;
@@ -24,17 +25,14 @@ use std::{
 };
 
 use allod_formats::offer::HourRange;
-use allod_formats::payee::{
-    self, Payee, category,
-    means::Dealings,
-    merged::{self, Merged},
-};
+use allod_formats::payee::{self, Payee, category, means::Dealings};
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use self::{
     contracts::Contract,
+    corrections::{Correction, Corrections},
     movement::{Movement, Movements, Role},
     owner::Owner,
     readings::{Reading, Usage},
@@ -69,6 +67,8 @@ pub struct Payment {
     pub currency: String,
     pub payee: Option<Arc<Payee>>,
     pub category: &'static str,
+    /// Whether the category is Allod's guess, and not the person's word.
+    pub is_guessed: bool,
     /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where the person's
     /// statements end.
     pub is_foreign: bool,
@@ -93,7 +93,7 @@ pub struct Books {
     pub dealings: Dealings,
     /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing or unreadable.
     pub off_peak: Vec<HourRange>,
-    merged: Merged,
+    pub corrections: Corrections,
     year: OnceLock<Year>,
     derived: derived::Derived,
 }
@@ -110,7 +110,6 @@ impl Books {
         each("request", &mut |row| {
             asked.insert(row.text("who").to_owned());
         })?;
-        each("company", &mut |row| movements.merged.add(row.label("name"), row.text(merged::FIELD)))?;
         each("transaction", &mut |row| {
             let answering = row::folder(&row.source).filter(|company| asked.contains(*company));
             let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
@@ -127,17 +126,24 @@ impl Books {
                 books.off_peak = HourRange::parse_all(row.label("off_peak")).unwrap_or_default();
             }
         })?;
+        let mut corrections = Vec::new();
+        each("company", &mut |row| corrections.extend(Correction::read(row)))?;
+        books.corrections = Corrections::of(corrections);
         books.enter(movements, today);
         books.contracts = contracts::find(&books.payments);
+        books.corrections.drop_denied(&mut books.contracts);
         Ok(books)
     }
 
-    fn enter(&mut self, Movements { mut all, ledgers, merged, .. }: Movements, today: Date) {
-        self.merged = merged;
+    fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
+        self.corrections.apply(&mut all);
         all.sort_by_key(|one| (one.payment.day, one.is_credit));
         let future = all.split_off(all.partition_point(|one| one.payment.day <= today));
         drop_booked(&mut all);
+        corrections::settle_roles(&mut all);
         transfers::settle(&mut all, &ledgers);
+        // Matching the two ends of a transfer is a guess too.
+        corrections::settle_roles(&mut all);
         refunds::settle(&mut all);
         for Movement { payment, role, is_credit, label, paid_by, .. } in all {
             if let (Some(payee), Some(means)) = (&payment.payee, paid_by)
@@ -188,7 +194,7 @@ impl Books {
     /// Returns the key of the payee with exactly this name, or else the keys of all whose names contain these words.
     #[must_use]
     pub fn payees_named(&self, name: &str) -> BTreeSet<&str> {
-        let wanted = payee::key(self.merged.name(name));
+        let wanted = payee::key(self.corrections.name(name));
         let mut keys: BTreeSet<&str> =
             self.spending().filter_map(|(payment, _)| Some(payment.payee.as_ref()?.key.as_str())).collect();
         let (is_exact, words) = (keys.contains(wanted.as_str()), format!(" {wanted} "));

@@ -8,7 +8,6 @@ mod cut;
 mod guess;
 mod lead;
 pub mod means;
-pub mod merged;
 mod places;
 mod spelling;
 #[cfg(test)]

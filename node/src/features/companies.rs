@@ -1,9 +1,10 @@
 //! The register of companies that hold the person's data, with the evidence for each and the address for letters.
 
 pub mod commands;
+mod correct;
+mod correction;
 pub mod directory;
 pub mod mail;
-mod merge;
 pub mod page;
 mod paid;
 pub mod recipient;
@@ -11,6 +12,7 @@ mod register;
 pub mod routes;
 mod stored;
 pub mod things;
+mod unknown;
 pub mod who;
 
 use crate::cli::notes::Notes;
@@ -19,5 +21,6 @@ super::commands! {
     Companies(commands::CompaniesArgs) => commands::companies,
         Notes::items::<who::CompanyJson>()
             .or::<routes::DirectoryJson>("find, update")
+            .or::<correction::CorrectionJson>("corrections, undo")
             .example("allod companies note 'Corner Shop' address");
 }

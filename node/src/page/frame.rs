@@ -108,7 +108,7 @@ impl PageContext {
                 form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.word("page-lock")) } }
             }
             main #page tabindex="-1" data-stopped=(locale.text("page-stopped", [])) {
-                @if let Some(said) = &self.said { p.said #said role="status" { (said) } }
+                @if let Some(said) = &self.said { div.said #said role="status" { (said) } }
                 (content)
             }
             script src="/page.js" {}

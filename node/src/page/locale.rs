@@ -7,6 +7,7 @@ use allod_formats::time_text;
 use allod_protocol::model::time::Timestamp;
 use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
+use rust_decimal::Decimal;
 
 use crate::{
     api::json::Text,
@@ -194,6 +195,22 @@ impl Locale {
         shown + &fraction.replace('.', point)
     }
 
+    /// Formats an amount of money, such as `−€1,234.50` or `−1 234,50 €`. The currency may be empty.
+    #[must_use]
+    pub fn money(&self, amount: Decimal, currency: &str) -> String {
+        let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
+        let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
+        // Decimal's own padding has room for 32 characters only, and a record may hold a longer number.
+        let digits = amount.abs().normalize().to_string();
+        let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
+        let digits = self.amount(format!("{whole}.{fraction:0<places$}").trim_end_matches('.'));
+        let signs = [("EUR", "€"), ("GBP", "£"), ("USD", "$")];
+        match signs.into_iter().find(|(code, sign)| [*code, *sign].contains(&currency)).map(|(_, sign)| sign) {
+            Some(sign) if self.lang == Lang::English => format!("{minus}{sign}{digits}"),
+            sign => format!("{minus}{digits}\u{a0}{}", plain(sign.unwrap_or(currency))).trim_end().to_owned(),
+        }
+    }
+
     /// Formats a month as `January`, or `January 2025` in another year.
     #[must_use]
     pub fn month(&self, time: Timestamp) -> String {
@@ -366,6 +383,11 @@ mod tests {
         assert_eq!(locale(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
         assert_eq!(locale(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
         assert_eq!(locale(Lang::French).amount("120"), "120");
+        let money = |lang, amount: &str, currency| locale(lang).money(amount.parse().unwrap(), currency);
+        assert_eq!(money(Lang::English, "-29", "EUR"), "\u{2212}€29.00");
+        assert_eq!(money(Lang::French, "-29", "EUR"), "\u{2212}29,00\u{a0}€");
+        assert_eq!(money(Lang::English, "1200", "JPY"), "1,200\u{a0}JPY");
+        assert_eq!(money(Lang::English, "0.125", ""), "0.125");
     }
 
     #[test]

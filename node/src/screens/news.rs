@@ -31,5 +31,6 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::terms::page::news(reader).boxed(),
         features::collect::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),
+        features::corrections::news(reader).boxed(),
     ]
 }

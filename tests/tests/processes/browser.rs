@@ -4,6 +4,7 @@ mod answers;
 mod assistant;
 mod buying;
 mod computed;
+mod corrections;
 mod counter;
 mod customer;
 mod gifts;

@@ -1,5 +1,6 @@
 //! Tests of the register of companies and the collected folders, in the terminal and on the page.
 
+mod corrections;
 mod identity;
 mod proof;
 

@@ -14,7 +14,8 @@ fn books(of: &str, records: &[String]) -> Books {
     let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
         for (place, record) in records.iter().enumerate().filter(|_| kind == of) {
             let pairs = record.split(',').filter_map(|pair| pair.split_once('='));
-            let cells = pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into() });
+            let cells =
+                pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into(), is_typed: false });
             visit(&Row { id: place.to_string(), source: "import:file.csv".into(), cells: cells.collect() });
         }
         Ok(())

@@ -113,6 +113,7 @@ mod tests {
                 payee: allod_formats::payee::of("Ondelle", "").map(Into::into),
                 category: "other",
                 is_foreign: false,
+                is_guessed: true,
             }
         };
         let said = |contract: &Contract| {

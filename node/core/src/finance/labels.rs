@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{Guess, Payee, Texts, means::Means, merged::Merged};
+use allod_formats::payee::{Guess, Payee, Texts, means::Means};
 
 use super::{
     label::{self, Label},
@@ -33,7 +33,7 @@ pub(super) struct Labels {
 }
 
 impl Labels {
-    pub(super) fn read(&mut self, texts: &Texts<'_>, owner: &Owner, merged: &Merged) -> Reading {
+    pub(super) fn read(&mut self, texts: &Texts<'_>, owner: &Owner) -> Reading {
         self.pattern.clear();
         texts.write_pattern(&mut self.pattern);
         if let Some(known) = self.readings.get(&self.pattern[..]) {
@@ -42,7 +42,7 @@ impl Labels {
         let Guess { payee, category, means, told } = Guess::of(texts);
         let reading = Reading {
             label: Label::read(texts, told, owner).into(),
-            payee: payee.map(|payee| self.shared(merged.payee(payee))),
+            payee: payee.map(|payee| self.shared(payee)),
             category,
             paid_by: means,
             is_filed_as_savings: label::is_savings(texts.heading),

@@ -2,12 +2,14 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{self, Payee, Texts, means, merged::Merged};
+use allod_formats::payee::{self, Payee, Texts, means};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
 use super::{
-    CARD, Payment, amount, day,
+    CARD, Payment, amount,
+    corrections::typed_category,
+    day,
     label::{self, Label, Means, Party},
     labels::{Labels, Reading},
     owner::{Owner, number},
@@ -78,7 +80,6 @@ pub(super) struct Movements {
     pub(super) ledgers: Vec<Ledger>,
     /// The number of rows that were left out because of [`CURRENCIES_MAX`].
     pub(super) skipped: u64,
-    pub(super) merged: Merged,
     places: HashMap<String, usize>,
     labels: Labels,
     currencies: [Vec<String>; 2],
@@ -92,8 +93,7 @@ impl Movements {
         let currency = self.currency(row.label("currency"), company.is_some())?;
         let is_credit = signed > Decimal::ZERO;
         let texts = Texts::of(|field| row.label(field), is_credit, owner.country);
-        let Reading { label, payee, category, paid_by, is_filed_as_savings } =
-            self.labels.read(&texts, owner, &self.merged);
+        let Reading { label, payee, category, paid_by, is_filed_as_savings } = self.labels.read(&texts, owner);
         let description = texts.description;
         let is_charge = matches!(category, "cash" | "bank");
         let is_own = label.means != Means::Card && !is_charge && (label.party == Party::Owner || label.is_savings);
@@ -112,6 +112,7 @@ impl Movements {
         let may_name_account = matches!(label.means, Means::Transfer | Means::Unknown) && !is_charge;
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
         let ledger = self.ledger(row, company.is_none().then_some(owner));
+        let typed = typed_category(row);
         self.all.push(Movement {
             payment: Payment {
                 record: row.id.as_str().into(),
@@ -119,7 +120,8 @@ impl Movements {
                 amount: signed.abs(),
                 currency,
                 payee,
-                category,
+                category: typed.unwrap_or(category),
+                is_guessed: typed.is_none(),
                 is_foreign: company.is_some(),
             },
             is_credit,

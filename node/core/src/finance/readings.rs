@@ -210,7 +210,9 @@ mod tests {
 
     fn add(meters: &mut Meters, id: &str, source: usize, reading: &str) {
         let pairs = reading.split(',').filter_map(|pair| pair.split_once('=')).chain([("unit", "kWh")]);
-        let cells = pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into() }).collect();
+        let cells = pairs
+            .map(|(field, text)| Cell { field: field.into(), of: None, text: text.into(), is_typed: false })
+            .collect();
         meters.add(&Row { id: id.to_owned(), source: source.to_string(), cells }, &TimeZone::UTC);
     }
 

@@ -63,6 +63,7 @@ pub(super) fn settle(all: &mut [Movement]) {
             (rest, left[place]) = (rest - taken, left[place] - taken);
         }
         let (payee, category) = (all[best].payment.payee.clone(), all[best].payment.category);
+        all[at].payment.is_guessed = all[best].payment.is_guessed;
         let currency = all[best].payment.currency.clone();
         let refund = &mut all[at];
         (refund.role, refund.payment.payee, refund.payment.category) = (Role::Refund, payee, category);

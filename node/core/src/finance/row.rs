@@ -20,6 +20,8 @@ pub struct Cell {
     pub field: String,
     pub of: Option<Type>,
     pub text: String,
+    /// Whether the person typed it, rather than a file or a company.
+    pub is_typed: bool,
 }
 
 impl Row {

@@ -23,7 +23,12 @@ fn books_of(name: &str, lines: &str) -> Books {
         } else {
             "a".into()
         };
-        let cells = pairs.iter().map(|(field, text)| Cell { field: (*field).into(), of: None, text: (*text).into() });
+        let cells = pairs.iter().map(|(field, text)| Cell {
+            field: (*field).into(),
+            of: None,
+            text: (*text).into(),
+            is_typed: false,
+        });
         Row { id, source, cells: cells.collect() }
     };
     let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {

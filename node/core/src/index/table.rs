@@ -9,7 +9,7 @@ use std::{
     sync::Arc,
 };
 
-use allod_protocol::model::id::RelationshipId;
+use allod_protocol::{model::id::RelationshipId, record::SOURCE_TYPED};
 use memchr::memmem::Finder;
 use zeroize::{Zeroize, Zeroizing};
 
@@ -98,7 +98,7 @@ impl Pages {
                 let mut cell: Cell = spare.pop().unwrap_or_default();
                 fill(&mut cell.field, field.name);
                 fill(&mut cell.text, field.text);
-                row.cells.push(Cell { of: Some(field.of), ..cell });
+                row.cells.push(Cell { of: Some(field.of), is_typed: field.source == SOURCE_TYPED.as_bytes(), ..cell });
             }
             if !row.cells.is_empty() {
                 visit(&row);

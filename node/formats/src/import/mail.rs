@@ -18,14 +18,15 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use self::headers::Author;
-pub use self::headers::{is_filler, key, label};
+pub use self::headers::{is_filler, key, label, short_key};
 use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 
 /// A summary of one company's mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct Sender {
-    /// Its registrable domain, or its whole address if it writes from a mail provider.
+    /// Its registrable domain, its whole address if it writes from a mail provider, or `NAME@DOMAIN` if it writes
+    /// through a mailing service.
     pub sender: String,
     pub name: String,
     /// Whether the person's mail provider confirmed the sender.

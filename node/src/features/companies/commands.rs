@@ -8,7 +8,9 @@ use clap::{Args, Subcommand};
 use serde_json::json;
 
 use super::{
-    merge::consequences,
+    correct::{CompanySetRequest, consequences},
+    correction::CorrectionJson,
+    register::ID_PREFIX,
     routes::{CompanyRequest, DirectoryJson, ListedJson},
     things,
     who::{CompanyJson, Who},
@@ -17,6 +19,7 @@ use crate::{
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
     features::{
+        corrections::category_name,
         imports::{
             files::{Content, Files, last_part},
             survey::send_survey,
@@ -24,6 +27,7 @@ use crate::{
         peers::shown::unproven_of,
     },
     messages::{Facts, plain},
+    page::Locale,
 };
 
 #[derive(Args, Debug)]
@@ -58,8 +62,21 @@ enum Action {
         #[arg(long, short)]
         yes: bool,
     },
+    Rename {
+        who: String,
+        name: String,
+    },
+    Set {
+        who: String,
+        #[command(flatten)]
+        said: CompanySetRequest,
+    },
     Reset {
         who: String,
+    },
+    Corrections,
+    Undo {
+        id: String,
     },
     Find {
         #[arg(required = true)]
@@ -88,11 +105,29 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         Some(Action::Remove { who }) => {
             let answer = session.post(&url.part(&who).word("remove"), json!({})).await?;
             let Some(removed) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
-            return screen.say("companies-removed", &Facts::none().text("name", plain(&removed.who.company)));
+            screen.say("companies-removed", &Facts::none().text("name", plain(&removed.who.company)))?;
+            return say_how_to_undo(screen, removed.corrections.first().filter(|one| one.what == "no_company"));
+        }
+        Some(Action::Rename { who, name }) => {
+            let answer = session.post(&url.part(&who).word("rename"), json!({ "name": name })).await?;
+            return say_corrected(screen, &answer, 1);
+        }
+        Some(Action::Set { who, said }) => {
+            let count = usize::from(said.category.is_some()) + usize::from(said.contract.is_some());
+            return say_corrected(screen, &session.post(&url.part(&who).word("set"), json!(said)).await?, count);
+        }
+        Some(Action::Corrections) => {
+            let pages = Pages::whole(session, Url::new("/v1/corrections"), &args.page);
+            return pages.show(correction_row, "corrections-none").await;
+        }
+        Some(Action::Undo { id }) => {
+            let answer = session.post(&Url::new("/v1/corrections").part(&id).word("undo"), json!({})).await?;
+            return screen.json_or_say(&answer, "corrections-undone", &Facts::none().number("count", 1));
         }
         Some(Action::Merge { who, into, yes }) => (merge(session, &who, &into, yes).await?, Some("companies-merged")),
         Some(Action::Reset { who }) => {
-            (session.post(&url.part(&who).word("reset"), json!({})).await?, Some("companies-apart"))
+            let answer = session.post(&url.part(&who).word("reset"), json!({})).await?;
+            return screen.json_or_say(&answer, "companies-apart", &Facts::none());
         }
         Some(Action::Show { who }) => (session.get(&url.part(&who)).await?, None),
         Some(Action::Add(new)) => (session.post(&url, json!(new)).await?, Some("companies-added")),
@@ -118,6 +153,31 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     screen.say(next, &facts.text("claims", who.claimed_by()))
 }
 
+/// Prints the newest `count` corrections of the company in `answer`. A peer is renamed without one.
+fn say_corrected(screen: &Screen, answer: &serde_json::Value, count: usize) -> Done {
+    let Some(company) = screen.json_or::<CompanyJson>(answer)? else { return Ok(()) };
+    if !company.who.id.starts_with(ID_PREFIX) {
+        return show(screen, &company);
+    }
+    for correction in company.corrections.iter().take(count).rev() {
+        screen.print(&correction.text(&Locale::new(screen.lang())))?;
+        say_how_to_undo(screen, Some(correction))?;
+    }
+    Ok(())
+}
+
+fn say_how_to_undo(screen: &Screen, correction: Option<&CorrectionJson>) -> Done {
+    correction.map_or(Ok(()), |one| screen.say("corrections-next-undo", &Facts::none().text("id", &one.correction)))
+}
+
+fn correction_row(screen: &Screen, correction: &CorrectionJson) -> Row {
+    vec![
+        ("corrections-id", plain(&correction.correction)),
+        ("corrections-day", forms::day(screen, &correction.at)),
+        ("corrections-what", correction.text(&Locale::new(screen.lang()))),
+    ]
+}
+
 /// Prints how to address a letter whose recipient the person has not confirmed.
 pub fn say_how_to_address(screen: &Screen, who: &Who) {
     let facts = Facts::none().text("name", &who.company).text("who", who.letter_handle());
@@ -139,8 +199,9 @@ fn how_to_address(who: &Who) -> &'static str {
 /// shown.
 async fn merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<serde_json::Value> {
     let (screen, consent, url) = (&session.screen, asking::consent(yes), Url::new("/v1/companies"));
-    let who: CompanyJson = session.fetch(&url.clone().part(who)).await?;
-    let into: CompanyJson = session.fetch(&url.clone().part(into)).await?;
+    let find = |name| url.clone().part(name).with("all", "true");
+    let who: CompanyJson = session.fetch(&find(who)).await?;
+    let into: CompanyJson = session.fetch(&find(into)).await?;
     let url = url.part(&who.who.id).word("merge");
     let would_be = session.post(&url, json!({ "into": into.who.id, "dry_run": true })).await?;
     if consent == Consent::Asked || !screen.is_json() {
@@ -198,6 +259,11 @@ fn show(screen: &Screen, company: &CompanyJson) -> Done {
     let who = &company.who;
     let senders: Vec<_> = company.mail.iter().map(|mail| plain(&mail.sender)).collect();
     let mut lines = row(screen, company);
+    lines.extend(company.guess.category.as_deref().map(|category| {
+        let name = category_name(&Locale::new(screen.lang()), category);
+        let guess = screen.text("corrections-guess", &Facts::none().text("category", &name));
+        ("corrections-category", if company.guess.category_guessed { guess } else { name })
+    }));
     lines.extend([
         ("companies-merged-from", forms::texts(&company.merged)),
         ("companies-connected-as", forms::texts(&company.peers)),

@@ -2,7 +2,7 @@
 //!
 //! They are written as an import, which can be undone like any other.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use allod_core::failure::Failure;
 use allod_formats::import::mail::{Sender, key, label};
@@ -24,7 +24,10 @@ use crate::{
         input::{path, read_kind},
         routes,
     },
-    features::imports::routes::{ImportedJson, Writing, whole_id},
+    features::{
+        imports::routes::{ImportedJson, Writing, whole_id},
+        records::search::books,
+    },
     letter::is_email,
 };
 
@@ -56,7 +59,8 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
     let stored = Stored::all(api, "company").await?;
-    let removed: HashSet<&str> = stored.iter().flat_map(Stored::removed).collect();
+    let books = books(api).await?;
+    let is_removed = |name: &&str| books.corrections.about(&key(name)).is_some_and(|said| said.is_removed);
     let known: HashMap<_, _> =
         stored.iter().filter_map(Stored::sender).map(|known| (known.sender.clone(), known)).collect();
     let own = match api.run(command::Get::new(vec![path("contact/me/email")?], None)).await {
@@ -67,7 +71,7 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
     for mut sender in request.senders {
         // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
         let is_own = !sender.proven && own.as_ref().is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
-        if is_own || [&sender.name, label(&sender.sender)].iter().any(|name| removed.contains(key(name).as_str())) {
+        if is_own || [&sender.name, label(&sender.sender)].iter().any(is_removed) {
             continue;
         }
         if !is_email(&sender.reply) {

@@ -1,8 +1,11 @@
 //! Screens for companies without Allod: their list, what one of them holds, and who holds a given detail.
 
 pub mod choices;
+pub mod correct;
 mod holdings;
 pub mod same;
+mod suggestions;
+mod unknown;
 
 use std::time::Duration;
 
@@ -11,8 +14,8 @@ use axum::Router;
 use maud::{Markup, html};
 use serde_json::json;
 
-use self::holdings::holdings;
 pub use self::holdings::{Holders, holders};
+use self::{holdings::holdings, suggestions::suggestions};
 use super::{
     recipient::Who,
     things::{answers, is_path, known, thing},
@@ -31,6 +34,9 @@ const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
 pub fn routes() -> Router<Page> {
     Router::new()
+        .route("/correct", get_post(correct::one, correct::save))
+        .route("/correct/unknown", get_post(unknown::ask, unknown::save))
+        .route("/corrections", get_post(correct::all, correct::undo))
         .route("/companies/{peer}/note", post(note))
         .route("/companies/{peer}/remove", post(remove))
         .route("/companies/{peer}/same", get_post(same::choose, same::merge))
@@ -149,6 +155,7 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
     let (contracts, rest) = context.paged(list).split_at(context.paged(list).partition_point(is_contract));
     let (others, shops) = rest.split_at(rest.partition_point(|one| !one.shop));
     html! {
+        @if searched.is_empty() && context.skipped() == 0 { (suggestions(locale, list)) }
         section.part {
             @if !list.is_empty() {
                 h2 { (locale.word("page-register-title")) }
@@ -183,6 +190,7 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
                     }
                 }
                 a href="/companies/add" { (locale.word("page-register-add")) }
+                a href="/corrections" { (locale.word("corrections-title")) }
             }
         }
     }
@@ -289,11 +297,12 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
             }
         }
         (choices::recipient(context, who))
+        (correct::section(context, &one))
         (same::section(context, &one))
         details {
             summary { (locale.word("page-register-not-mine")) }
             form.opened method="post" action=(context.to(&format!("{}/remove", company_path(&who.handle)))) {
-                p { (locale.word("page-register-remove-how")) }
+                p { (locale.word(if one.known_by == ["typed"] { "page-register-remove-how" } else { "page-register-hide-how" })) }
                 div.actions { button.second { (locale.word("page-register-remove")) } }
             }
         }
@@ -323,8 +332,10 @@ async fn note(context: PageContext, name: String, sent: Sent) -> Shown {
 }
 
 async fn remove(context: PageContext, name: String) -> Shown {
-    let removed: Who = context.post_for(&Url::new("/v1/companies").part(&name).word("remove"), json!({})).await?;
-    Ok(context.tell("/companies", context.locale.say("companies-removed", [("name", (&removed.company).into())])))
+    let url = Url::new("/v1/companies").part(&name).word("remove");
+    let removed: CompanyJson = context.post_for(&url, json!({})).await?;
+    let said = context.locale.say("companies-removed", [("name", (&removed.who.company).into())]);
+    Ok(correct::done(&context, "/companies", said, removed.corrections.get(..1).unwrap_or_default()))
 }
 
 /// Returns a news item for the companies whose first mail or payment is recent.

@@ -1,14 +1,18 @@
 //! Summary of the person's payments with each company.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::{
+    collections::{BTreeMap, BTreeSet, HashMap},
+    sync::Arc,
+};
 
-use allod_core::failure::Failure;
-use allod_formats::payee::{self, Payee, means::Means};
+use allod_core::finance::{Books, Payment};
+use allod_formats::{
+    import::mail::{key, short_key},
+    payee::{self, Payee, means::Means},
+};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::{api::Api, features::records::search};
 
 /// A payment in one of these categories was made at a till, unless its label says otherwise.
 const AT_A_TILL: [&str; 2] = ["groceries", "restaurants"];
@@ -28,42 +32,119 @@ pub struct PaidJson {
     pub means: BTreeSet<Means>,
     /// The first direct debit or salary, which proves that it has the person's bank account.
     pub account_since: Option<String>,
-    /// Whether the payments look like a contract: a rhythm, a direct debit, a salary or the rent.
+    /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit, a salary or the rent
+    /// suggests one.
     pub contract: bool,
 }
 
-impl PaidJson {
-    /// Returns every payee and employer, each with whether a payment shows that it is a company.
-    pub async fn all(api: &Api) -> Result<Vec<(Self, bool)>, Failure> {
-        let books = search::books(api).await?;
-        let mut all: BTreeMap<&str, (Self, bool)> = BTreeMap::new();
-        let mut tills = HashSet::new();
-        for payment in &books.payments {
-            let Some(payee) = payment.payee.as_deref() else { continue };
-            let (paid, is_company) = all.entry(&payee.key).or_insert_with(|| (Self::new(payee, payment.day), false));
-            (paid.payments, paid.last) = (paid.payments + 1, noon(payment.day));
-            *is_company |= payee.is_company();
-            tills.extend(AT_A_TILL.contains(&payment.category).then_some(&payee.key));
+/// What Allod guessed about the payments to a company, or what the person said instead.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct GuessJson {
+    /// That of most of its payments; `own` for the person's own account. Absent if the person never paid it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub category: Option<String>,
+    #[serde(default)]
+    pub category_guessed: bool,
+    /// The price of each regular payment that counts as a contract.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub contracts: Vec<PriceJson>,
+}
+
+/// An amount of money.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PriceJson {
+    pub amount: String,
+    pub currency: String,
+}
+
+/// One name in the books: a payee, an employer, or anybody else who sent or got money.
+pub struct Tally {
+    pub payee: Arc<Payee>,
+    /// The keys of its name with and without a word such as "SAS".
+    pub keys: [String; 2],
+    /// `None` if it got no spending and paid no salary.
+    pub paid: Option<PaidJson>,
+    /// Whether a payment shows that it is a company.
+    pub is_company: bool,
+    pub guess: GuessJson,
+}
+
+/// The payments to one name while they are counted.
+struct Counted<'b> {
+    payee: &'b Arc<Payee>,
+    spent: Option<(u64, Date, Date)>,
+    /// How often each category occurs, guessed or not.
+    categories: BTreeMap<(&'static str, bool), u64>,
+}
+
+impl Tally {
+    /// Returns all names in the books. Companies come first, and among them shorter names, so that "Orange" is in the
+    /// register when "Orange Mobile" is looked up.
+    pub fn all(books: &Books) -> Vec<Self> {
+        let mut all: HashMap<&str, Counted<'_>> = HashMap::new();
+        let lists = [(&books.payments, true, true), (&books.left_out, false, true), (&books.income, false, false)];
+        for (list, is_spent, is_debit) in lists.into_iter().chain([(&books.refunds, false, false)]) {
+            for Payment { payee, day, category, is_guessed, .. } in list {
+                let Some(payee) = payee else { continue };
+                let one = all.entry(&payee.key).or_insert(Counted { payee, spent: None, categories: BTreeMap::new() });
+                if is_spent {
+                    one.spent = Some(one.spent.map_or((1, *day, *day), |(count, first, _)| (count + 1, first, *day)));
+                }
+                if is_debit {
+                    *one.categories.entry((category, *is_guessed)).or_default() += 1;
+                }
+            }
         }
-        let contracts: HashSet<String> = books.contracts.iter().map(|contract| payee::key(&contract.name)).collect();
-        for (key, (payee, runs)) in &books.dealings.0 {
+        let mut prices: HashMap<String, Vec<PriceJson>> = HashMap::new();
+        for one in &books.contracts {
+            let price = PriceJson { amount: one.price.to_string(), currency: one.currency.clone() };
+            prices.entry(payee::key(&one.name)).or_default().push(price);
+        }
+        let tally = |(key, one): (&str, _)| Self::of(books, &one, prices.remove(key).unwrap_or_default());
+        let mut all: Vec<Self> = all.into_iter().map(tally).collect();
+        all.sort_by_cached_key(|one| {
+            (one.paid.is_none(), !one.is_company, one.payee.name.len(), one.payee.key.clone())
+        });
+        all
+    }
+
+    fn of(books: &Books, counted: &Counted<'_>, contracts: Vec<PriceJson>) -> Self {
+        let payee = counted.payee;
+        let mut paid = counted.spent.map(|(payments, first, last)| PaidJson {
+            payments,
+            last: noon(last),
+            ..PaidJson::new(payee, first)
+        });
+        let (mut is_company, mut is_bound) = (paid.is_some() && payee.is_company(), false);
+        if let Some((_, runs)) = books.dealings.0.get(&payee.key) {
             if let Some(run) = runs.get(&Means::Salary) {
-                let (paid, _) = all.entry(key).or_insert_with(|| (Self::new(payee, run.first), false));
+                let paid = paid.get_or_insert_with(|| PaidJson::new(payee, run.first));
                 paid.salaries = run.payments;
                 paid.widen(noon(run.first), noon(run.last));
             }
-            let Some((paid, is_company)) = all.get_mut(key.as_str()) else { continue };
-            let at_a_till = |means: &Means| *means == Means::Unknown && tills.contains(key);
-            paid.means = runs.keys().map(|means| if at_a_till(means) { Means::Card } else { *means }).collect();
-            let proofs = runs.iter().filter(|(means, _)| means.proves_account());
-            paid.account_since = proofs.map(|(_, run)| noon(run.first)).min();
-            let is_bound = paid.account_since.is_some() || runs.contains_key(&Means::Rent);
-            paid.contract = is_bound || contracts.contains(key);
-            *is_company |= is_bound && !payee.is_charge();
+            if let Some(paid) = &mut paid {
+                let has_till = counted.categories.keys().any(|(category, _)| AT_A_TILL.contains(category));
+                let at_a_till = |means: &Means| *means == Means::Unknown && has_till;
+                paid.means = runs.keys().map(|means| if at_a_till(means) { Means::Card } else { *means }).collect();
+                let proofs = runs.iter().filter(|(means, _)| means.proves_account());
+                paid.account_since = proofs.map(|(_, run)| noon(run.first)).min();
+                is_bound = paid.account_since.is_some() || runs.contains_key(&Means::Rent);
+                is_company |= is_bound && !payee.is_charge();
+            }
         }
-        Ok(all.into_values().collect())
+        if let Some(paid) = &mut paid {
+            let said = books.corrections.about_payee(payee).and_then(|said| said.is_contract);
+            paid.contract = said.unwrap_or(is_bound || !contracts.is_empty());
+        }
+        let commonest = counted.categories.iter().max_by_key(|(_, count)| **count).map(|(category, _)| *category);
+        let category = commonest.map(|(category, _)| category.to_owned());
+        let guess = GuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts };
+        let keys = [key(&payee.name), short_key(&payee.name)];
+        Self { payee: Arc::clone(payee), keys, paid, is_company, guess }
     }
+}
 
+impl PaidJson {
     fn new(payee: &Payee, day: Date) -> Self {
         Self {
             name: payee.name.clone(),

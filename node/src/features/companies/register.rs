@@ -6,30 +6,54 @@
 
 mod entry;
 
-use std::{
-    cmp::Reverse,
-    collections::{HashMap, HashSet},
-};
+use std::{cmp::Reverse, collections::HashMap, sync::Arc};
 
-use allod_core::failure::{Failure, NodeRefusal};
-use allod_formats::import::mail::{Sender, is_filler, key, label};
-use allod_protocol::{
-    model::path::RecordPath,
-    step::command::{self, NodeKind, PeerState, PeerView},
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    finance::{
+        Books,
+        corrections::{Change, Correction, Corrections, Said},
+    },
 };
+pub use allod_formats::import::mail::short_key;
+use allod_formats::{
+    import::mail::{Sender, key, label},
+    payee::brands,
+};
+use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
+use tokio::sync::OnceCell;
 
-pub use self::entry::{Entry, ID_PREFIX, Merge};
-use super::{paid::PaidJson, stored::Stored};
-use crate::api::Api;
+pub use self::entry::{Entry, ID_PREFIX, undo};
+use super::{paid::Tally, stored::Stored};
+use crate::{api::Api, features::records::search::books};
 
 /// The data from which the register is built.
-#[derive(Clone)]
 pub struct Sources {
-    stored: Vec<Stored>,
-    pub merges: Vec<Merge>,
-    /// Each with whether a payment shows that it is a company.
-    payees: Vec<(PaidJson, bool)>,
-    peers: Vec<PeerView>,
+    pub books: Arc<Books>,
+    known: Arc<Known>,
+    pub peers: Vec<PeerView>,
+}
+
+/// What is cached with the books, which a change of any `company` record makes anew.
+struct Known {
+    typed: Vec<Stored>,
+    /// The best evidence comes first.
+    senders: Vec<Sender>,
+    payees: Vec<Tally>,
+}
+
+impl Known {
+    async fn read(api: &Api, books: &Books) -> Result<Arc<Self>, Failure> {
+        let (mut typed, mut senders) = (Vec::new(), Vec::new());
+        for record in Stored::all(api, "company").await?.into_iter().filter(|record| !record.is_correction()) {
+            match record.sender() {
+                Some(sender) => senders.push(sender),
+                None => typed.push(record),
+            }
+        }
+        senders.sort_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
+        Ok(Arc::new(Self { typed, senders, payees: Tally::all(books) }))
+    }
 }
 
 impl Sources {
@@ -37,21 +61,26 @@ impl Sources {
         Self::without_peers(api).await?.with_peers(api).await
     }
 
-    async fn without_peers(api: &Api) -> Result<Self, Failure> {
-        let mut stored = Stored::all(api, "company").await?;
-        let merges = stored.iter().filter_map(Merge::of).collect();
-        stored.retain(|record| Merge::of(record).is_none());
-        Ok(Self { stored, merges, payees: PaidJson::all(api).await?, peers: Vec::new() })
+    pub async fn without_peers(api: &Api) -> Result<Self, Failure> {
+        let books = books(api).await?;
+        let cached = books.derived(|_| OnceCell::<Arc<Known>>::new());
+        let known = Arc::clone(cached.get_or_try_init(|| Known::read(api, &books)).await?);
+        Ok(Self { books, known, peers: Vec::new() })
     }
 
-    async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
+    pub async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
         let (peers, _) = api.run(command::Peers {}).await?;
         Ok(Self { peers, ..self })
     }
 
     /// Whether there is nothing to join the relationships with. Then they need not be read, and there may be thousands.
-    fn is_empty(&self) -> bool {
-        self.stored.is_empty() && self.merges.is_empty() && self.payees.is_empty()
+    pub fn is_empty(&self) -> bool {
+        let Known { typed, senders, payees } = &*self.known;
+        typed.is_empty() && senders.is_empty() && payees.is_empty() && self.books.corrections.all().is_empty()
+    }
+
+    pub fn join(&self) -> Register {
+        Register::join(self, &self.books.corrections)
     }
 }
 
@@ -65,6 +94,8 @@ pub struct Register {
     relationships: HashMap<String, usize>,
     /// The entry indexes and `c-` ids of the peers, by the keys of their petnames.
     petnames: HashMap<String, Vec<(usize, String)>>,
+    /// Whether lookups also find the entries that are aside.
+    finds_all: bool,
 }
 
 /// The index of an entry that matches a text, and the `c-` id of the peer that the text names, if any.
@@ -72,7 +103,7 @@ type Fit = (usize, Option<String>);
 
 impl Register {
     pub async fn read(api: &Api) -> Result<Self, Failure> {
-        Ok(Self::join(Sources::read(api).await?))
+        Ok(Sources::read(api).await?.join())
     }
 
     /// The company or the peer that `who` names.
@@ -81,56 +112,40 @@ impl Register {
         if sources.is_empty()
             && let Ok((peer, _)) = api.run(command::Peer { name: who.to_owned() }).await
         {
-            return Self::join(Sources { peers: vec![peer], ..sources }).take(who);
+            return Sources { peers: vec![peer], ..sources }.join().take(who);
         }
-        Self::join(sources.with_peers(api).await?).take(who)
+        sources.with_peers(api).await?.join().take(who)
     }
 
-    /// The companies that are not connected.
-    pub async fn without_allod(api: &Api) -> Result<Vec<Entry>, Failure> {
-        let sources = Sources::without_peers(api).await?;
-        if sources.is_empty() {
-            return Ok(Vec::new());
-        }
-        let mut entries = Self::join(sources.with_peers(api).await?).listed();
-        entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
-        Ok(entries)
-    }
-
-    pub fn join(Sources { stored, merges, mut payees, peers }: Sources) -> Self {
+    /// Joins the sources under these corrections, which differ from those of the books for a preview.
+    pub fn join(Sources { known, peers, .. }: &Sources, corrections: &Corrections) -> Self {
         let mut register = Self::default();
-        let removed: HashSet<String> = stored.iter().flat_map(Stored::removed).map(str::to_owned).collect();
-        for merge in merges {
-            register.add_merge(merge);
+        corrections.joined().for_each(|said| register.add_joined(said));
+        peers.iter().for_each(|peer| register.add_peer(peer.clone(), corrections));
+        known.typed.iter().for_each(|record| register.add_typed(record.clone()));
+        known.senders.iter().for_each(|sender| register.add_sender(sender.clone()));
+        for tally in &known.payees {
+            let known = register.place(&tally.keys);
+            // A transfer may go to a friend and a fee names nobody, so neither makes an entry listed.
+            let place = register.entry(known, &tally.payee.name, &tally.keys[..1]);
+            let entry = &mut register.entries[place];
+            let is_removed = || corrections.about_payee(&tally.payee).is_some_and(|said| said.is_removed);
+            entry.is_aside |= known.is_none() && (tally.paid.is_none() || is_removed());
+            entry.add_payments(tally);
         }
-        for peer in peers {
-            register.add_peer(peer, &removed);
-        }
-        let mut senders = Vec::new();
-        for record in stored.into_iter().filter(|record| record.removed().next().is_none()) {
-            match record.sender() {
-                Some(sender) => senders.push((sender, record.path)),
-                None => register.add_typed(record),
+        // A correction must be found by its name also when nothing else shows that name.
+        for correction in corrections.all().iter().filter(|correction| !correction.keys.is_empty()) {
+            if register.place(&correction.keys).is_none() {
+                let place = register.entry(None, &correction.name, &correction.keys);
+                register.entries[place].is_aside = true;
             }
         }
-        senders.sort_by_key(|(sender, _)| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
-        for (sender, record) in senders {
-            register.add_sender(sender, record);
-        }
-        // Shorter names go first, so that "Orange" exists when "Orange Mobile" is looked up.
-        payees.sort_by_key(|(paid, is_company)| (!is_company, paid.name.len()));
-        for (paid, is_company) in payees {
-            let keys = [key(&paid.name), short_key(&paid.name)];
-            let place = register.place(&keys);
-            if place.is_some() || !keys.iter().any(|key| removed.contains(key)) {
-                // A transfer may go to a friend and a fee names nobody, so neither makes an entry listed.
-                let place = register.entry(place, &paid.name, &keys[..1]);
-                register.entries[place].add_payments(paid, is_company);
-            }
-        }
-        register.entries.iter_mut().for_each(Entry::put_in_order);
+        register.entries.iter_mut().for_each(|entry| entry.take_corrections(corrections));
         for place in 0..register.entries.len() {
             let entry = &register.entries[place];
+            if register.petnames.is_empty() && entry.senders.is_empty() {
+                continue;
+            }
             let mut peers = register.petnames.get(&key(&entry.name)).into_iter().flatten();
             let is_shared = !entry.keys.is_empty() && peers.any(|(other, _)| *other != place);
             let namesakes = register.namesakes(place);
@@ -140,22 +155,26 @@ impl Register {
         register
     }
 
-    fn add_merge(&mut self, merge: Merge) {
-        // A crash in the middle of a merge leaves an older record, whose parts are all in the newer one.
-        let known = merge.peers.iter().find_map(|id| self.relationships.get(id)).copied();
-        let place = self.entry(self.place(&merge.keys).or(known), &merge.name, &merge.keys);
-        self.relationships.extend(merge.peers.iter().map(|id| (id.clone(), place)));
-        self.entries[place].merges.push(merge);
+    fn add_joined(&mut self, said: &Said) {
+        let place = self.entry(None, &said.name, &said.keys);
+        self.relationships.extend(said.peers.iter().map(|id| (id.clone(), place)));
+        let entry = &mut self.entries[place];
+        (entry.name, entry.joined) = (said.shown().unwrap_or_default().to_owned(), Some(said.clone()));
     }
 
-    fn add_peer(&mut self, peer: PeerView, removed: &HashSet<String>) {
+    fn add_peer(&mut self, peer: PeerView, corrections: &Corrections) {
         let id = peer.id.long();
+        let is_removed = |id: &str| corrections.about(id).is_some_and(|said| said.is_removed);
+        let was_removed = |one: &&Correction| one.at.is_none() && one.change == Change::NoCompany;
         let place = self.entry(self.relationships.get(&id).copied(), &peer.peer, &[]);
         self.relationships.insert(id.clone(), place);
         let is_shown = match peer.state {
             PeerState::Pending => false,
-            // Older homes took a peer off the list by its name.
-            PeerState::Closed => !removed.contains(&id) && !removed.contains(&key(&peer.peer)),
+            PeerState::Closed => {
+                // Older homes took a peer off the list by its name.
+                let name = key(&peer.peer);
+                !is_removed(&id) && !corrections.all().iter().filter(was_removed).any(|one| one.keys.contains(&name))
+            }
             _ => true,
         };
         self.petnames.entry(key(&peer.peer)).or_default().push((place, id));
@@ -177,26 +196,30 @@ impl Register {
         };
         if let Some(entry) = place.map(|place| &mut self.entries[place]) {
             entry.is_listed = true;
-            entry.records.push(record.path.clone());
             entry.typed.push(record);
         }
     }
 
-    fn add_sender(&mut self, sender: Sender, record: RecordPath) {
-        let mut name = sender.name.clone();
-        let mut place = self.place(&[key(label(&sender.sender))]);
+    fn add_sender(&mut self, sender: Sender) {
+        // A sender can choose any name, but only a brand can write from the brand's own domain.
+        let is_mailbox = sender.sender.contains('@');
+        let brand = if is_mailbox { None } else { brands::by_domain(&sender.sender) }.map(|brand| brand.name);
+        let mut name = brand.unwrap_or(&sender.name).to_owned();
+        let mut place = self.place(&[key(brand.unwrap_or(label(&sender.sender)))]);
         if place.is_none() {
             place = self.place(&[key(&name)]);
             // Anybody can open a mailbox under the name of a company that writes from its own domain.
-            if sender.sender.contains('@') && place.is_some_and(|place| !self.entries[place].senders.is_empty()) {
+            let has_domain = || place.is_some_and(|place| !self.entries[place].senders.is_empty());
+            if is_mailbox && (has_domain() || brands::find(&name, None).is_some()) {
                 (name, place) = (format!("{name} ({})", sender.sender), None);
             }
         }
         let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];
+        keys.extend(brand.map(|_| key(&sender.name)));
         let place = place.or_else(|| self.place(&keys));
         // A company that gets letters could send mail under another's name, and so receive that one's letters too.
         if let Some(entry) = place.map(|place| &self.entries[place]).filter(|entry| entry.is_vouched_for()) {
-            let own = key(&entry.name);
+            let own = key(&entry.first_name);
             keys.retain(|key| own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own));
         }
         let place = self.entry(place, &name, &keys);
@@ -204,7 +227,6 @@ impl Register {
         let entry = &mut self.entries[place];
         entry.is_listed = true;
         entry.senders.push(sender);
-        entry.records.push(record);
     }
 
     fn place(&self, keys: &[String]) -> Option<usize> {
@@ -214,7 +236,7 @@ impl Register {
     /// Returns `place`, or the index of a new entry, and registers these keys for it.
     fn entry(&mut self, place: Option<usize>, name: &str, keys: &[String]) -> usize {
         let place = place.unwrap_or_else(|| {
-            self.entries.push(Entry { name: name.to_owned(), ..Entry::default() });
+            self.entries.push(Entry::called(name));
             self.entries.len() - 1
         });
         for key in keys {
@@ -232,6 +254,19 @@ impl Register {
         self.entries
     }
 
+    /// Lets lookups find every payee, and the companies that were taken off the list.
+    pub fn with_all(self) -> Self {
+        Self { finds_all: true, ..self }
+    }
+
+    /// The entry that has this id or else this name, whatever peers call themselves. It is for what is said about
+    /// payments, which never reaches a peer.
+    pub fn payee(&self, who: &str) -> Option<&Entry> {
+        let id = who.strip_prefix(ID_PREFIX);
+        let place = self.place(&[key(id.unwrap_or(who))]).or_else(|| self.domains.get(&who.to_lowercase()).copied());
+        place.map(|place| &self.entries[place])
+    }
+
     /// The company with this id, name or domain. A part of a name is not enough, since a letter must not go to a
     /// similar company.
     ///
@@ -243,7 +278,8 @@ impl Register {
     }
 
     /// Works like [`Register::take`], but never matches a peer by its name alone. An unknown name gives a new entry.
-    pub fn take_or_add(self, name: &str) -> Result<Entry, Failure> {
+    pub fn take_or_add(mut self, name: &str) -> Result<Entry, Failure> {
+        self.finds_all = true;
         match self.by_id(name).or_else(|| Some(vec![(self.named(name)?, None)])) {
             Some(fits) => self.only(name, fits),
             None => Ok(Entry::named(name)),
@@ -272,7 +308,7 @@ impl Register {
     /// Returns `None` if the text is not an id. No petname looks like either kind of id.
     fn by_id(&self, who: &str) -> Option<Vec<Fit>> {
         if let Some(name) = who.strip_prefix(ID_PREFIX) {
-            return Some(self.place(&[key(name)]).map(|place| (place, None)).into_iter().collect());
+            return Some(self.found(&key(name)).map(|place| (place, None)).into_iter().collect());
         }
         let is_meant = |(_, id): &&(usize, String)| who.len() > "c-".len() && id.starts_with(who);
         let peers = self.petnames.values().flatten().filter(is_meant);
@@ -280,7 +316,16 @@ impl Register {
     }
 
     fn named(&self, name: &str) -> Option<usize> {
-        self.domains.get(&name.to_lowercase()).copied().or_else(|| self.place(&[key(name)]))
+        let by_domain = self.domains.get(&name.to_lowercase()).copied().filter(|place| self.is_found(*place));
+        by_domain.or_else(|| self.found(&key(name)))
+    }
+
+    fn found(&self, key: &str) -> Option<usize> {
+        self.places.get(key).copied().filter(|place| self.is_found(*place))
+    }
+
+    fn is_found(&self, place: usize) -> bool {
+        self.finds_all || !self.entries[place].is_aside
     }
 
     /// Returns the company with this name, followed by the peers with it.
@@ -298,7 +343,7 @@ impl Register {
             peers.retain(is_exact);
         }
         // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
-        let mut named = self.named(who).or_else(|| self.place(&[short_key(who)]).filter(|_| !peers.is_empty()));
+        let mut named = self.named(who).or_else(|| self.found(&short_key(who)).filter(|_| !peers.is_empty()));
         if let Some(company) = named {
             peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
             // A friend or customer who was paid by transfer does not count as a second company.
@@ -316,13 +361,5 @@ impl Register {
         let name = &self.entries[place].name;
         let fits = self.by_name(name).into_iter().map(|(other, _)| other);
         fits.filter(|other| *other != place).map(|other| self.entries[other].id()).collect()
-    }
-}
-
-/// The key of a name without the "SAS", "Europe" or ".com" at its end.
-pub fn short_key(name: &str) -> String {
-    match name.rsplit_once([' ', '.']) {
-        Some((rest, last)) if is_filler(last) => short_key(rest),
-        _ => key(name),
     }
 }

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 
 pub use super::directory::ListedJson;
 use super::{
-    directory::{self, Directory, Match},
+    directory::{self, Directory},
     register::Register,
     stored::{Stored, Turn, now},
     things,
@@ -46,14 +46,15 @@ pub fn routes() -> Routes {
             companies_add,
             companies_show,
             companies_note,
-            companies_remove,
             companies_discover,
             companies_find,
             companies_update
         ]
     )
     .merge(super::mail::routes())
-    .merge(super::merge::routes())
+    .merge(super::correct::routes())
+    .merge(super::correction::routes())
+    .merge(super::unknown::routes())
 }
 
 /// What `POST /v1/companies` takes. What is left out stays as it is, and an empty text clears it.
@@ -107,24 +108,25 @@ pub struct DirectoryJson {
         ("has" = Option<String>, Query,
             description = "Only those that have or may have this: a word like `address`, or a path"),
         ("brief" = Option<bool>, Query,
-            description = "Only those that are not connected, without requests and the public list")))]
+            description = "Only those that are not connected, without the public list")))]
 async fn companies_list(api: Api, parameters: Parameters) -> Reply<Items<CompanyJson>> {
     let (has, is_brief) = (parameters.one("has")?, parameters.flag("brief")?);
     Ok(Json(Items::all(match has {
         Some(what) => who::having(&api, &what).await?,
-        None if is_brief => {
-            let entries = Register::without_allod(&api).await?;
-            let mut all: Vec<_> = entries.iter().map(|entry| CompanyJson::of(entry, &[], Match::default())).collect();
-            all.sort_by_cached_key(CompanyJson::rank);
-            all
-        }
+        None if is_brief => who::without_allod(&api).await?,
         None => who::all(&api).await?,
     })))
 }
 
 /// One company, by its name, its domain or its id. A name that fits a peer and another company is refused.
-#[utoipa::path(get, path = "/v1/companies/{who}", responses((status = 200, body = CompanyJson)))]
-async fn companies_show(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson> {
+#[utoipa::path(get, path = "/v1/companies/{who}", responses((status = 200, body = CompanyJson)),
+    params(("all" = Option<bool>, Query,
+        description = "Also finds what was taken off the list, and those who got no spending")))]
+async fn companies_show(api: Api, PathPart(who): PathPart, parameters: Parameters) -> Reply<CompanyJson> {
+    if parameters.flag("all")? {
+        let entry = Register::read(&api).await?.with_all().take(&who)?;
+        return Ok(Json(who::described(&api, &[entry]).await?.remove(0)));
+    }
     Ok(who::one(&api, &who).await.map(Json)?)
 }
 
@@ -132,7 +134,7 @@ fn bad(what: &str) -> Failure {
     NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
 }
 
-fn words(text: &str, what: &str) -> Result<String, Failure> {
+pub(super) fn words(text: &str, what: &str) -> Result<String, Failure> {
     let text = plain(text).trim().to_owned();
     if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad(what)) } else { Ok(text) }
 }
@@ -187,19 +189,6 @@ async fn companies_note(
     let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
     entry.write(&api, entry.noted(), vec![("has", Value::Map(notes.collect()))]).await?;
     Ok(who::one(&api, &entry.id()).await.map(Json)?)
-}
-
-/// Takes a company off the list until the person adds it again. The company is told nothing.
-#[utoipa::path(post, path = "/v1/companies/{who}/remove", responses((status = 200, body = CompanyJson)))]
-async fn companies_remove(api: Api, PathPart(who): PathPart) -> Reply<CompanyJson> {
-    let turn = api.kept::<Turn>();
-    let _turn = turn.0.lock().await;
-    let entry = Register::find(&api, &who).await?;
-    if entry.is_connected() {
-        return Err(NodeRefusal::CompanyConnected { name: entry.peers[0].peer.clone() }.into());
-    }
-    entry.remove(&api).await?;
-    Ok(Json(CompanyJson::of(&entry, &[], Match::default())))
 }
 
 /// The fingerprints of the companies that `discover` listed last.

@@ -5,17 +5,17 @@
 //! | `corner-shop` | what the person typed |
 //! | `c-…_peer` | what the person typed about a peer |
 //! | `corner-shop.fr` | what the mail of one sender shows |
-//! | `corner-shop_merged` | the names and `c-` ids that the person said are one company |
-//! | `corner-shop_removed` | those that the person took off the list |
+//! | `corner-shop_1798286400000` | one correction; see [`allod_core::finance::corrections`] |
+//! | `corner-shop_merged`, `corner-shop_removed` | the corrections of an older Allod |
 
 use std::collections::BTreeMap;
 
-use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_core::{daemon::limits::PAGE_MAX, failure::Failure, finance::corrections::MARKS};
 use allod_formats::{import::mail::Sender, json};
 use allod_protocol::{
     model::{
         path::{Path, RecordPath},
-        value::{Scalar, Value},
+        value::Value,
     },
     step::command::{self, Input, Page, SetItem},
 };
@@ -79,13 +79,8 @@ impl Stored {
         })
     }
 
-    /// The keys and `c-` ids of a company that was taken off the list.
-    pub fn removed(&self) -> impl Iterator<Item = &str> {
-        self.list("removed")
-    }
-
-    pub fn list(&self, name: &str) -> impl Iterator<Item = &str> + use<'_> {
-        self.fields.get(name).and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str)
+    pub fn is_correction(&self) -> bool {
+        MARKS.iter().any(|mark| self.fields.contains_key(*mark))
     }
 }
 
@@ -108,10 +103,6 @@ pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> 
 pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
     api.run(command::Remove { path: Path::Record(record) }).await?;
     Ok(())
-}
-
-pub fn texts(all: impl IntoIterator<Item = String>) -> Value {
-    Value::List(all.into_iter().map(Scalar::Text).collect())
 }
 
 /// Lock that serializes changes, since each one reads the register before it writes.

@@ -1,6 +1,6 @@
 //! Lookups in the register for other features: which company a name means, where its letters go, and who holds a thing.
 
-use std::collections::HashMap;
+use std::{collections::HashMap, sync::Arc};
 
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
 use allod_formats::{
@@ -10,16 +10,18 @@ use allod_formats::{
 use allod_protocol::{
     exchanges::rights,
     model::refusal::{Code, Refusal},
-    step::command::{GrantState, GrantView, Page},
+    step::command::{GrantState, GrantView, NodeKind, Page, PeerState},
 };
 use serde::{Deserialize, Serialize};
+use tokio::sync::Mutex;
 use utoipa::ToSchema;
 
 pub use super::recipient::Who;
 use super::{
+    correction::CorrectionJson,
     directory::{Directory, Match},
-    paid::PaidJson,
-    register::{Entry, ID_PREFIX, Register},
+    paid::{GuessJson, PaidJson},
+    register::{Entry, ID_PREFIX, Register, Sources},
     stored::Stored,
     things,
 };
@@ -43,6 +45,14 @@ pub struct CompanyJson {
     pub agreement: Option<String>,
     pub mail: Vec<Sender>,
     pub bank: Option<PaidJson>,
+    #[serde(flatten)]
+    pub guess: GuessJson,
+    /// It is a payee or a peer that is not on the list of companies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unlisted: bool,
+    /// What the person corrected, the newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub corrections: Vec<CorrectionJson>,
     /// It was only paid by card at a till, so nothing shows that it knows the person.
     #[serde(default)]
     pub shop: bool,
@@ -92,6 +102,37 @@ pub async fn all(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
     described(api, &Register::read(api).await?.listed()).await
 }
 
+/// The last answer of [`brief`], with all of the relationships that it depends on. It is cached with the books.
+type Brief = Mutex<Option<(Vec<(String, String, PeerState, Option<NodeKind>)>, Arc<[CompanyJson]>)>>;
+
+/// The companies that are not connected, in the order of [`all`]. Of their requests only letters are counted, and the
+/// public list is not read.
+pub(super) async fn without_allod(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
+    let mut all = brief(api).await?.to_vec();
+    let letters = if all.is_empty() { HashMap::new() } else { letters(api).await? };
+    all.iter_mut().for_each(|one| one.requests = one.ids.iter().filter_map(|id| letters.get(id)).sum());
+    Ok(all)
+}
+
+async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
+    let sources = Sources::without_peers(api).await?;
+    if sources.is_empty() {
+        return Ok(Arc::default());
+    }
+    let sources = sources.with_peers(api).await?;
+    let peers = sources.peers.iter().map(|peer| (peer.id.long(), peer.peer.clone(), peer.state, peer.kind));
+    let (peers, cache) = (peers.collect::<Vec<_>>(), sources.books.derived(|_| Brief::default()));
+    let mut cached = cache.lock().await;
+    if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == peers) {
+        return Ok(Arc::clone(all));
+    }
+    let mut entries = sources.join().listed();
+    entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
+    let mut all: Vec<_> = entries.iter().map(|entry| CompanyJson::of(entry, &[], Match::default())).collect();
+    all.sort_by_cached_key(CompanyJson::rank);
+    Ok(Arc::clone(&cached.insert((peers, all.into())).1))
+}
+
 /// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
 pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> {
     let mut companies = all(api).await?;
@@ -106,13 +147,20 @@ pub fn addressee(id: &str, name: &str) -> String {
     if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
 }
 
-/// How many requests went by letter to each id, and over Allod to each petname.
-async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
-    let (mut counts, mut after) = (HashMap::new(), None);
-    let mut count = |name: String| *counts.entry(name).or_default() += 1;
+/// How many requests went by letter to each id.
+async fn letters(api: &Api) -> Result<HashMap<String, u64>, Failure> {
+    let mut counts = HashMap::new();
     for letter in Stored::all(api, "request").await? {
-        count(addressee(&letter.text("company").unwrap_or_default(), &letter.text("who").unwrap_or_default()));
+        let [id, name] = ["company", "who"].map(|field| letter.text(field).unwrap_or_default());
+        *counts.entry(addressee(&id, &name)).or_default() += 1;
     }
+    Ok(counts)
+}
+
+/// The same, and how many went over Allod to each petname.
+async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
+    let (mut counts, mut after) = (letters(api).await?, None);
+    let mut count = |name: String| *counts.entry(name).or_default() += 1;
     loop {
         let (listing, _) = api.run(rights::List { ours: Some(true), page: Page { limit: PAGE_MAX, after } }).await?;
         listing.items.into_iter().for_each(|request| count(request.peer));
@@ -167,7 +215,7 @@ impl CompanyJson {
             shop: holds.is_empty() && peers.is_empty() && paid.as_ref().is_some_and(PaidJson::is_at_a_till),
             ids: entry.ids().collect(),
             peers: peers.iter().map(|peer| peer.peer.clone()).collect(),
-            merged: if entry.merges.is_empty() { Vec::new() } else { entry.parts() },
+            merged: entry.parts().to_vec(),
             namesakes: entry.namesakes.clone(),
             who: Who::of(entry, found),
             known_by: ways.iter().filter(|way| way.1).map(|way| way.0.to_owned()).collect(),
@@ -178,6 +226,9 @@ impl CompanyJson {
             agreement: newest.map(|loan| loan.agreement.clone()),
             mail: senders.clone(),
             bank: paid.clone(),
+            guess: entry.guess.clone(),
+            unlisted: !entry.is_listed,
+            corrections: entry.corrections.iter().map(Into::into).collect(),
             new: None,
         }
     }

@@ -23,6 +23,16 @@ static PROVIDERS: Words = LazyLock::new(|| {
          163 naver riseup disroot",
     )
 });
+/// Services from whose domains many shops send their mail.
+static MAILERS: Words = LazyLock::new(|| {
+    words(
+        "brevosend brevo sendinblue mailin sender-sib mailchimp mailchimpapp mcsv mcdlv rsgsv mandrillapp shopify \
+         shopifyemail myshopify sendgrid mailgun mailjet amazonses sparkpostmail postmarkapp klaviyo klaviyomail \
+         ccsend constantcontact createsend mailerlite mlsend hubspotemail hs-send wixemails wixshoutout \
+         squarespace squarespace-mail substack beehiiv omnisend soundest getresponse aweber acemsend sarbacane \
+         zendesk freshdesk",
+    )
+});
 /// Role mailboxes that somebody reads.
 static DESKS: Words = LazyLock::new(|| {
     words(
@@ -83,6 +93,15 @@ pub fn label(sender: &str) -> &str {
 #[must_use]
 pub fn is_filler(word: &str) -> bool {
     FILLERS.contains(key(word).as_str())
+}
+
+/// The key of a name without the "SAS", "Europe" or ".com" at its end.
+#[must_use]
+pub fn short_key(name: &str) -> String {
+    match name.rsplit_once([' ', '.']) {
+        Some((rest, last)) if is_filler(last) => short_key(rest),
+        _ => key(name),
+    }
 }
 
 /// Each header's name and all its bytes. Only the few that matter are decoded.
@@ -174,19 +193,29 @@ fn judge(head: &Head<'_>) -> Option<Author> {
     let own_name = name_within(&shown, domain).filter(|name| !is_personal || key(name) == key(label(domain)));
     let is_the_provider = (is_desk || is_robot) && (own_name.is_some() || shown.is_empty());
     let shown = if key(&shown).is_empty() { from.clone() } else { shown };
-    if is_personal && (at_provider || is_discussion) {
+    let subject = head.text("subject");
+    let is_purchase = subject.split(|letter: char| !letter.is_alphabetic()).any(|word| PURCHASES.contains(word));
+    // A relative writes from work under their own name. So does a firm's clerk, but then about a bill or a contract.
+    let is_passed_on =
+        ["re:", "re :", "aw:", "fw:", "fwd:", "tr:", "tr :", "wg:"].iter().any(|it| subject.starts_with(it));
+    let is_at_work = own_name.is_none() && is_own_mailbox(&shown, &local) && (!is_purchase || is_passed_on);
+    if is_personal && (at_provider || is_discussion || is_at_work) {
         return Some(Author::Person(shown));
     }
-    let (sender, name) = if at_provider && !is_the_provider {
-        (from.clone(), shown)
-    } else {
-        (domain.to_owned(), own_name.unwrap_or_else(|| name_of_domain(domain)))
+    let at_mailer = MAILERS.contains(label(domain)) && own_name.is_none() && shown != from;
+    let (sender, name) = match () {
+        // Shops may even share the mailbox, so that only their names tell them apart.
+        () if at_mailer => (format!("{}@{domain}", key(&shown)), shown),
+        () if at_provider && !is_the_provider => (from.clone(), shown),
+        () => (domain.to_owned(), own_name.unwrap_or_else(|| name_of_domain(domain))),
     };
-    let is_purchase =
-        head.text("subject").split(|letter: char| !letter.is_alphabetic()).any(|word| PURCHASES.contains(word));
     let at = head.time().unwrap_or_default();
     Some(Author::Company(Sender {
-        reply: if proven && !is_robot && (is_desk || sender == from) { from.clone() } else { String::new() },
+        reply: if proven && !is_robot && !at_mailer && (is_desk || sender == from) {
+            from.clone()
+        } else {
+            String::new()
+        },
         sender,
         name,
         proven,
@@ -197,6 +226,16 @@ fn judge(head: &Head<'_>) -> Option<Author> {
         last: at,
         to: head.mailbox("delivered-to").or_else(|| head.mailbox("to")).map(|to| to.addr).unwrap_or_default(),
     }))
+}
+
+/// Whether a mailbox is named after the person whose full name is shown, as `c.roussel` is after Claire Roussel.
+fn is_own_mailbox(shown: &str, local: &str) -> bool {
+    let names: Vec<String> = shown.split([' ', ',', '.', '_', '@']).map(key).filter(|name| !name.is_empty()).collect();
+    let has_name = || names.iter().any(|name| name.len() > 2 && local.contains(name.as_str()));
+    match shown.split_once('@') {
+        Some((mailbox, _)) => mailbox.split_once('.').is_some_and(|(_, family)| !is_filler(family)),
+        None => has_name() && !names.iter().any(|name| is_filler(name)),
+    }
 }
 
 /// Whether DMARC or an aligned DKIM signature passed (RFC 8601). Returns `None` if none passed and a check failed.

@@ -47,6 +47,28 @@ fn a_sender_at_a_mail_provider_is_a_company_only_with_bulk_headers_or_an_address
 }
 
 #[test]
+fn shops_at_one_mailing_service_stay_apart_and_give_no_address() {
+    let froms =
+        ["Cave Dupont <contact@1.brevosend.com>", "Le Fournil <contact@1.brevosend.com>", "Brevo <info@brevo.com>"];
+    let survey = read(&froms.map(|from| mail(PASS, from, 1)).concat());
+    let found: Vec<_> = survey.senders.values().map(|one| (&*one.name, &*one.reply)).collect();
+    assert_eq!(found, [("Brevo", "info@brevo.com"), ("Cave Dupont", ""), ("Le Fournil", "")]);
+}
+
+#[test]
+fn somebody_who_writes_from_work_is_a_person_unless_it_is_about_a_bill() {
+    for (subject, from, is_company) in [
+        ("Dimanche", "Claire Roussel <c.roussel@morel.example>", false),
+        ("Dimanche", "claire.roussel@morel.example", false),
+        ("Fwd: ta commande", "Claire Roussel <claire@morel.example>", false),
+        ("Votre facture", "Claire Roussel <claire@morel.example>", true),
+        ("Dimanche", "Morel <atelier@morel.example>", true),
+    ] {
+        assert_eq!(sender(&format!("Subject: {subject}\n"), from).is_some(), is_company, "{subject} {from}");
+    }
+}
+
+#[test]
 fn a_display_name_counts_only_where_it_spells_the_domain() {
     for (from, name) in [
         ("PayPal <info@pay.example>", "Pay"),

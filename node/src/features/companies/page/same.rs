@@ -6,15 +6,35 @@ use serde_json::json;
 
 use super::{
     choices::{portrait, which},
-    read, summary, told_apart,
+    correct, summary, told_apart,
 };
 use crate::{
     client::Url,
-    features::companies::{merge::consequences, recipient::Who, who::CompanyJson},
-    page::{PageContext, Sent, Shown, Tab, back, bdi, company_path, search_form},
+    features::{
+        companies::{correct::consequences, recipient::Who, who::CompanyJson},
+        corrections::{correct_link, correct_path},
+    },
+    page::{PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, search_form},
 };
 
-fn path(id: &str) -> String {
+/// The address of any payee in the API, also of one that is on no list.
+fn any(who: &str) -> Url {
+    Url::new("/v1/companies").part(who).with("all", "true")
+}
+
+async fn read(context: &PageContext, who: &str) -> Result<CompanyJson, Trouble> {
+    context.get(&any(who)).await
+}
+
+/// The screen of a company, or that of its corrections if it is on no list.
+fn screen_of(one: &CompanyJson) -> String {
+    match &one.who.peer {
+        None if one.unlisted => correct_path(&one.who.id, "/corrections"),
+        peer => company_path(peer.as_deref().unwrap_or(&one.who.handle)),
+    }
+}
+
+pub(super) fn path(id: &str) -> String {
     format!("{}/same", company_path(id))
 }
 
@@ -45,6 +65,9 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
             @if !parts.is_empty() { p { (locale.say("page-same-parts", [("names", locale.list(&parts).into())])) } }
             form.actions method="post" action=(context.to(&format!("{}/reset", company_path(&one.who.id)))) {
                 a href=(path(&one.who.id)) { (locale.word("page-same-link")) }
+                @if one.who.peer.is_some() && one.bank.is_some() {
+                    (correct_link(locale, &one.who.company, &context.here.to_string()))
+                }
                 @if !parts.is_empty() { button.plain { (locale.word("page-same-part")) } }
             }
         }
@@ -62,7 +85,7 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
-        let named = context.get_if_any(&Url::new("/v1/companies").part(words)).await?;
+        let named = context.get_if_any(&any(words)).await?;
         let is_new = |named: &CompanyJson| others.iter().chain([&one]).all(|other| other.who.id != named.who.id);
         let named = named.filter(is_new);
         others.extend(named);
@@ -72,7 +95,7 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
     others.sort_by_cached_key(|other| std::cmp::Reverse(shared(&other.who.company).max(1)));
     let title = locale.text("page-same-title", [("name", (&one.who.company).into())]);
     let content = html! {
-        (back(&company_path(id), bdi(&one.who.company)))
+        (back(&screen_of(&one), bdi(&one.who.company)))
         div.top {
             h1 { (title) }
             p.lead { (locale.word("page-same-lead")) }
@@ -91,7 +114,7 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
 
 async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> Shown {
     let (locale, id) = (&context.locale, &one.who.id);
-    if let Err(error) = context.try_get::<Who>(&Url::new("/v1/companies").part(into)).await {
+    if let Err(error) = context.try_get::<Who>(&any(into)).await {
         return which(context, &error, |into| with(id, into)).await;
     }
     let other = read(context, into).await?;
@@ -110,19 +133,22 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> Shown 
             @for (id, facts) in &follows { p { (locale.terminal(id, facts).unwrap_or_default()) } }
             p { (locale.word("page-same-undo")) }
         }
-        (context.confirm(&path(id), &[("into", &other.who.id)], yes, &company_path(id), "page-same-not"))
+        (context.confirm(&path(id), &[("into", &other.who.id)], yes, &screen_of(one), "page-same-not"))
     };
     Ok(context.question(Tab::Companies, &title, &content))
 }
 
 pub async fn merge(context: PageContext, who: String, sent: Sent) -> Shown {
     let url = Url::new("/v1/companies").part(&who).word("merge");
-    let merged: Who = context.post_for(&url, json!({ "into": sent.one("into") })).await?;
-    let said = context.locale.say("companies-merged", [("name", (&merged.company).into())]);
-    Ok(context.done(&company_path(merged.peer.as_deref().unwrap_or(&merged.handle)), said))
+    let merged: CompanyJson = context.post_for(&url, json!({ "into": sent.one("into") })).await?;
+    let said = context.locale.say("companies-merged", [("name", (&merged.who.company).into())]);
+    Ok(correct::done(&context, &screen_of(&merged), said, merged.corrections.get(..1).unwrap_or_default()))
 }
 
+/// Undoes the merges of a company. Its other corrections stay.
 pub async fn reset(context: PageContext, who: String) -> Shown {
-    context.post(&Url::new("/v1/companies").part(&who).word("reset"), json!({})).await?;
-    Ok(context.done("/companies", context.locale.word("companies-apart")))
+    for merge in read(&context, &who).await?.corrections.iter().filter(|one| one.what == "merge") {
+        context.post(&correct::undo_url(&merge.correction), json!({})).await?;
+    }
+    Ok(context.done("/companies", context.locale.word("page-same-apart")))
 }

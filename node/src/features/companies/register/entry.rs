@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use allod_core::failure::Failure;
-use allod_formats::{
-    import::{
-        mail::{Sender, key},
-        record_name,
-    },
-    payee::merged,
+use allod_core::{
+    failure::Failure,
+    finance::corrections::{Change, Correction, Corrections, Said},
+};
+use allod_formats::import::{
+    mail::{Sender, key},
+    record_name,
 };
 use allod_protocol::{
     model::{path::RecordPath, value::Value},
@@ -18,8 +18,8 @@ use allod_protocol::{
 use crate::{
     api::{Api, input::record_path, rows::fingerprint},
     features::companies::{
-        paid::PaidJson,
-        stored::{Stored, now, remove, set, texts},
+        paid::{GuessJson, PaidJson, Tally},
+        stored::{Stored, now, remove, set},
     },
 };
 
@@ -30,6 +30,8 @@ pub const ID_PREFIX: &str = "company/";
 #[derive(Default)]
 pub struct Entry {
     pub name: String,
+    /// Its name without the person's renames. Records are written under it, so that undoing a rename loses none.
+    pub(super) first_name: String,
     /// Every name under which notes, mail and payments know it, as [`key`] makes them.
     pub keys: Vec<String>,
     /// Several only after a merge. Those that are connected come first.
@@ -39,88 +41,94 @@ pub struct Entry {
     /// The best evidence comes first.
     pub senders: Vec<Sender>,
     pub paid: Option<PaidJson>,
-    /// Empty unless the person merged it.
-    pub merges: Vec<Merge>,
+    pub guess: GuessJson,
+    /// Set if the person renamed or merged it.
+    pub(super) joined: Option<Said>,
+    /// The newest first.
+    pub corrections: Vec<Correction>,
     /// The ids of the other entries that its name fits.
     pub namesakes: Vec<String>,
     pub(super) is_name_shared: bool,
-    pub(super) is_listed: bool,
+    pub is_listed: bool,
+    /// Only a correction can name it: the person took it off the list, or it got no spending and paid no salary.
+    pub(super) is_aside: bool,
     /// It has a peer that is neither pending nor taken off the list.
     pub(super) is_in_sight: bool,
     /// The `c-` id of the peer that the person singled out.
     pub(super) chosen: Option<String>,
-    pub(super) records: Vec<RecordPath>,
-}
-
-/// Entries that the person declared to be one company. In each list, the target of the merge comes first.
-#[derive(Clone, Default)]
-pub struct Merge {
-    /// Empty if only peers were merged.
-    pub name: String,
-    pub keys: Vec<String>,
-    /// `c-` ids.
-    pub peers: Vec<String>,
-    /// What the parts were called.
-    pub parts: Vec<String>,
-    pub record: Option<RecordPath>,
-}
-
-impl Merge {
-    pub(super) fn of(record: &Stored) -> Option<Self> {
-        let [keys, peers, parts] = [merged::FIELD, "relationships", "parts"]
-            .map(|name| record.list(name).map(str::to_owned).collect::<Vec<_>>());
-        let (name, record) = (record.text("name").unwrap_or_default(), Some(record.path.clone()));
-        (!parts.is_empty()).then_some(Self { name, keys, peers, parts, record })
-    }
-
-    /// The merged company takes the name of `into`, unless that is only the name that a peer gave itself.
-    pub fn new(who: &Entry, into: &Entry) -> Self {
-        let both = [into, who];
-        let named = both.iter().find(|entry| !entry.keys.is_empty());
-        Self {
-            name: named.map(|entry| entry.name.clone()).unwrap_or_default(),
-            keys: both.iter().flat_map(|entry| entry.keys.clone()).collect(),
-            peers: both.iter().flat_map(|entry| &entry.peers).map(|peer| peer.id.long()).collect(),
-            parts: both.iter().flat_map(|entry| entry.parts()).collect(),
-            record: None,
-        }
-    }
-
-    /// Stores the merge, and then removes the earlier merges that it replaces.
-    pub async fn write(self, api: &Api, former: Vec<RecordPath>) -> Result<(), Failure> {
-        let record = record(self.keys.first().or(self.peers.first()).unwrap_or(&self.name), "_merged")?;
-        let lists = [(merged::FIELD, self.keys), ("relationships", self.peers), ("parts", self.parts)];
-        let mut fields = Vec::from(lists.map(|(name, list)| (name, texts(list))));
-        fields.push(("name", Value::text(&self.name)));
-        set(api, &record, fields).await?;
-        for other in former.into_iter().filter(|other| *other != record) {
-            remove(api, other).await?;
-        }
-        Ok(())
-    }
 }
 
 impl Entry {
     pub fn named(name: &str) -> Self {
-        Self { name: name.to_owned(), keys: vec![key(name)], ..Self::default() }
+        Self { keys: vec![key(name)], ..Self::called(name) }
     }
 
-    pub(super) fn add_payments(&mut self, more: PaidJson, is_company: bool) {
-        self.is_listed |= is_company;
-        match &mut self.paid {
-            Some(known) => known.add(more),
-            None => self.paid = Some(more),
+    pub(super) fn called(name: &str) -> Self {
+        Self { name: name.to_owned(), first_name: name.to_owned(), ..Self::default() }
+    }
+
+    pub(super) fn add_payments(&mut self, more: &Tally) {
+        self.is_listed |= more.is_company;
+        let count = |paid: &Option<PaidJson>| paid.as_ref().map_or(0, |paid| paid.payments);
+        if self.guess.category.is_none() || count(&more.paid) > count(&self.paid) {
+            self.guess.category.clone_from(&more.guess.category);
+            self.guess.category_guessed = more.guess.category_guessed;
+        }
+        self.guess.contracts.extend(more.guess.contracts.iter().cloned());
+        match (&mut self.paid, more.paid.clone()) {
+            (Some(known), Some(more)) => known.add(more),
+            (known @ None, more) => *known = more,
+            (_, None) => {}
         }
     }
 
-    pub(super) fn put_in_order(&mut self) {
-        let Some(merge) = self.merges.first() else { return };
+    /// Collects its corrections, once all its keys and peers are known.
+    pub(super) fn take_corrections(&mut self, corrections: &Corrections) {
+        if corrections.all().is_empty() {
+            return;
+        }
+        let peers: Vec<String> = self.peers.iter().map(|peer| peer.id.long()).collect();
+        self.corrections = corrections.made_about(self.keys.iter().chain(&peers).map(String::as_str));
+        let all = || self.keys.iter().chain(&peers).filter_map(|id| corrections.about(id));
+        self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
+        self.is_listed &= !self.is_aside;
+        if let Some(category) = all().find_map(|said| said.category) {
+            (self.guess.category, self.guess.category_guessed) = (Some(category.to_owned()), false);
+        }
+        self.put_in_order();
+    }
+
+    fn put_in_order(&mut self) {
+        let Some(said) = &self.joined else { return };
         let place = |list: &[String], wanted: String| list.iter().position(|one| *one == wanted).unwrap_or(usize::MAX);
-        self.peers.sort_by_key(|peer| (peer.state == PeerState::Closed, place(&merge.peers, peer.id.long())));
-        self.typed.sort_by_key(|typed| place(&merge.keys, key(&typed.text("name").unwrap_or_default())));
+        self.peers.sort_by_key(|peer| (peer.state == PeerState::Closed, place(&said.peers, peer.id.long())));
+        self.typed.sort_by_key(|typed| place(&said.keys, key(&typed.text("name").unwrap_or_default())));
         if let Some(peer) = self.peers.first().filter(|_| self.keys.is_empty()) {
             self.name.clone_from(&peer.peer);
         }
+    }
+
+    /// A correction of this company, still without its id and time. It leaves out what earlier corrections joined to
+    /// the company, so that undoing one of those parts them again.
+    pub fn correction(&self, change: Change) -> Correction {
+        let is_joined =
+            |key: &String| self.joined.as_ref().is_some_and(|said| said.keys.iter().skip(1).any(|one| one == key));
+        let keys: Vec<String> = self.keys.iter().filter(|key| !is_joined(key)).cloned().collect();
+        let peers = self.peers.first().filter(|_| keys.is_empty()).map(|peer| peer.id.long()).into_iter().collect();
+        let name = if keys.is_empty() { String::new() } else { self.first_name.clone() };
+        Correction { id: String::new(), at: None, name, called: self.name.clone(), keys, peers, change }
+    }
+
+    /// The correction that merges `who` into this company. Its name stays, unless a peer gave that name to itself.
+    pub fn merge(&self, who: &Self) -> Correction {
+        let change = Change::Merge(vec![self.name.clone(), who.name.clone()]);
+        let (mut merge, other) = (self.correction(change.clone()), who.correction(change));
+        if merge.keys.is_empty() {
+            merge.name = other.name;
+        }
+        merge.keys.extend(other.keys);
+        merge.peers.extend(other.peers);
+        merge
     }
 
     /// Every id that names it, its own first.
@@ -140,10 +148,9 @@ impl Entry {
         if self.is_name_shared || is_like_an_id { self.id() } else { self.name.clone() }
     }
 
-    /// Returns the names of the merged entries, or its own name if nothing was merged.
-    pub fn parts(&self) -> Vec<String> {
-        let longest = self.merges.iter().max_by_key(|merge| merge.parts.len());
-        longest.map_or_else(|| vec![self.name.clone()], |merge| merge.parts.clone())
+    /// The names of the entries that the person merged, if any.
+    pub fn parts(&self) -> &[String] {
+        self.joined.as_ref().map_or(&[], |said| &said.parts)
     }
 
     /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed an address.
@@ -162,9 +169,9 @@ impl Entry {
         self.peers.iter().any(|peer| peer.state != PeerState::Closed)
     }
 
-    /// Whether the person typed or merged it, so that letters or requests with values may go to it.
+    /// Whether the person typed, renamed or merged it, so that letters or requests with values may go to it.
     pub(super) fn is_vouched_for(&self) -> bool {
-        !self.typed.is_empty() || !self.merges.is_empty()
+        !self.typed.is_empty() || self.joined.is_some()
     }
 
     /// The record in which the person said where its letters go.
@@ -189,38 +196,40 @@ impl Entry {
         typed: Option<&Stored>,
         mut fields: Vec<(&str, Value)>,
     ) -> Result<(), Failure> {
+        for removal in self.corrections.iter().filter(|one| one.change == Change::NoCompany) {
+            undo(api, removal).await?;
+        }
         if let Some(typed) = typed {
             return set(api, &typed.path, fields).await;
         }
-        let (field, name, ending, known_as) = match self.keys.is_empty() {
-            true => ("relationship", self.id(), "_peer", self.id()),
-            false => ("name", self.name.clone(), "", key(&self.name)),
+        let (field, name, ending) = match self.keys.is_empty() {
+            true => ("relationship", self.id(), "_peer"),
+            false => ("name", self.first_name.clone(), ""),
         };
-        for record in Stored::all(api, "company").await? {
-            if record.removed().any(|removed| removed == known_as) {
-                remove(api, record.path).await?;
-            }
-        }
         fields.extend([(field, Value::text(&name)), ("added", Value::text(now(api)))]);
         set(api, &record(&name, ending)?, fields).await
     }
 
-    /// Removes its records. Its names are kept if mail, payments or an ended relationship would bring it back.
-    pub async fn remove(&self, api: &Api) -> Result<(), Failure> {
-        if self.paid.is_some() || !self.peers.is_empty() || !self.senders.is_empty() {
-            let names = self.keys.iter().cloned().chain(self.peers.iter().map(|peer| peer.id.long()));
-            let name = if self.keys.is_empty() { self.id() } else { self.name.clone() };
-            set(api, &record(&name, "_removed")?, vec![("removed", texts(names))]).await?;
+    /// Whether only what the person typed shows it, so that nothing would bring it back.
+    pub fn is_only_typed(&self) -> bool {
+        !self.typed.is_empty() && self.paid.is_none() && self.peers.is_empty() && self.senders.is_empty()
+    }
+
+    /// Removes what the person typed about it, and its corrections.
+    pub async fn forget(&self, api: &Api) -> Result<(), Failure> {
+        for typed in &self.typed {
+            remove(api, typed.path.clone()).await?;
         }
-        for record in self.records.iter().cloned().chain(self.merge_records()) {
-            remove(api, record).await?;
+        for correction in &self.corrections {
+            undo(api, correction).await?;
         }
         Ok(())
     }
+}
 
-    pub fn merge_records(&self) -> Vec<RecordPath> {
-        self.merges.iter().filter_map(|merge| merge.record.clone()).collect()
-    }
+/// Undoes a correction by removing its record.
+pub async fn undo(api: &Api, correction: &Correction) -> Result<(), Failure> {
+    remove(api, record_path(&format!("company/{}", correction.id))?).await
 }
 
 fn record(name: &str, ending: &str) -> Result<RecordPath, Failure> {

@@ -1,0 +1,176 @@
+//! The controls with which a guess is corrected on the screen that shows it.
+//!
+//! The routes and the screens to which they lead are in `companies`, since a correction names a company of the register.
+
+use allod_formats::payee::category::{ALL, OTHER, TRANSFERS};
+use maud::{Markup, html};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{
+    client::{ClientError, Url},
+    page::{Item, Locale, PageContext, Rank, Reader, Trouble, bdi},
+};
+
+/// The screen that asks about the largest unknown payees.
+pub const UNKNOWN_PATH: &str = "/correct/unknown";
+/// The choice that says that the money stays the person's own.
+pub const OWN: &str = "own";
+/// Today speaks of unknown payees while they make at least this share of the spending, in per cent.
+const WORTH_ASKING: u64 = 10;
+
+/// The largest payees whose payments have no category.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct UnknownJson {
+    /// At most ten, the largest first. Those in the currency of most payments come before the others.
+    pub items: Vec<UnknownPayeeJson>,
+    /// Their share of the spending in that currency, in whole per cent.
+    pub share: u64,
+}
+
+/// A payee whose payments have no category.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct UnknownPayeeJson {
+    pub payee: String,
+    pub payments: u64,
+    /// Their sum, less refunds.
+    pub amount: String,
+    pub currency: String,
+    /// The day of the last one.
+    pub last: String,
+}
+
+/// What can show a form: a screen, or a source of news.
+pub trait Forms {
+    fn locale(&self) -> &Locale;
+    /// The action of a form that is sent to this path.
+    fn action(&self, path: &str) -> String;
+}
+
+impl Forms for PageContext {
+    fn locale(&self) -> &Locale {
+        &self.locale
+    }
+
+    fn action(&self, path: &str) -> String {
+        self.to(path)
+    }
+}
+
+impl Forms for Reader {
+    fn locale(&self) -> &Locale {
+        &self.locale
+    }
+
+    fn action(&self, path: &str) -> String {
+        self.to(path)
+    }
+}
+
+/// The screen with all corrections of one payee. `back` is where the person came from.
+pub fn correct_path(payee: &str, back: &str) -> String {
+    Url::new("/correct").with("payee", payee).with("back", back).as_str().to_owned()
+}
+
+/// Renders "Correct" as a link to that screen.
+pub fn correct_link(locale: &Locale, payee: &str, back: &str) -> Markup {
+    html! { a href=(correct_path(payee, back)) { (locale.word("corrections-link")) span.unseen { " " (bdi(payee)) } } }
+}
+
+/// Renders a form that corrects a payee with `controls`, and then returns to `back`.
+pub fn form(forms: &impl Forms, payee: &str, back: &str, controls: Markup) -> Markup {
+    html! {
+        form.correct method="post" action=(forms.action("/correct")) {
+            input type="hidden" name="payee" value=(payee);
+            input type="hidden" name="then" value=(back);
+            (controls)
+        }
+    }
+}
+
+/// The name of a category as a person chooses it.
+pub fn category_name(locale: &Locale, category: &str) -> String {
+    let id = if category == OWN { "corrections-own".to_owned() } else { format!("insights-group-{category}") };
+    locale.text(if locale.has(&id) { &id } else { "corrections-choose" }, [])
+}
+
+/// Renders an `option` for each category that a person can choose, the topics by their names.
+pub fn category_options(locale: &Locale) -> Markup {
+    let mut topics = ALL.map(|category| (category_name(locale, category), category));
+    topics.sort_by_cached_key(|(name, _)| allod_formats::payee::key(name));
+    let others = [TRANSFERS, OTHER, OWN].map(|category| (category_name(locale, category), category));
+    html! { @for (name, category) in topics.iter().chain(&others) { option value=(category) { (name) } } }
+}
+
+/// Renders a list of the categories that begins with the present one, and says whether that is a guess.
+pub fn category_select(locale: &Locale, label: &str, category: &str, is_guessed: bool) -> Markup {
+    let name = category_name(locale, category);
+    let is_topic = category == OWN || ALL.contains(&category);
+    let name =
+        if is_guessed && is_topic { locale.text("corrections-guess", [("category", name.into())]) } else { name };
+    html! { select name="category" aria-label=(label) { option value="" { (name) } (category_options(locale)) } }
+}
+
+/// Renders the category of a payee as a control that changes it for all its payments.
+pub fn category_control(context: &PageContext, payee: &str, category: &str, is_guessed: bool, back: &str) -> Markup {
+    let locale = &context.locale;
+    let label = locale.text("corrections-category-of", [("name", payee.into())]);
+    let controls = html! {
+        (category_select(locale, &label, category, is_guessed))
+        button.second { (locale.word("page-save")) }
+    };
+    form(context, payee, back, controls)
+}
+
+/// Renders "This is no contract". `price` tells two contracts of one payee apart.
+pub fn not_a_contract_button(forms: &impl Forms, payee: &str, price: &str, back: &str) -> Markup {
+    let controls = html! {
+        input type="hidden" name="amount" value=(price);
+        button.plain name="contract" value="no" {
+            (forms.locale().word("corrections-no-contract")) span.unseen { " " (bdi(payee)) }
+        }
+    };
+    form(forms, payee, back, controls)
+}
+
+pub fn unknown_url() -> Url {
+    Url::new("/v1/unknown-payees")
+}
+
+/// Renders the question about the largest unknown payees, if there are any.
+pub async fn unknown_payees(context: &PageContext, back: &str) -> Result<Markup, Trouble> {
+    let (unknown, locale): (UnknownJson, _) = (context.get(&unknown_url()).await?, &context.locale);
+    Ok(html! {
+        @if !unknown.items.is_empty() {
+            section.part {
+                h2 { (unknown.title(locale)) }
+                p { (unknown.line(locale)) }
+                div.actions {
+                    a.button.second href=(Url::new(UNKNOWN_PATH).with("back", back).as_str()) {
+                        (locale.word("corrections-unknown-do"))
+                    }
+                    a href="/corrections" { (locale.word("corrections-title")) }
+                }
+            }
+        }
+    })
+}
+
+/// Returns the same question for Today, if much of the spending is unknown.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (unknown, locale): (UnknownJson, _) = (reader.get(&unknown_url()).await?, &reader.locale);
+    let item = || Item::new(Rank::Figure, unknown.title(locale), UNKNOWN_PATH.to_owned(), unknown.line(locale));
+    Ok(Vec::from_iter((unknown.share >= WORTH_ASKING).then(item)))
+}
+
+impl UnknownJson {
+    pub fn title(&self, locale: &Locale) -> Markup {
+        locale.say("corrections-unknown-title", [("count", self.items.len().into())])
+    }
+
+    fn line(&self, locale: &Locale) -> Markup {
+        let names: Vec<Markup> = self.items.iter().map(|one| bdi(&one.payee)).collect();
+        let share = [("share", self.share.into()), ("count", names.len().into())];
+        html! { (locale.some_of(&names)) ". " (locale.say("corrections-unknown-share", share)) }
+    }
+}

@@ -1,0 +1,113 @@
+## Erreurs.
+
+node-no-correction = Aucune de vos corrections n’a l’identifiant « { $id } ».
+    .try = allod companies corrections
+node-no-payment = Aucun paiement de vos totaux n’a l’identifiant « { $id } ».
+    .try = allod list transaction
+node-no-category = Allod n’a pas de catégorie « { $name } ». Il a celles-ci : { $known }.
+    .try = allod companies set QUI --category groceries
+node-renames-to-a-peer = Une autre entrée s’appelle { $name }, et l’une des deux est une relation. Ce nom les réunirait, et vos demandes partiraient là.
+    .try = choisissez un autre nom, ou s’il s’agit de la même entreprise : allod companies merge { SHELL($who) } { SHELL($name) }
+
+## Ce qui a été corrigé, pour le terminal et la page.
+
+corrections-did-merge = { $name } et { $value } sont une seule entreprise.
+corrections-did-rename = { $name } s’appelle désormais { $value }.
+corrections-did-category = Vos paiements à { $name } comptent dans { $value }, y compris ceux à venir.
+corrections-did-own = { $name } est un compte à vous. Ce qui y va n’est pas une dépense, et ce qui en vient n’est pas un revenu.
+corrections-did-payment = Un paiement{ $named ->
+    [0] {""}
+   *[other] {" "}à { $name }
+ } compte dans « { $value } ».
+corrections-did-contract = { $name } est un contrat.
+corrections-did-no_contract = { $name } n’est pas un contrat.
+corrections-did-no_contract_at = Le paiement régulier de { $value } à { $name } n’est pas un contrat.
+corrections-did-no_company = { $name } n’est plus sur votre liste d’entreprises.
+corrections-did-leave = Allod ne vous pose plus de question sur { $name }.
+corrections-undone = { $count ->
+    [one] La correction est annulée.
+   *[other] Les { $count } corrections sont annulées.
+ }
+corrections-none = Vous n’avez encore rien corrigé.
+corrections-next-undo = Pour l’annuler : allod companies undo { SHELL($id) }
+corrections-id = Identifiant
+corrections-day = Jour
+corrections-what = Correction
+corrections-category = Catégorie
+corrections-guess = { $category } (supposition)
+corrections-own = Un compte à moi
+
+## Aide.
+
+help-companies-rename = Renomme une entreprise ou un bénéficiaire, pour les paiements, e-mails et lettres passés et à venir
+help-companies-rename-who = Une entreprise, ou quiconque a reçu un paiement de vous
+help-companies-rename-name = Le nouveau nom. Si une autre entreprise le porte, les deux sont réunies
+help-companies-set = Dit ce que sont vos paiements à quelqu’un, y compris ceux à venir
+help-companies-set-who = Une entreprise, ou quiconque a reçu un paiement de vous
+help-companies-set-category = groceries, restaurants, home, etc., ou own pour un compte à vous
+help-companies-set-contract = Si ces paiements sont un contrat
+help-companies-set-amount = Avec --contract no : seulement le paiement régulier de ce montant, s’il y en a plusieurs
+help-companies-corrections = Liste vos corrections, la plus récente d’abord
+help-companies-undo = Annule une correction
+help-companies-undo-id = Son identifiant, tel que l’affiche allod companies corrections
+
+## La page.
+
+corrections-link = Corriger
+corrections-choose = Choisir une catégorie
+corrections-category-of = Catégorie de tous les paiements à { $name }
+corrections-no-contract = Ce n’est pas un contrat
+corrections-is-contract = C’est un contrat
+corrections-undo = Annuler
+corrections-unchanged = Vous n’avez rien choisi de nouveau, rien n’a donc changé.
+corrections-title = Vos corrections
+corrections-lead = Elles l’emportent sur les suppositions d’Allod, y compris dans les fichiers que vous ajouterez.
+corrections-back = Retour
+corrections-one-title = Corriger { $name }
+corrections-one-lead = Ce que vous dites ici vaut pour les paiements, e-mails et lettres passés et à venir. Vous pourrez l’annuler.
+corrections-more = Renommer, ou corriger autre chose
+corrections-name = Nom
+corrections-rename = Renommer
+corrections-contract = Contrat
+corrections-contract-guessed = Allod suppose que c’est un contrat.
+corrections-contract-said = Vous avez dit que c’est un contrat.
+corrections-contract-none = Allod ne le compte pas comme un contrat.
+corrections-contract-price = Un paiement régulier de { $amount }
+corrections-company = Entreprise
+corrections-listed = Ce nom est sur votre liste d’entreprises.
+corrections-not-listed = Ce nom n’est pas sur votre liste d’entreprises.
+corrections-no-company = Ce n’est pas une entreprise
+corrections-is-company = Le mettre sur votre liste
+corrections-payee = Payé à
+corrections-payer = Payé par
+corrections-payment-category = Catégorie de ce paiement
+corrections-income = Revenu (supposition)
+corrections-from-own = Cela vient d’un compte à moi
+corrections-for-all = Enregistrer pour tous ses paiements
+corrections-for-one = Pour ce paiement seulement
+corrections-unknown-title = { $count ->
+    [one] Que payez-vous à ce bénéficiaire ?
+   *[other] Que payez-vous à ces { $count } bénéficiaires ?
+ }
+corrections-unknown-share = { $share ->
+    [0] Allod n’a pas de catégorie pour { $count ->
+        [one] lui
+       *[other] eux
+     }.
+   *[other] Allod n’a pas de catégorie pour { $count ->
+        [one] lui, et il représente
+       *[other] eux, et ils représentent
+     } { $share } % de vos dépenses.
+ }
+corrections-unknown-do = Dire ce que c’est
+corrections-unknown-lead = Vos réponses valent aussi pour les prochains paiements. Passez ceux que vous ne reconnaissez pas.
+corrections-unknown-paid = { $count ->
+    [one] Un paiement de { $amount }, le { $day }
+   *[other] { $count } paiements, { $amount } en tout, le dernier le { $day }
+ }
+corrections-unknown-leave = Laisser, et ne plus demander
+corrections-unknown-saved = { $count ->
+    [one] Votre réponse est enregistrée.
+   *[other] Vos { $count } réponses sont enregistrées.
+ }
+corrections-unknown-none = Allod n’a pas de question sur vos bénéficiaires

@@ -1,0 +1,61 @@
+//! A browser test of corrections, from the question on Today to undoing one later.
+
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+};
+
+use crate::register::put;
+
+#[test]
+fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
+    for habits in super::RUNS[..2].iter().copied() {
+        let world = World::new(Engine::Sled);
+        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        (browser.audits, browser.habits.keyboard) = (true, false);
+        let mut ana = world.home("ana", "person");
+        ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        ana.start();
+        let bank = "Date;Libellé;Montant;Devise\n2024-01-15;VIR SEPA BRANTOME;-300,00;EUR\n\
+                    2024-01-16;PRLV SEPA ZORVAL;-40,00;EUR\n2024-01-17;CB QUINEL;-5,00;EUR\n";
+        ana.does(&format!("import {}", put(&world, "bank.csv", bank)));
+        let said = |english, french| if browser.habits.french { french } else { english };
+        let step = |selector: &str, text: &str| {
+            browser.follow(selector);
+            browser.awaits("#said", text);
+        };
+        let whats = || Vec::from_iter(ana.items("companies corrections").iter().map(|one| one["what"].clone()));
+
+        browser.go(ana.does("open")["url"].as_str().unwrap());
+        browser.go("/");
+        browser.follow("a[href='/correct/unknown']");
+        browser.look("unknown-payees");
+        for (place, answer) in ["own", "leisure", "leave"].into_iter().enumerate() {
+            browser.click(&format!("#payee{place} option[value={answer}]"));
+        }
+        step("form.stack button", said("3 answers", "3 réponses"));
+        assert_eq!(whats(), ["leave", "category", "own"]);
+
+        let payment = ana.items("payments --company Zorval")[0]["record"].as_str().unwrap().to_owned();
+        browser.go(&format!("/data/{payment}"));
+        browser.click(".correct option[value=health]");
+        step("button[name=payment]", said("One payment to Zorval", "Un paiement à Zorval"));
+        browser.look("payment-corrected");
+        step("#said button", said("undone", "annulée"));
+
+        browser.follow("a[href^='/correct?']");
+        browser.fill("#name", "Club Zoé");
+        step("#name + button", said("is now called Club Zoé", "s’appelle désormais Club Zoé"));
+        step("button[name=contract]", said("Club Zoé is no contract", "n’est pas un contrat"));
+        step("button[name=company]", said("off your list", "n’est plus sur votre liste"));
+        browser.look("correct");
+        step("button[name=company]", said("is on your list", "est sur votre liste"));
+
+        browser.go("/corrections");
+        browser.look("corrections");
+        step(".ledger li:nth-child(2) button", said("undone", "annulée"));
+        assert_eq!(whats(), ["no_contract", "leave", "category", "own"]);
+        browser.go("/companies/Zorval");
+        browser.look("company-corrected");
+    }
+}
