@@ -156,7 +156,7 @@ page-now-title = Allod is yours{ $named ->
        *[other] , { $name }
     }. What now?
 page-now-import = Bring in a file
-page-now-import-how = From your phone or your bank. Allod reads it on this computer, and you can search all of it.
+page-now-import-how = In a file from your bank, Allod finds what renews and what became dearer. It reads your contacts and mail too, all on this computer.
 page-now-connect = Connect a company
 page-now-connect-how = It gave you a code or a link for Allod. Connecting lends nothing.
 page-now-no-hurry = No hurry. Both are also under My data and Companies.
@@ -717,6 +717,34 @@ page-locked-wrong-words = These words don’t open it. Check their spelling and 
 page-forgotten = Forgotten? Use your 24 words
 
 page-first-what = Your data stays on this computer. You lend a company what it needs, and take it back. What a company has is always <mark>marked</mark>.
+page-first-benefit = Give Allod a file from your bank, and it shows you:
+page-first-gain-renews = what renews soon
+page-first-gain-dearer = what became dearer
+page-first-gain-letters = the letter that ends a contract
+page-first-try-offer = Want to see it work first?
+page-first-try-do = Try it with my bank’s file
+page-first-try = See what you pay regularly
+page-first-try-how = Allod finds your contracts in a statement, with what they cost and what became dearer. The file stays on this computer.
+page-first-try-file = A statement from your bank
+page-first-try-where = On your bank’s website, look for “Export” or “Download”, and choose CSV or OFX. Take as many months as it offers.
+page-first-try-skip = Go on without a file
+page-first-try-none = Allod can’t read any payments in this file. It reads CSV, OFX, QIF and CAMT, but no PDF.
+page-first-try-read = It read { $count ->
+        [one] one line
+       *[other] { $count } lines
+    } of your statement, on this computer.
+page-first-try-no-contract = Allod read { $count ->
+        [one] one line
+       *[other] { $count } lines
+    }, and found no contract yet
+page-first-try-unsure = Allod has a question about this file
+page-first-try-later = It is not sure what each column means. It asks you right after the next steps.
+page-first-try-not-kept = Nothing is kept yet
+page-first-try-keep-how = Choose a passphrase and write down your 24 words. Allod then keeps this file, warns you before a contract renews, and writes the letter that ends it.
+page-first-try-keep = Keep it, and go on
+page-first-try-other = Use another file, or none
+page-first-try-kept = Your statement is in. Its contracts and figures are under My data.
+page-first-try-not-in = Your statement is not in yet.
 page-first-language = Continue in English
 page-first-before = Had Allod before?
 page-first-use-words = Use your 24 words

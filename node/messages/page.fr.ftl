@@ -155,7 +155,7 @@ page-now-title = Allod est à vous{ $named ->
        *[other] , { $name }
     }. Et maintenant ?
 page-now-import = Ajouter un fichier
-page-now-import-how = De votre téléphone ou de votre banque. Allod le lit sur cet ordinateur, et vous retrouvez tout.
+page-now-import-how = Dans un relevé de votre banque, Allod trouve ce qui se renouvelle et ce qui a augmenté. Il lit aussi vos contacts et vos e-mails, toujours sur cet ordinateur.
 page-now-connect = Relier une entreprise
 page-now-connect-how = Elle vous a donné un code ou un lien pour Allod. Relier ne prête rien.
 page-now-no-hurry = Rien ne presse. Les deux se trouvent aussi sous Mes données et Entreprises.
@@ -713,6 +713,34 @@ page-locked-wrong-words = Ce ne sont pas les bons mots. Vérifiez leur orthograp
 page-forgotten = Oubliée ? Utilisez vos 24 mots
 
 page-first-what = Vos données restent sur cet ordinateur. Vous les prêtez aux entreprises, puis vous les reprenez. Ce qu’une entreprise a est <mark>surligné</mark>.
+page-first-benefit = Donnez à Allod un relevé de votre banque, il vous montre :
+page-first-gain-renews = ce qui se renouvelle bientôt
+page-first-gain-dearer = ce qui a augmenté
+page-first-gain-letters = la lettre pour résilier un contrat
+page-first-try-offer = Envie de voir d’abord ?
+page-first-try-do = Essayer avec mon relevé
+page-first-try = Voyez ce que vous payez régulièrement
+page-first-try-how = Dans un relevé, Allod trouve vos contrats, ce qu’ils coûtent et ce qui a augmenté. Le fichier reste sur cet ordinateur.
+page-first-try-file = Un relevé de votre banque
+page-first-try-where = Sur le site de votre banque, cherchez « Exporter » ou « Télécharger », puis choisissez CSV ou OFX. Prenez autant de mois que possible.
+page-first-try-skip = Continuer sans fichier
+page-first-try-none = Allod ne peut lire aucun paiement dans ce fichier. Il lit les formats CSV, OFX, QIF et CAMT, mais pas les PDF.
+page-first-try-read = Il a lu { $count ->
+        [one] une ligne
+       *[other] { $count } lignes
+    } de votre relevé, sur cet ordinateur.
+page-first-try-no-contract = Allod a lu { $count ->
+        [one] une ligne
+       *[other] { $count } lignes
+    }, sans trouver de contrat pour l’instant
+page-first-try-unsure = Allod a une question sur ce fichier
+page-first-try-later = Le sens de certaines colonnes n’est pas clair. Il vous le demandera juste après les prochaines étapes.
+page-first-try-not-kept = Rien n’est encore gardé
+page-first-try-keep-how = Choisissez une phrase de passe et recopiez vos 24 mots. Allod garde alors ce fichier, vous prévient avant un renouvellement et rédige la lettre de résiliation.
+page-first-try-keep = Le garder et continuer
+page-first-try-other = Prendre un autre fichier, ou aucun
+page-first-try-kept = Votre relevé est ajouté. Ses contrats et ses chiffres sont sous Mes données.
+page-first-try-not-in = Votre relevé n’est pas encore ajouté.
 page-first-language = Continuer en français
 page-first-before = Vous aviez déjà Allod ?
 page-first-use-words = Utilisez vos 24 mots

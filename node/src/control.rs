@@ -107,6 +107,7 @@ mod contract {
             "get /v1/insights",
             "get /v1/insights/contracts",
             "get /v1/insights/overview",
+            "get /v1/payments",
             "get /v1/answers",
             "get /v1/kinds",
             "get /v1/kinds/{kind}",

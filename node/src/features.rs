@@ -29,6 +29,7 @@ pub mod mirror;
 pub mod node;
 pub mod offers;
 pub mod pairing;
+pub mod payments;
 pub mod peers;
 pub mod records;
 pub mod relationships;
@@ -108,6 +109,7 @@ features! {
     node,
     records,
     insights + page,
+    payments + page,
     answers + page,
     imports,
     collect + page,

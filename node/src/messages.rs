@@ -6,6 +6,7 @@
 //! to type them.
 
 pub mod answers;
+pub mod currency;
 mod quoting;
 
 use std::{borrow::Cow, io, sync::LazyLock};

@@ -162,6 +162,7 @@ allod_protocol::refusals! {
     QueryTooLarge { } = "node-query-too-large", TooLarge;
     /// No payment names this payee.
     NeverPaid { name: Text } = "node-never-paid", NotFound;
+    NoPaymentCategory { name: Text, known: Text } = "node-no-payment-category", Usage;
     BadTime { text: Text } = "node-bad-time", Usage;
 
     // Imports.

@@ -14,6 +14,7 @@ mod owner;
 pub mod readings;
 mod refunds;
 pub mod row;
+pub mod sums;
 pub mod tariff;
 #[cfg(test)]
 mod tests;
@@ -26,7 +27,7 @@ use std::{
 
 use allod_formats::offer::HourRange;
 use allod_formats::payee::{self, Payee, category, means::Dealings};
-use allod_protocol::{sharing::gift::SOURCE_PREFIX, wire::offer::Price};
+use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
@@ -37,6 +38,7 @@ use self::{
     owner::Owner,
     readings::{Reading, Usage},
     row::Row,
+    sums::Sums,
     tariff::{Cost, Unpriced, Year},
 };
 
@@ -94,6 +96,7 @@ pub struct Books {
     /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing or unreadable.
     pub off_peak: Vec<HourRange>,
     pub corrections: Corrections,
+    sums: Sums,
     year: OnceLock<Year>,
     derived: derived::Derived,
 }
@@ -132,7 +135,19 @@ impl Books {
         books.enter(movements, today);
         books.contracts = contracts::find(&books.payments);
         books.corrections.drop_denied(&mut books.contracts);
+        books.sums = Sums::of(&books);
         Ok(books)
+    }
+
+    /// Builds the books of the payments in a file that is not imported. `name` is the owner's name.
+    #[must_use]
+    pub fn preview(name: &str, records: &[ImportItem]) -> Self {
+        let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
+            let wanted = records.iter().filter(|item| kind == "transaction" && item.record.kind.as_str() == kind);
+            wanted.for_each(|item| visit(&Row::from(item)));
+            Ok(())
+        };
+        Self::read(name, jiff::ZonedDateTime::now().date(), each).unwrap_or_default()
     }
 
     fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
@@ -189,17 +204,6 @@ impl Books {
     pub fn spending(&self) -> impl Iterator<Item = (&Payment, Decimal)> {
         let refunds = self.refunds.iter().map(|refund| (refund, -refund.amount));
         self.payments.iter().map(|paid| (paid, paid.amount)).chain(refunds)
-    }
-
-    /// Returns the key of the payee with exactly this name, or else the keys of all whose names contain these words.
-    #[must_use]
-    pub fn payees_named(&self, name: &str) -> BTreeSet<&str> {
-        let wanted = payee::key(self.corrections.name(name));
-        let mut keys: BTreeSet<&str> =
-            self.spending().filter_map(|(payment, _)| Some(payment.payee.as_ref()?.key.as_str())).collect();
-        let (is_exact, words) = (keys.contains(wanted.as_str()), format!(" {wanted} "));
-        keys.retain(|key| if is_exact { *key == wanted } else { format!(" {key} ").contains(&words) });
-        keys
     }
 }
 

@@ -43,14 +43,15 @@ fn rule(owner: &str, name: &str) -> Value {
     let words = json!({ "pattern": r"[\p{L}\p{N}]", "maxLength": 200 });
     match (owner, name) {
         ("/v1/search" | "/v1/latest" | "/v1/kinds/{kind}" | "QueryRequest", "limit")
-        | ("/v1/search" | "/v1/changes", "after")
+        | ("/v1/search" | "/v1/changes" | "/v1/payments", "after")
+        | ("/v1/insights", "largest")
         | (_, "skip") => json!({ "format": "uint64", "maximum": u64::MAX }),
         ("Sender", "mails" | "purchases" | "ads") => json!({ "format": "uint32", "maximum": u32::MAX }),
         (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
         (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
         (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
         (_, "lasts_s") => json!({ "minimum": 1, "maximum": LASTS_MAX.as_secs() }),
-        ("/v1/insights", "until" | "since") => json!({ "format": "date" }),
+        ("/v1/insights" | "/v1/payments", "until" | "since") => json!({ "format": "date" }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
         ("LetterStepRequest", "on" | "received") => json!({ "anyOf": [{ "format": "date" }, { "const": "" }] }),
 
@@ -63,7 +64,8 @@ fn rule(owner: &str, name: &str) -> Value {
         (_, "direction") => json!({ "enum": ["in", "out"] }),
         (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
         (_, "format") => json!({ "enum": Format::WORDS }),
-        ("/v1/insights", "by") => json!({ "enum": ["day", "month", "year"] }),
+        ("/v1/insights", "by") => json!({ "enum": ["day", "month", "year", "whole"] }),
+        ("/v1/insights", "group") => json!({ "enum": ["category", "payee", "none"] }),
         ("/v1/proposals", "state") => json!({ "enum": ["proposed", "countered"] }),
         ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
         ("LetterStepRequest", "what") => json!({ "not": { "enum": ["request", "escalation"] } }),

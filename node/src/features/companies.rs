@@ -8,7 +8,7 @@ pub mod mail;
 pub mod page;
 mod paid;
 pub mod recipient;
-mod register;
+pub mod register;
 pub mod routes;
 mod stored;
 pub mod things;

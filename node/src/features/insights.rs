@@ -3,8 +3,10 @@
 pub mod chart;
 pub mod commands;
 pub mod figures;
+pub mod found;
 pub mod news;
 pub mod page;
+pub mod period;
 pub mod routes;
 
 use self::routes::{ContractJson, SumJson};

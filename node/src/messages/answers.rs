@@ -42,13 +42,13 @@ pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
 /// Like [`value`], for a value as the API gives it. A stranger may send any value, which is then shown as it is.
 #[must_use]
 pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
-    match sentence(answer, value) {
+    match sentence(lang, answer, value) {
         Some((id, facts)) => Messages::of(lang).text(id, &facts),
         None => plain(&value.as_str().map_or_else(|| value.to_string(), str::to_owned)),
     }
 }
 
-fn sentence(answer: ComputedAnswer, value: &Json) -> Option<(&'static str, Facts)> {
+fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<(&'static str, Facts)> {
     let number = |number: u64| Facts::none().number("number", number);
     Some(match answer {
         ComputedAnswer::Over18 => (if value.as_bool()? { "answers-adult" } else { "answers-minor" }, Facts::none()),
@@ -83,7 +83,9 @@ fn sentence(answer: ComputedAnswer, value: &Json) -> Option<(&'static str, Facts
                 amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
                 amount => ("answers-monthly", amount),
             };
-            (id, number(amount).text("currency", if currency == NO_CURRENCY { "" } else { currency }))
+            let currency = if currency == NO_CURRENCY { "" } else { currency };
+            let [before, after] = super::currency::around(lang, currency);
+            (id, number(amount).text("currency", currency).text("before", before).text("after", after))
         }
     })
 }
@@ -101,10 +103,10 @@ mod tests {
             (ComputedAnswer::AgeBand, json!(35), "35 to 49 years"),
             (ComputedAnswer::AgeBand, json!(65), "65 years or older"),
             (ComputedAnswer::EnergyYearly, json!(3_000), "About 3,000 kWh a year"),
-            (ComputedAnswer::SpendMonthly, json!("10000 EUR"), "About 10,000 EUR a month, or more"),
+            (ComputedAnswer::SpendMonthly, json!("10000 EUR"), "About €10,000 a month, or more"),
             (ComputedAnswer::SpendMonthly, json!("250 XXX"), "About 250 a month, in an unknown currency"),
-            (ComputedAnswer::SpendMonthly, json!("0 EUR"), "Less than 125 EUR a month"),
-            (ComputedAnswer::IncomeMonthly, json!("0 EUR"), "Less than 250 EUR a month"),
+            (ComputedAnswer::SpendMonthly, json!("0 EUR"), "Less than €125 a month"),
+            (ComputedAnswer::IncomeMonthly, json!("0 EUR"), "Less than €250 a month"),
             (ComputedAnswer::EnergyYearly, json!(0), "Less than 250 kWh a year"),
             (ComputedAnswer::NightShare, json!(0), "Less than 5% from 22:00 to 06:00"),
             (ComputedAnswer::Over18, json!("proven"), "proven"),

@@ -204,11 +204,8 @@ impl Locale {
         let digits = amount.abs().normalize().to_string();
         let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
         let digits = self.amount(format!("{whole}.{fraction:0<places$}").trim_end_matches('.'));
-        let signs = [("EUR", "€"), ("GBP", "£"), ("USD", "$")];
-        match signs.into_iter().find(|(code, sign)| [*code, *sign].contains(&currency)).map(|(_, sign)| sign) {
-            Some(sign) if self.lang == Lang::English => format!("{minus}{sign}{digits}"),
-            sign => format!("{minus}{digits}\u{a0}{}", plain(sign.unwrap_or(currency))).trim_end().to_owned(),
-        }
+        let [before, after] = crate::messages::currency::around(self.lang, currency);
+        format!("{minus}{before}{digits}{after}")
     }
 
     /// Formats a month as `January`, or `January 2025` in another year.

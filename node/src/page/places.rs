@@ -39,7 +39,10 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
         ["terms"] | ["terms", "choose" | "letter"] => "/shop/terms",
         ["requests", "new" | "correct"] => "/requests",
         ["import", "how", _] => "/import",
-        ["buy" | "correct" | "corrections" | "insights" | "answers" | "move" | "rules" | "happened", ..]
+        [
+            "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
+            ..,
+        ]
         | ["first", "details"] => "/",
         _ => return None,
     })

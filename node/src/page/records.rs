@@ -36,11 +36,10 @@ pub async fn indexed<T: DeserializeOwned>(context: &PageContext, url: &Url) -> R
 /// Returns the summary beside a record's name: an amount with its day, or how to reach a person.
 pub fn beside(locale: &Locale, fields: &Value) -> String {
     let one = |name: &str| things::value_named(locale, fields, name);
-    let amount = match things::named(fields, "amount") {
-        ("decimal", amount) if fields.get("unit").is_none() => things::money(locale, amount),
-        _ => one("amount"),
+    let amount = match text_in(fields, "amount").parse() {
+        Ok(amount) if fields.get("unit").is_none() => locale.money(amount, &one("currency")),
+        _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned(),
     };
-    let amount = format!("{amount}\u{a0}{}{}", one("currency"), one("unit")).trim().to_owned();
     let parts = [amount, one("date"), one("phone"), one("city")];
     parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(", ")
 }

@@ -1,5 +1,6 @@
 //! Screens that import files, show the result for each, and undo an import.
 
+mod contracts;
 mod list;
 mod table;
 mod undo;
@@ -195,6 +196,16 @@ async fn read(context: PageContext, form: Request) -> Shown {
     let is_question = matches!(&outcomes[..], [only] if only.waits());
     *locked(&context.page.kept::<Brought>().outcomes) = outcomes;
     Ok(go(if is_question { "/import/table/0" } else { "/import/done" }))
+}
+
+/// Imports what was tried during the first visit, and returns whether all of it came in. If not, `/import/done` says
+/// why.
+pub(super) async fn bring_tried(context: &PageContext, upload: Upload) -> bool {
+    let outcomes = bring_all(context, upload).await.unwrap_or_default();
+    let is_done = |outcome: &Outcome| outcome.read.is_ok() || (outcome.is_packed && !outcome.waits());
+    let is_whole = !outcomes.is_empty() && outcomes.iter().all(is_done);
+    *locked(&context.page.kept::<Brought>().outcomes) = outcomes;
+    is_whole
 }
 
 /// The files of one form are one import, and are undone together.
@@ -405,9 +416,16 @@ async fn done(context: PageContext) -> Shown {
         [_] => locale.say("page-import-new", [("count", new.into())]),
         several => locale.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
     };
+    let has_payments = outcomes.iter().flat_map(|outcome| &outcome.read).any(ImportedJson::has_payments);
+    let top = match has_payments && !context.is_company() {
+        true => contracts::top(&context, &title).await,
+        false => {
+            html! { div.top { h1 { (title) } @if read > 0 { p.lead { (locale.word("page-import-only-here")) } } } }
+        }
+    };
     let content = html! {
         (back("/import", locale.word("page-import-title")))
-        div.top { h1 { (title) } @if read > 0 { p.lead { (locale.word("page-import-only-here")) } } }
+        (top)
         @for (place, outcome) in &shown {
             section.part {
                 h2 { span.yours { (bdi(&outcome.name)) } }
@@ -500,7 +518,7 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
             }
         }
     };
-    let has_payments = first.starts_with("transaction/");
+    let has_payments = answer.has_payments();
     html! {
         (list::numbered(locale, answer))
         @if has_payments && !locale.for_company {

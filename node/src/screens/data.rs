@@ -15,6 +15,7 @@ use crate::{
     features::{
         companies::{page as register, page::Holders},
         customer_list,
+        payments::{self, table::ROWS},
         records::search::{FoundJson, KindJson, SortedRecordJson},
     },
     page::{
@@ -223,6 +224,9 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         context.said.iter().for_each(|said| context.say_next(said.clone()));
         return Ok(go("/data"));
     }
+    if kind == "transaction" && !context.is_company() {
+        return money(&context, &records).await;
+    }
     let locale = &context.locale;
     let content = html! {
         (back("/data", locale.word("page-place-data")))
@@ -247,6 +251,18 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         (context.pager(context.skipped() + records.len()))
     };
     Ok(context.screen(Tab::Data, &kind_label(locale, &kind), &content))
+}
+
+async fn money(context: &PageContext, records: &[SortedRecordJson]) -> Shown {
+    let (locale, title) = (&context.locale, kind_label(&context.locale, "transaction"));
+    let table = payments::page::of_records(context, &records[..records.len().min(ROWS)]).await?;
+    let content = html! {
+        (back("/data", locale.word("page-place-data")))
+        div.top { h1 { (title) } p { a href="/insights" { (locale.word("page-import-spending")) } } }
+        (search_box(locale, ""))
+        div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
+    };
+    Ok(context.screen(Tab::Data, &title, &content))
 }
 
 /// What a person would call a record.

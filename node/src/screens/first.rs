@@ -4,6 +4,8 @@
 //! until three of the 24 words are typed back, and the words are in memory only until then. The node then starts in the
 //! same process, with the chosen passphrase.
 
+mod trial;
+
 use std::time::Duration;
 
 use allod_core::{
@@ -32,7 +34,7 @@ use crate::{
         Field, Locale, Page, PageContext, Sent, Shown, back,
         document::bare,
         first_visit::{START_WITHIN, Stage},
-        get, get_post, go, late,
+        get, get_post, go, late, post,
     },
 };
 
@@ -44,6 +46,8 @@ pub fn routes() -> Router<Page> {
         .route("/first", get_post(language, speak))
         .route("/first/who", get_post(who, answered))
         .route("/first/name", get_post(name, named))
+        .route("/first/try", get(trial::show).post(trial::read).layer(DefaultBodyLimit::disable()))
+        .route("/first/try/drop", post(trial::drop_file))
         .route("/first/passphrase", get_post(passphrase, chosen))
         .route("/first/words", get(words))
         .route("/first/check", get_post(check, checked))
@@ -79,7 +83,13 @@ async fn language(context: PageContext) -> Response {
         let locale = Locale::new(lang);
         html! {
             div.part lang=(lang.as_str()) {
-                p.lead { (locale.word("page-first-what")) }
+                p.lead { (locale.word("page-first-benefit")) }
+                ul.tight.gains {
+                    @for gain in ["renews", "dearer", "letters"] {
+                        li.best { (locale.word(&format!("page-first-gain-{gain}"))) }
+                    }
+                }
+                p { (locale.word("page-first-what")) }
                 div.actions { button name="lang" value=(lang.as_str()) { (locale.word("page-first-language")) } }
             }
         }
@@ -160,6 +170,13 @@ async fn name(context: PageContext) -> Response {
                 }
             }
             div.actions { button { (locale.word("page-go-on")) } }
+            @if !context.is_company() {
+                section.note {
+                    h2 { (locale.word("page-first-try-offer")) }
+                    p { (locale.word("page-first-try-how")) }
+                    p { button.second name="try" value="yes" { (locale.word("page-first-try-do")) } }
+                }
+            }
         }
     };
     context.step(&locale.text("page-first-name", []), &content)
@@ -175,7 +192,7 @@ async fn named(context: PageContext, sent: Sent) -> Response {
         }
         _ => {}
     }
-    go("/first/passphrase")
+    go(if sent.some("try").is_some() { "/first/try" } else { "/first/passphrase" })
 }
 
 async fn passphrase(context: PageContext) -> Response {
@@ -312,11 +329,21 @@ async fn checked(context: PageContext, sent: Sent) -> Response {
     }
     start(&context, made, Some(passphrase.clone())).await;
     let failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
+    let brought = match trial::take(&context) {
+        Some(upload) => Some(super::bring::bring_tried(&context, upload).await),
+        None => None,
+    };
     context.say_next(html! {
         (context.locale.word("page-first-check-right"))
+        @if brought == Some(true) { " " (context.locale.word("page-first-try-kept")) }
+        @if brought == Some(false) { " " (late(context.locale.word("page-first-try-not-in"))) }
         @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } }
     });
-    go(if context.is_company() { "/" } else { "/first/details" })
+    go(match brought {
+        _ if context.is_company() => "/",
+        Some(false) => "/import/done",
+        _ => "/first/details",
+    })
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.

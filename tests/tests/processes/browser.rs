@@ -7,6 +7,7 @@ mod computed;
 mod corrections;
 mod counter;
 mod customer;
+mod figures;
 mod gifts;
 mod letters;
 mod moved;
@@ -144,6 +145,20 @@ fn main_job(habits: u8, code: Code, all_screens: bool) {
     }
 }
 
+/// Goes from the 24 words of the first visit to the next step, and returns them.
+fn type_the_words_back(browser: &Browser) -> Vec<String> {
+    browser.look("first-words");
+    let words = browser.texts(".words li");
+    browser.follow(BUTTON);
+    browser.look("first-check");
+    for label in browser.texts("label") {
+        let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
+        browser.fill(&format!("#w{number}"), &words[number - 1]);
+    }
+    browser.follow(BUTTON);
+    words
+}
+
 impl Visit {
     fn says(&self, english: &'static str, french: &'static str) -> &'static str {
         if self.browser.habits.french { french } else { english }
@@ -163,15 +178,7 @@ impl Visit {
         browser.fill("#p1", PASSPHRASE);
         browser.fill("#p2", PASSPHRASE);
         browser.follow(BUTTON);
-        browser.look("first-words");
-        self.words = browser.texts(".words li");
-        browser.follow(BUTTON);
-        browser.look("first-check");
-        for label in browser.texts("label") {
-            let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
-            browser.fill(&format!("#w{number}"), &self.words[number - 1]);
-        }
-        browser.follow(BUTTON);
+        self.words = type_the_words_back(browser);
         browser.look("first-details");
         if browser.audits {
             self.see("/", "today-empty");

@@ -33,7 +33,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
     let found = offers(&ana, &wish, 3);
     let rows = Value::from_iter(found.iter().map(|one| json!([one["from"], one["saves"], one["over_max"]])));
     assert_eq!(rows, json!([["Near", "249.50 EUR", false], ["Now", null, true], ["Far", null, false]]));
-    assert!(ana.types(&format!("offer list {wish} --lang fr")).good().said().contains("économiser 249,50 EUR"));
+    assert!(ana.types(&format!("offer list {wish} --lang fr")).good().said().contains("économiser 249,50\u{a0}€"));
     assert_eq!(ana.refused(&format!("offer accept {} --yes", text(&found[0]["offer"]))).exit, 5);
     ana.does(&format!("offer remove {}", text(&found[2]["offer"])));
     offers(&ana, &wish, 2);

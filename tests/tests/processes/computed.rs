@@ -55,7 +55,7 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
     ana.start();
     assert_eq!(ana.get(SPEND), "1500 EUR");
     assert_eq!(ana.items(&format!("history {SPEND}"))[0]["value"], "500 EUR");
-    assert!(read(&mut enter(&ana), "/companies/volt").contains("About 500 EUR a month"));
+    assert!(read(&mut enter(&ana), "/companies/volt").contains("About €500 a month"));
 }
 
 #[test]

@@ -77,6 +77,15 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
     bring(&world, &ana, "halves.csv", halves);
     assert_eq!(sums("insights energy --since 2030-12-01"), ["2030-12-01 555 kWh electricity"]);
     assert_eq!(ana.refused("insights nobody").code, "not_found");
+    assert_eq!(columns(&ana.items("insights income"), &["from", "value"]), ["2030-12-01 2000"]);
+    let paid = |line| columns(&ana.items(&format!("payments {line}")), &["date", "amount", "currency", "payee"]);
+    assert_eq!(paid("--company company/ondelle --limit 1 --after 12"), ["2029-12-05 19.99 EUR Ondelle"]);
+    assert_eq!(
+        paid("--category Groceries --since 2030-12-01"),
+        ["2030-12-12 284.1 EUR Monoprix", "2030-12-04 7.5 GBP Tesco"]
+    );
+    assert_eq!(ana.refused("payments --company nobody").code, "not_found");
+    assert_eq!(ana.refused("payments --category nothing").code, "usage");
     assert!(ana.types("insights energy").good().said().contains("You used 8% less electricity than in 2029."));
 
     let mut page = enter(&ana);
@@ -85,7 +94,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         ("/insights", "You spent £7.50 in December 2030"),
         ("/insights/renews", "These 3 cost you about €66.48 a month."),
         ("/insights/Ondelle", "You have paid Ondelle €527.76 since 2029"),
-        ("/data?q=tesco", "7.50 GBP, "),
+        ("/data?q=tesco", "£7.50, "),
         ("/insights/energy", "December600 kWh555 kWh"),
     ] {
         let screen = read(&mut page, path);
@@ -104,6 +113,7 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
     bring(&world, &camille, "november.csv", lines);
     let sums = |line| columns(&camille.items(line), &["value", "group"]);
     assert_eq!(sums("insights"), ["0 shopping"]);
+    assert_eq!(columns(&camille.items("payments"), &["amount", "payee"]), ["-649 Darty", "649 Darty"]);
     assert_eq!(sums("insights left-out"), ["3200 own", "649 refunds"]);
     let screen = read(&mut enter(&camille), "/insights");
     for text in ["You spent €0.00", "Transfers to your own accounts€3,200.00", "taken off€649.00", "It can be wrong"]

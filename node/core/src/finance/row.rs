@@ -3,6 +3,7 @@
 use allod_protocol::{
     model::{limits::LABEL_MAX_BYTES, value::Type},
     sharing::gift::ID_PREFIX,
+    step::command::ImportItem,
 };
 
 /// A record with its values as text.
@@ -41,6 +42,18 @@ impl Row {
     #[must_use]
     pub fn is_given(&self) -> bool {
         self.id.starts_with(ID_PREFIX)
+    }
+}
+
+impl From<&ImportItem> for Row {
+    fn from(item: &ImportItem) -> Self {
+        let cells = item.fields.iter().map(|(field, value)| Cell {
+            field: field.as_str().to_owned(),
+            of: Some(value.kind_of()),
+            text: value.to_string(),
+            is_typed: false,
+        });
+        Self { id: item.record.id.to_string(), source: String::new(), cells: cells.collect() }
     }
 }
 

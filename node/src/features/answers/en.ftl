@@ -60,15 +60,15 @@ answers-yearly-most = About { $number } kWh a year, or more
 answers-night = About { $number }% from 22:00 to 06:00
 answers-night-least = Less than { $number }% from 22:00 to 06:00
 answers-monthly = { $has-currency ->
-        [yes] About { $number } { $currency } a month
+        [yes] About { $before }{ $number }{ $after } a month
        *[no] About { $number } a month, in an unknown currency
     }
 answers-monthly-least = { $has-currency ->
-        [yes] Less than { $number } { $currency } a month
+        [yes] Less than { $before }{ $number }{ $after } a month
        *[no] Less than { $number } a month, in an unknown currency
     }
 answers-monthly-most = { $has-currency ->
-        [yes] About { $number } { $currency } a month, or more
+        [yes] About { $before }{ $number }{ $after } a month, or more
        *[no] About { $number } a month or more, in an unknown currency
     }
 

@@ -60,15 +60,15 @@ answers-yearly-most = Environ { $number } kWh par an, ou plus
 answers-night = Environ { $number } % entre 22 h et 6 h
 answers-night-least = Moins de { $number } % entre 22 h et 6 h
 answers-monthly = { $has-currency ->
-        [yes] Environ { $number } { $currency } par mois
+        [yes] Environ { $before }{ $number }{ $after } par mois
        *[no] Environ { $number } par mois, dans une monnaie inconnue
     }
 answers-monthly-least = { $has-currency ->
-        [yes] Moins de { $number } { $currency } par mois
+        [yes] Moins de { $before }{ $number }{ $after } par mois
        *[no] Moins de { $number } par mois, dans une monnaie inconnue
     }
 answers-monthly-most = { $has-currency ->
-        [yes] Environ { $number } { $currency } par mois, ou plus
+        [yes] Environ { $before }{ $number }{ $after } par mois, ou plus
        *[no] Environ { $number } par mois ou plus, dans une monnaie inconnue
     }
 

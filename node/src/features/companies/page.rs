@@ -270,6 +270,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
                 ))
             }
             p.lead { (locale.word(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
+            (payments_link(locale, &one))
             (same::namesakes(context, &one))
         }
         (held)
@@ -310,15 +311,34 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
     Ok(context.screen(Tab::Companies, name, &content))
 }
 
+/// Renders the links to what the person paid a company, and to the salaries that it paid.
+fn payments_link(locale: &Locale, one: &CompanyJson) -> Markup {
+    let Some(paid) = &one.bank else { return Markup::default() };
+    let payments = Url::new("/payments").with("company", &one.who.id);
+    html! {
+        p.actions {
+            @if paid.payments > 0 {
+                a href=(payments.as_str()) { (locale.say("payments-of-company", [("count", paid.payments.into())])) }
+            }
+            @if paid.salaries > 0 {
+                a href=(payments.with("category", "income").as_str()) {
+                    (locale.say("payments-see-income", [("name", (&one.who.company).into())]))
+                }
+            }
+        }
+    }
+}
+
 /// What a connected company has besides its loans.
 pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     let mut one = one.clone();
     one.holds.retain(|hold| hold.by != "peer");
+    let payments = payments_link(&context.locale, &one);
     if one.holds.is_empty() {
-        return Ok(html! {});
+        return Ok(payments);
     }
     let held = holdings(context, &one).await?;
-    Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) } })
+    Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) (payments) } })
 }
 
 async fn note(context: PageContext, name: String, sent: Sent) -> Shown {

@@ -14,9 +14,12 @@ use super::{
     table_map,
 };
 use crate::{
+    api::Items,
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::{Body, IMPORT_DEADLINE, Url},
+    features::insights::{found::Found, routes::ContractJson},
     messages::{Facts, Lang, for_shell, plain},
+    page::Locale,
 };
 
 /// How many skipped parts text output shows. JSON lists all.
@@ -25,6 +28,13 @@ const SKIPPED_SHOWN: usize = 20;
 const HELD_BACK_SHOWN: usize = 20;
 /// Names of records in one sentence.
 const NAMES_SHOWN: usize = 3;
+
+impl ImportedJson {
+    /// Whether it added or changed payments.
+    pub fn has_payments(&self) -> bool {
+        self.brought.iter().any(|brought| brought.record.starts_with("transaction/"))
+    }
+}
 
 pub async fn import(session: &Session, args: ImportArgs) -> Done {
     if let Some(id) = &args.undo {
@@ -45,6 +55,9 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         show(screen, &args, &all)?;
         if let Some(count) = all.numbered {
             screen.say("customer-list-numbered", &Facts::none().number("count", count))?;
+        }
+        if all.has_payments() && !args.dry_run {
+            show_contracts(session).await?;
         }
     }
     // No confirmation can release these, so there is no prompt. They were listed with the skipped parts.
@@ -78,6 +91,13 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())
+}
+
+/// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
+async fn show_contracts(session: &Session) -> Done {
+    let contracts = session.fetch::<Items<ContractJson>>(&Url::new("/v1/insights/contracts")).await;
+    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), Locale::new(session.screen.lang()));
+    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.screen.print(&found.text(&session.screen)))
 }
 
 /// Counts the records that were held back at first and imported after confirmation.

@@ -191,7 +191,7 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
     }
 }
 
-/// A payment in words: `12 March 2026`, `Bakery`, `you paid 4.20 EUR`.
+/// A payment in words: `12 March 2026`, `Bakery`, `you paid €4.20`.
 pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
     let messages = Messages::of(lang);
     let day = payment.date.parse().map_or_else(|_| messages.word("table-no-day"), |day| long_date(day, lang));
@@ -199,9 +199,8 @@ pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
         || messages.word("table-no-amount"),
         |amount| {
             let size = payment.amount.trim_start_matches('-');
-            let (whole, fraction) = size.split_once('.').unwrap_or((size, ""));
-            let size = Locale::new(lang).amount(&format!("{whole}.{fraction:0<2}"));
-            let facts = Facts::none().text("amount", format!("{size}\u{a0}{}", payment.currency).trim_end());
+            let written = size.parse().map(|size| Locale::new(lang).money(size, &payment.currency));
+            let facts = Facts::none().text("amount", written.unwrap_or_else(|_| plain(size)));
             messages.text(if amount.is_negative() { "table-paid" } else { "table-received" }, &facts)
         },
     );

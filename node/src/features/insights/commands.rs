@@ -1,7 +1,6 @@
 //! The commands `search`, `query` and `insights`.
 
-use allod_core::finance::CARD;
-use allod_formats::time_text::Meaning;
+use allod_core::finance::{CARD, sums::INCOME};
 use clap::Args;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -9,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::{
     figures::{Series, day, group_name, measure, money, month, months_before, number, share},
+    period::Period,
     routes::{By, ContractJson, InsightsJson, LEFT_OUT, SumJson},
 };
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     cli::{CliError, Done, Page, Pages, Screen, Session, Table, answers, forms},
     client::Url,
     features::records::search::FoundJson,
-    messages::Facts,
+    messages::{Facts, plain},
     page::{Locale, beside},
 };
 
@@ -104,21 +104,18 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         return contracts(session, &args.page).await;
     }
     let is_measured = matches!(what, "energy" | "steps");
-    let by = args.by.unwrap_or(if is_measured || matches!(what, "spend" | LEFT_OUT) { By::Month } else { By::Year });
-    let mut url = Url::new("/v1/insights").with("by", by.word());
-    for (option, typed, meaning) in [("--since", &args.since, Meaning::Since), ("--until", &args.until, Meaning::Until)]
-    {
-        if let Some(at) = forms::time(session, option, typed.as_deref(), meaning)?.and_then(|at| at.parse().ok()) {
-            url = url.with(&option[2..], &screen.zone().to_datetime(at).date().to_string());
-        }
-    }
+    let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
+    let by = args.by.unwrap_or(if is_monthly { By::Month } else { By::Year });
+    let period = Period::typed(session, args.since.as_deref(), args.until.as_deref())?;
+    let url = period.on(Url::new("/v1/insights").with("by", by.word()));
     let mut pages = Pages::whole(session, url.clone().with("of", what), &args.page);
     let Some(sums) = pages.json_or::<SumJson>().await? else { return Ok(()) };
-    let left_out = match what {
-        "spend" => session.fetch::<Items<SumJson>>(&url.with("of", LEFT_OUT)).await?.items,
-        _ => Vec::new(),
+    let beside = async |of| match what {
+        "spend" => session.fetch::<Items<SumJson>>(&url.clone().with("of", of)).await.map(|sums| sums.items),
+        _ => Ok(Vec::new()),
     };
-    if sums.is_empty() && left_out.is_empty() {
+    let (left_out, income) = (beside(LEFT_OUT).await?, beside(INCOME).await?);
+    if sums.is_empty() && left_out.is_empty() && income.is_empty() {
         let id = if is_whole && args.page.after.is_none() { what } else { "then" };
         return screen.say(&format!("insights-none-{id}"), &Facts::none());
     }
@@ -134,13 +131,17 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         }
     } else if what == LEFT_OUT {
         parts.extend(charts.left_out(&sums, true));
+    } else if what == INCOME {
+        parts.extend(Series::by_unit(&sums).iter().map(|series| charts.earned(series)));
     } else {
         let group = if what == "spend" { "insights-column-category" } else { "insights-column-company" };
         parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
         if what == "spend" {
             parts.push(screen.word(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
             parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| screen.word("insights-card")));
+            parts.extend(Series::by_unit(&income).iter().map(|series| charts.income(series)));
             parts.extend(charts.left_out(&left_out, false));
+            parts.push(screen.word("insights-next-payments"));
         }
     }
     if overview.skipped > 0 {
@@ -184,6 +185,23 @@ impl Charts<'_> {
         let spent = self.screen.word("insights-column-spent");
         let periods = self.bars(&self.period_title(), &spent, periods.collect(), &written);
         [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
+    }
+
+    fn income(&self, series: &Series<'_>) -> String {
+        let amount = money(&self.locale, series.total(), series.unit);
+        self.locale.text("insights-total-income", [("amount", amount.into()), ("count", series.count().into())])
+    }
+
+    /// Renders income by period and by who paid it.
+    fn earned(&self, series: &Series<'_>) -> String {
+        let written = |amount| money(&self.locale, amount, series.unit);
+        let name = |payer: &str| if payer.is_empty() { "-".to_owned() } else { plain(payer) };
+        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
+        let payers = series.groups(Date::MIN).into_iter().map(|(payer, sum)| (name(payer), sum, None));
+        let title = self.screen.word("insights-group-income");
+        let periods = self.bars(&self.period_title(), &title, periods.collect(), &written);
+        [self.income(series), periods, self.bars("insights-column-payer", &title, payers.collect(), &written)]
+            .join("\n\n")
     }
 
     /// Renders the payments that are not spending, by reason and optionally by period, with a note that this is a

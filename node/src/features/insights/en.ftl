@@ -10,7 +10,7 @@ help-query = Reads your own records with SQL
 help-query-sql = One SELECT, as SQLite reads it
 help-query-more = Each kind is a table and each thing a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod query "SELECT sql FROM sqlite_schema"
 help-insights = Shows what you spent and used, and what renews
-help-insights-what = spend, left-out (what is no spending), renews, energy, steps, or a company’s name [default: spend]
+help-insights-what = spend, income, left-out (what is no spending), renews, energy, steps, or a company’s name [default: spend]
 help-insights-since = The first day: a date, or how long ago (90d)
 help-insights-until = The last day
 help-insights-by = day, month or year [default: month; year for a company]
@@ -32,6 +32,7 @@ search-nothing = Nothing was found. Try fewer words or letters.
 search-nothing-lent = Nothing was found in the copies that you may read now.
 query-nothing = No row matches.
 insights-none-spend = There are no payments yet. To get a file from your bank: allod import --how
+insights-none-income = Allod has found no income in your statements.
 insights-none-energy = There are no meter readings yet. To get a file of them: allod import --how
 insights-none-steps = There are no steps yet. Bring in a table with the columns date and steps: allod import FILE --kind steps
 insights-none-left-out = Allod has found no refund, no transfer to your own accounts and no repayment of a card to leave out.
@@ -48,13 +49,34 @@ insights-lead = Worked out on this computer from your own files, and from what y
 insights-missing = Missing something?
 insights-as-table = The same as a table
 insights-months = Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec
-insights-spent = You spent { $amount } in { $month }
-insights-spent-so-far = You have spent { $amount } so far in { $month }
+insights-spent = You spent { $amount } { $when }
+insights-spent-so-far = You have spent { $amount } so far { $when }
 insights-total = You spent { $amount } in { $count ->
         [one] one payment
        *[other] { $count } payments
     }.
 insights-average = The dotted line is the average of the earlier months: { $amount }.
+insights-average-all = The dotted line is the average of these months: { $amount }.
+insights-when-in = in { $name }
+insights-when-on = on { $day }
+insights-when-between = from { $since } to { $until }
+insights-when-since = since { $day }
+insights-when-until = up to { $day }
+insights-when-ever = in all
+insights-choose = Month or year
+insights-whole-year = Whole year
+insights-nothing-then = Your statements show nothing { $when }.
+insights-came-in = You received { $amount } { $when }.
+insights-total-income = You received { $amount } in { $count ->
+        [one] one payment
+       *[other] { $count } payments
+    }.
+insights-income = What came in
+insights-by-company = Who got the most
+insights-by-payer = Who paid you the most
+insights-all-companies = See all of them
+insights-open-to-correct = Open one to correct its payments.
+insights-next-payments = To see the payments behind a figure: allod payments --category groceries --since 30d
 insights-no-currency = The file of these payments names no currency.
 insights-by-month = Spending by month
 insights-by-category = Where the money went
@@ -71,7 +93,7 @@ insights-skipped = { $count ->
         [one] One record is
        *[other] { $count } records are
     } in none of these figures: there are more meters, units or currencies than Allod adds up.
-insights-got-back = You got back { $amount } more than you spent in { $month }
+insights-got-back = You got back { $amount } more than you spent { $when }
 insights-total-back = You got back { $amount } more than you spent.
 insights-week-back = You got back { $amount } more than you spent in the week to { $day }
 insights-week-refunds = It took off { $amount } that looks like money back.
@@ -129,6 +151,19 @@ insights-all-caption = By what they cost a year
 insights-notice = One thing this week
 insights-notice-renews = A contract renews on { $day }.
 insights-notice-dearer = A contract became dearer.
+insights-found = Allod found { $count ->
+        [one] one regular payment
+       *[other] { $count } regular payments
+    }, about { $amount } a month
+insights-found-dearest = What costs the most
+insights-found-others = { $count ->
+        [one] There is one more.
+       *[other] There are { $count } more.
+    }
+insights-found-guessed = Allod guesses this from the rhythm of your payments.
+insights-found-see = See all of them, and when they renew
+insights-found-next = This is guessed from the rhythm of your payments. To see when they renew: allod insights renews
+insights-found-waiting = Allod is still looking for your contracts.
 
 ## One company
 
@@ -137,7 +172,7 @@ insights-you-pay = You pay about { $price }.
 insights-each-by-year = An average payment to { $name }, year by year
 insights-total-by-year = What you paid { $name } each year
 insights-can-do = What you can do
-insights-see-payments = Find its payments
+insights-see-payments = See each payment
 insights-see-company = See what { $name } has about you
 
 ## Energy
@@ -172,10 +207,8 @@ insights-unit-steps = steps
 
 ## Columns and groups
 
-insights-column-months = In { $count } { $count ->
-        [one] month
-       *[other] months
-    }
+insights-column-twelve = 12 months
+insights-column-payer = Paid by
 insights-column-day = Day
 insights-column-month = Month
 insights-column-year = Year
@@ -212,6 +245,7 @@ insights-group-loans = Loans
 insights-group-services = Services
 insights-group-transfers = Transfers
 insights-group-card = A card without details
+insights-group-income = Income
 insights-group-refunds = Refunds, taken off
 insights-group-own = Transfers to your own accounts
 insights-group-repaid = Repayments of a card whose payments are counted

@@ -7,10 +7,7 @@ use jiff::{Span, civil::Date};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
 use super::routes::{ContractJson, MeterJson, SumJson};
-use crate::{
-    messages::{Lang, plain},
-    page::Locale,
-};
+use crate::{messages::plain, page::Locale};
 
 pub fn number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
@@ -31,14 +28,7 @@ pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
 
 /// Formats an amount, such as `€1,234.50` or `1 234,50 €`.
 pub fn money(locale: &Locale, amount: Decimal, currency: &str) -> String {
-    let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
-    let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
-    let digits = locale.amount(&format!("{:.places$}", amount.abs()));
-    let sign = [("EUR", "€"), ("GBP", "£"), ("USD", "$")].into_iter().find(|(code, _)| *code == currency);
-    match sign {
-        Some((_, sign)) if locale.lang() == Lang::English => format!("{minus}{sign}{digits}"),
-        _ => format!("{minus}{digits}\u{a0}{}", plain(sign.map_or(currency, |(_, sign)| sign))).trim_end().to_owned(),
-    }
+    locale.money(amount, currency)
 }
 
 /// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`.

@@ -10,7 +10,7 @@ help-query = Lit vos fiches avec SQL
 help-query-sql = Un seul SELECT, tel que SQLite le comprend
 help-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod query "SELECT sql FROM sqlite_schema"
 help-insights = Montre vos dépenses, votre consommation et ce qui se renouvelle
-help-insights-what = spend (dépenses), left-out (hors dépenses), renews (contrats), energy, steps (pas), ou le nom d’une entreprise [par défaut : spend]
+help-insights-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), ou le nom d’une entreprise [par défaut : spend]
 help-insights-since = Le premier jour : une date, ou une durée écoulée (90d)
 help-insights-until = Le dernier jour
 help-insights-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
@@ -32,6 +32,7 @@ search-nothing = Rien n’a été trouvé. Essayez avec moins de mots ou de lett
 search-nothing-lent = Rien n’a été trouvé dans les copies que vous pouvez lire en ce moment.
 query-nothing = Aucune ligne ne correspond.
 insights-none-spend = Il n’y a pas encore de paiements. Pour obtenir un fichier de votre banque : allod import --how
+insights-none-income = Allod n’a trouvé aucun revenu dans vos relevés.
 insights-none-energy = Il n’y a pas encore de relevés de compteur. Pour en obtenir : allod import --how
 insights-none-steps = Aucun pas n’est encore enregistré. Ajoutez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
 insights-none-left-out = Allod n’a trouvé ni remboursement, ni virement vers vos comptes, ni règlement de carte à mettre de côté.
@@ -48,13 +49,34 @@ insights-lead = Calculé sur cet ordinateur à partir de vos fichiers, et de ce 
 insights-missing = Il manque quelque chose ?
 insights-as-table = Les mêmes chiffres en tableau
 insights-months = janv.|févr.|mars|avr.|mai|juin|juil.|août|sept.|oct.|nov.|déc.
-insights-spent = Vous avez dépensé { $amount } en { $month }
-insights-spent-so-far = Vous avez dépensé { $amount } jusqu’ici en { $month }
+insights-spent = Vous avez dépensé { $amount } { $when }
+insights-spent-so-far = Vous avez dépensé { $amount } jusqu’ici { $when }
 insights-total = Vous avez dépensé { $amount } en { $count ->
         [one] un paiement
        *[other] { $count } paiements
     }.
 insights-average = La ligne pointillée est la moyenne des mois précédents : { $amount }.
+insights-average-all = La ligne pointillée est la moyenne de ces mois : { $amount }.
+insights-when-in = en { $name }
+insights-when-on = le { $day }
+insights-when-between = du { $since } au { $until }
+insights-when-since = depuis le { $day }
+insights-when-until = jusqu’au { $day }
+insights-when-ever = en tout
+insights-choose = Mois ou année
+insights-whole-year = Toute l’année
+insights-nothing-then = Vos relevés ne montrent rien { $when }.
+insights-came-in = Vous avez reçu { $amount } { $when }.
+insights-total-income = Vous avez reçu { $amount } en { $count ->
+        [one] un versement
+       *[other] { $count } versements
+    }.
+insights-income = Ce qui est rentré
+insights-by-company = Qui a reçu le plus
+insights-by-payer = Qui vous a versé le plus
+insights-all-companies = Voir toute la liste
+insights-open-to-correct = Ouvrez-en une pour corriger ses paiements.
+insights-next-payments = Pour voir les paiements derrière un chiffre : allod payments --category groceries --since 30d
 insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
 insights-by-month = Dépenses par mois
 insights-by-category = Où est allé l’argent
@@ -71,7 +93,7 @@ insights-skipped = { $count ->
         [one] Une fiche n’entre
        *[other] { $count } fiches n’entrent
     } dans aucun de ces chiffres : il y a plus de compteurs, d’unités ou de devises qu’Allod n’en additionne.
-insights-got-back = En { $month }, vos remboursements dépassent vos dépenses de { $amount }
+insights-got-back = Vos remboursements dépassent vos dépenses de { $amount } { $when }
 insights-total-back = Vos remboursements dépassent vos dépenses de { $amount }.
 insights-week-back = En sept jours, jusqu’au { $day }, vos remboursements dépassent vos dépenses de { $amount }
 insights-week-refunds = Il a déduit { $amount }, qui semblent vous avoir été remboursés.
@@ -132,6 +154,19 @@ insights-all-caption = Classés par coût annuel
 insights-notice = Une chose cette semaine
 insights-notice-renews = Un contrat se renouvelle le { $day }.
 insights-notice-dearer = Un contrat a augmenté.
+insights-found = Allod a trouvé { $count ->
+        [one] un paiement régulier
+       *[other] { $count } paiements réguliers
+    }, environ { $amount } par mois
+insights-found-dearest = Ce qui coûte le plus
+insights-found-others = { $count ->
+        [one] Il y en a un autre.
+       *[other] Il y en a { $count } autres.
+    }
+insights-found-guessed = Allod le devine d’après le rythme de vos paiements.
+insights-found-see = Tout voir, avec les prochaines échéances
+insights-found-next = C’est deviné d’après le rythme de vos paiements. Pour voir les échéances : allod insights renews
+insights-found-waiting = Allod cherche encore vos contrats.
 
 ## One company
 
@@ -140,7 +175,7 @@ insights-you-pay = Vous payez environ { $price }.
 insights-each-by-year = Le paiement moyen à { $name }, année par année
 insights-total-by-year = Ce que vous avez payé à { $name } chaque année
 insights-can-do = Ce que vous pouvez faire
-insights-see-payments = Retrouver ces paiements
+insights-see-payments = Voir chaque paiement
 insights-see-company = Voir ce que { $name } a sur vous
 
 ## Energy
@@ -175,7 +210,8 @@ insights-unit-steps = pas
 
 ## Columns and groups
 
-insights-column-months = Sur { $count } mois
+insights-column-twelve = 12 mois
+insights-column-payer = Versé par
 insights-column-day = Jour
 insights-column-month = Mois
 insights-column-year = Année
@@ -212,6 +248,7 @@ insights-group-loans = Crédits
 insights-group-services = Services
 insights-group-transfers = Virements
 insights-group-card = Carte sans détail
+insights-group-income = Revenus
 insights-group-refunds = Remboursements, déduits
 insights-group-own = Virements vers vos comptes
 insights-group-repaid = Règlements d’une carte dont les achats sont comptés

@@ -2,17 +2,22 @@
 //!
 //! A notification names neither a company nor an amount, because whom one pays can be sensitive.
 
+use allod_core::finance::sums::REFUNDS;
 use allod_protocol::sharing::gift::is_given;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
     figures::{day, measure, money, number, used},
+    period::{Period, opens},
     routes::{ContractJson, InsightsJson, SumJson},
 };
 use crate::{
     client::{ClientError, Url},
-    features::records::search::SortedRecordJson,
+    features::{
+        corrections::{Forms, not_a_contract_button},
+        records::search::SortedRecordJson,
+    },
     page::{Item, Locale, Rank, Reader, bdi, things::named},
 };
 
@@ -44,11 +49,12 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 input type="hidden" name="date" value=(contract.to);
                 button.plain { (locale.word("insights-keep")) }
             }
+            (not_a_contract_button(reader, &contract.group, &contract.value, "/"))
         };
         let line = locale.text("insights-notice-renews", [("day", locale.date_text(day(&contract.to)).into())]);
         news.push(renewal(locale, contract).actions(actions).notice(weekly(), line));
     }
-    for rise in rises(locale, &overview.contracts, DEARER_DAYS) {
+    for rise in rises(reader, &overview.contracts, DEARER_DAYS, "/") {
         news.push(rise.notice(weekly(), locale.text("insights-notice-dearer", [])));
     }
     news.extend(spending(locale, &overview.week, &overview.refunded));
@@ -81,17 +87,25 @@ fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<I
         true => locale.say("insights-week-back", [listed(week, Decimal::NEGATIVE_ONE), until()]),
         false => locale.say("insights-week", [listed(week, Decimal::ONE), until()]),
     };
+    let period = Period::of(week.first()?);
+    let refund = |sum: &SumJson| {
+        opens(&period.payments(&sum.unit).with("category", REFUNDS), money(locale, number(&sum.value), &sum.unit))
+    };
+    let refunds = locale.list(&refunded.iter().map(refund).collect::<Vec<_>>());
     let line = html! {
         (locale.say("insights-week-count", [("count", week.iter().map(|sum| sum.count).sum::<u64>().into())]))
-        @if !refunded.is_empty() { " " (locale.say("insights-week-refunds", [listed(refunded, Decimal::ONE)])) }
+        @if !refunded.is_empty() { " " (locale.say("insights-week-refunds", [("amount", refunds.into())])) }
         @if let [sum] = week {
             @if !sum.group.is_empty() && sum.count > 1 {
-                " " (locale.say("insights-week-most", [("name", (&sum.group).into())]))
+                @let payments = period.payments(&sum.unit).with("payee", &sum.group);
+                @let name = html! { a href=(payments.as_str()) { (bdi(&sum.group)) } };
+                " " (locale.say("insights-week-most", [("name", name.into())]))
             }
         }
+        " " a href="/insights" { (locale.word("page-import-spending")) } "."
         @if last < locale.day_ahead(-STALE_DAYS) { " " a href="/import" { (locale.word("insights-stale")) } }
     };
-    Some(Item::new(Rank::Figure, title, "/insights".to_owned(), line))
+    Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")).as_str().to_owned(), line))
 }
 
 pub fn charges_path(name: &str) -> String {
@@ -126,15 +140,17 @@ pub fn renewal(locale: &Locale, contract: &ContractJson) -> Item {
         .end(on("insights-renews-on", &contract.to))
 }
 
-/// Returns the contracts whose price rose in the last `days`, the latest first.
-pub fn rises(locale: &Locale, contracts: &[ContractJson], days: i64) -> Vec<Item> {
+/// Returns the contracts whose price rose in the last `days`, the latest first. `here` is the screen that shows them.
+pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64, here: &str) -> Vec<Item> {
+    let locale = forms.locale();
     let mut risen: Vec<_> = contracts.iter().filter(|contract| contract.rose_within(locale, days)).collect();
     risen.sort_by(|one, other| other.since.cmp(&one.since));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = locale.say("insights-dearer", [("name", (&contract.group).into())]);
         let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), html! { (rise(locale, contract)?) });
-        let item = item.actions(compare(locale, contract));
+        let denial = not_a_contract_button(forms, &contract.group, &contract.value, here);
+        let item = item.actions(html! { (compare(locale, contract)) (denial) });
         Some(item.end(locale.say("insights-dearer-by", [("amount", money(locale, more, &contract.unit).into())])))
     };
     risen.into_iter().filter_map(item).collect()

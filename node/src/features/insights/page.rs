@@ -1,32 +1,33 @@
 //! Screens for the year's spending, renewals, a company's charges, and energy use compared with last year.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+mod spending;
 
-use allod_core::finance::{CARD, FUTURE};
 use axum::Router;
-use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
+use self::spending::Spending;
 use super::{
     chart::{Chart, Column, table},
     figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
+    found::{Found, RISE_DAYS},
     news::{self, KEPT, charges_path},
-    routes::{By, ContractJson, InsightsJson, LEFT_OUT, MeterJson, SumJson},
+    period::{Period, opens},
+    routes::{By, ContractJson, InsightsJson, MeterJson, SumJson},
 };
 use crate::{
     client::Url,
+    features::corrections::{correct_link, not_a_contract_button, unknown_payees},
     page::{
         Item, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get,
         get_post, indexed,
     },
 };
 
-/// How many days the list of contracts looks ahead for renewals, and back for price rises.
+/// How many days the list of contracts looks ahead for renewals.
 const AHEAD: i64 = 61;
-const BACK: i64 = 365;
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -50,14 +51,12 @@ fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
 
 async fn year(context: PageContext) -> Shown {
     let InsightsJson { contracts, skipped, .. } = overview(&context).await?;
-    let spent = sums(&context, "spend", By::Month).await?;
-    let (future, left_out): (Vec<_>, Vec<_>) =
-        sums(&context, LEFT_OUT, By::Month).await?.into_iter().partition(|sum| sum.group == FUTURE);
-    let left_out = Series::by_unit(&left_out);
+    let spending = Spending::read(&context).await?;
     let mut measured = sums(&context, "energy", By::Month).await?;
     measured.extend(sums(&context, "steps", By::Month).await?);
-    let locale = &context.locale;
-    let rises = news::rises(locale, &contracts, BACK);
+    let (locale, here) = (&context.locale, context.here.to_string());
+    let unknown = unknown_payees(&context, &here).await?;
+    let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
     let dearer = rises.len();
     let content = html! {
         div.top {
@@ -71,27 +70,12 @@ async fn year(context: PageContext) -> Shown {
                 @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
+        (spending.render(&context))
+        (unknown)
         (became_dearer(locale, rises))
-        @for series in Series::by_unit(&spent) {
-            (spending(locale, &series, left_out.iter().find(|one| one.unit == series.unit)))
-        }
-        @for series in left_out.iter().filter(|series| spent.iter().all(|sum| sum.unit != series.unit)) {
-            section.part {
-                h2 { (locale.word("insights-nothing-spent")) }
-                (not_spent(locale, series, series.last(), months(locale, series).len()))
-            }
-        }
-        @for series in Series::by_unit(&future) {
-            p {
-                (locale.say(
-                    "insights-future",
-                    [("count", series.count().into()), ("amount", money(locale, series.total(), series.unit).into())],
-                ))
-            }
-        }
         @for series in Series::by_group(&measured) { (usage(locale, &series)) }
         (too_many(locale, skipped))
-        @if spent.is_empty() && left_out.is_empty() && measured.is_empty() {
+        @if spending.is_empty() && measured.is_empty() {
             (nothing_yet(locale, "insights-empty"))
         } @else {
             p.soft { (locale.word("insights-missing")) " " a href="/import" { (locale.word("page-data-import")) } }
@@ -128,64 +112,6 @@ fn months(locale: &Locale, series: &Series<'_>) -> Vec<Column> {
     firsts.skip_while(|first| !periods.contains_key(first)).map(column).collect()
 }
 
-/// Renders each group's total for the month `last`, and for the `count` months up to it.
-fn by_group(locale: &Locale, series: &Series<'_>, [caption, head]: [&str; 2], last: Date, count: usize) -> Markup {
-    let sums = series.sums.iter().copied().filter(|sum| day(&sum.from) <= last).collect();
-    let (series, unit) = (Series { sums, ..*series }, series.unit);
-    let latest: BTreeMap<_, _> = series.groups(last).into_iter().collect();
-    let row = |(group, total)| {
-        let amounts = [latest.get(group).copied().unwrap_or_default(), total];
-        (group_name(locale, group).render(), amounts.map(|amount| money(locale, amount, unit)).to_vec())
-    };
-    let first = months_before(last, i64::try_from(count).unwrap_or(1) - 1);
-    let rows: Vec<_> = series.groups(first).into_iter().map(row).collect();
-    let span = locale.text("insights-column-months", [("count", count.into())]);
-    let heads = [locale.text(head, []), month(locale, last), span];
-    html! { @if !rows.is_empty() { (table(&locale.text(caption, []), &heads, rows)) } }
-}
-
-fn not_spent(locale: &Locale, left_out: &Series<'_>, last: Date, count: usize) -> Markup {
-    html! {
-        (by_group(locale, left_out, ["insights-left-out", "insights-column-why"], last, count))
-        p.soft.small { (locale.word("insights-left-out-guessed")) }
-    }
-}
-
-fn spending(locale: &Locale, series: &Series<'_>, left_out: Option<&Series<'_>>) -> Markup {
-    let (last, columns) = (series.last(), months(locale, series));
-    let written = |amount| money(locale, amount, series.unit);
-    // The last month may be incomplete, so the average leaves it out.
-    let earlier: Vec<Decimal> = columns.iter().rev().skip(1).filter_map(|column| column.values[0]).collect();
-    let average =
-        (earlier.len() > 1).then(|| (earlier.iter().sum::<Decimal>() / Decimal::from(earlier.len())).round_dp(2));
-    let (count, latest) = (columns.len(), series.periods().get(&last).copied().unwrap_or_default());
-    let has_card = series.groups(months_before(last, 11)).iter().any(|(group, _)| *group == CARD);
-    let said = match last == locale.day_ahead(0).first_of_month() {
-        _ if latest < Decimal::ZERO => "insights-got-back",
-        true => "insights-spent-so-far",
-        false => "insights-spent",
-    };
-    let title = [("amount", written(latest.abs()).into()), ("month", month(locale, last).into())];
-    let chart = Chart {
-        caption: locale.text("insights-by-month", []),
-        titles: titles(locale, &["month", "spent"]),
-        columns,
-        average,
-        note: average.map(|average| locale.text("insights-average", [("amount", written(average).into())])),
-        written: &written,
-    };
-    html! {
-        section.part {
-            h2 { (locale.say(said, title)) }
-            @if series.unit.is_empty() { p { (locale.word("insights-no-currency")) } }
-            (chart.draw(locale))
-            (by_group(locale, series, ["insights-by-category", "insights-column-category"], last, count))
-            p.soft.small { (locale.word("insights-guessed")) @if has_card { " " (locale.word("insights-card")) } }
-            @if let Some(left_out) = left_out { (not_spent(locale, left_out, last, count)) }
-        }
-    }
-}
-
 fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
     let written = |amount| measure(locale, amount, series.unit);
     let chart = Chart {
@@ -215,37 +141,44 @@ fn renews_title(locale: &Locale, contracts: &[ContractJson]) -> String {
 async fn renews(context: PageContext) -> Shown {
     let (contracts, locale) = (overview(&context).await?.contracts, &context.locale);
     let soon: Vec<_> = contracts.iter().filter(|contract| contract.renews_within(locale, AHEAD)).collect();
-    let (title, rises) = (renews_title(locale, &contracts), news::rises(locale, &contracts, BACK));
+    let (title, here) = (renews_title(locale, &contracts), context.here.to_string());
+    let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
+    let actions = |contract: &ContractJson| {
+        html! { (news::end_it(locale, contract)) (not_a_contract_button(&context, &contract.group, &contract.value, &here)) }
+    };
     let content = html! {
         (back("/insights", locale.word("insights-place")))
         div.top { h1 { (title) } p.lead { (locale.word("insights-renews-lead")) } }
         @if !soon.is_empty() {
             ul.needs {
-                @for contract in soon { (news::renewal(locale, contract).actions(news::end_it(locale, contract))) }
+                @for contract in soon { (news::renewal(locale, contract).actions(actions(contract))) }
             }
         }
         (became_dearer(locale, rises))
-        @if contracts.is_empty() {
-            (nothing_yet(locale, "insights-none-renews"))
+        @if let Some(found) = Found::of(locale, &contracts) {
+            (all_contracts(&context, &found))
         } @else {
-            (all_contracts(locale, &contracts))
+            (nothing_yet(locale, "insights-none-renews"))
         }
     };
     Ok(context.screen(Tab::Data, &title, &content))
 }
 
-fn all_contracts(locale: &Locale, contracts: &[ContractJson]) -> Markup {
-    let mut sorted: Vec<_> = contracts.iter().map(|contract| (contract, contract.yearly(&contract.value))).collect();
-    sorted.sort_by_key(|&(contract, yearly)| (&contract.unit, Reverse(yearly)));
-    let totals = sorted.chunk_by(|one, other| one.0.unit == other.0.unit).map(|same| {
-        let monthly = same.iter().map(|(_, yearly)| yearly).sum::<Decimal>() / Decimal::from(12);
-        html! { (money(locale, monthly.round_dp(2), &same[0].0.unit)) }
+fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
+    let (locale, here) = (&context.locale, context.here.to_string());
+    let rows = context.paged(&found.contracts).iter().map(|contract| {
+        let payments = Period::default().payments(&contract.unit).with("payee", &contract.group);
+        let name = html! {
+            a.yours href=(charges_path(&contract.group)) { (bdi(&contract.group)) }
+            div.meta {
+                a href=(payments.as_str()) { (contract.price(locale)) }
+                (not_a_contract_button(context, &contract.group, &contract.value, &here))
+            }
+        };
+        let yearly = money(locale, contract.yearly(&contract.value), &contract.unit);
+        (name, vec![locale.date_text(day(&contract.to)), yearly])
     });
-    let rows = sorted.iter().map(|(contract, yearly)| {
-        let name = html! { a href=(charges_path(&contract.group)) { (bdi(&contract.group)) } };
-        (name, vec![locale.date_text(day(&contract.to)), money(locale, *yearly, &contract.unit)])
-    });
-    let cost = [("count", contracts.len().into()), ("amount", locale.list(&totals.collect::<Vec<_>>()).into())];
+    let cost = [("count", found.contracts.len().into()), ("amount", found.monthly().into())];
     html! {
         section.part {
             h2 { (locale.word("insights-all-title")) }
@@ -255,6 +188,7 @@ fn all_contracts(locale: &Locale, contracts: &[ContractJson]) -> Markup {
                 &titles(locale, &["company", "next", "yearly"]),
                 rows.collect(),
             ))
+            (context.pager(found.contracts.len()))
         }
     }
 }
@@ -275,7 +209,10 @@ async fn charges(context: PageContext, name: String) -> Shown {
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
     let is_registered = context.get::<IgnoredAny>(&Url::new("/v1/companies").part(&name)).await.is_ok();
     let (locale, all) = (&context.locale, Series::by_unit(&paid));
-    let totals: Vec<Markup> = all.iter().map(|series| html! { (money(locale, series.total(), series.unit)) }).collect();
+    let total = |series: &Series<'_>| {
+        opens(&Period::default().payments(series.unit).with("payee", &name), money(locale, series.total(), series.unit))
+    };
+    let totals: Vec<Markup> = all.iter().map(total).collect();
     let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
     let title = [("name", (&name).into()), ("amount", locale.list(&totals).into()), ("year", since.into())];
     let content = html! {
@@ -288,13 +225,21 @@ async fn charges(context: PageContext, name: String) -> Shown {
                         locale.text("insights-you-pay", [("price", contract.price(locale).into())])
                     }))
                 }
+                (not_a_contract_button(&context, &contract.group, &contract.value, &context.here.to_string()))
             }
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
         section.part {
             h2 { (locale.word("insights-can-do")) }
             ul.ledger {
-                li { a href=(Url::new("/data").with("q", &name).as_str()) { (locale.word("insights-see-payments")) } }
+                li {
+                    a href=(Url::new("/payments").with("payee", &name).as_str()) {
+                        (locale.word("insights-see-payments"))
+                    }
+                }
+                @if let [series] = &Series::by_group(&paid)[..] {
+                    li { (correct_link(locale, series.group, "/insights")) }
+                }
                 @if is_registered {
                     li {
                         a href=(company_path(&name)) {
@@ -333,10 +278,14 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
         average: None,
         written: &written,
     };
+    let link = |sum: &&SumJson| Period::of(sum).payments(series.unit).with("payee", series.group);
+    let links: Vec<Url> = series.sums.iter().map(link).collect();
     let rows =
-        series.sums.iter().map(|sum| (html! { (year(sum)) }, vec![sum.count.to_string(), written(number(&sum.value))]));
+        series.sums.iter().zip(&links).map(|(sum, link)| {
+            (html! { (year(sum)) }, vec![sum.count.render(), opens(link, written(number(&sum.value)))])
+        });
     html! {
-        (chart.draw(locale))
+        (chart.draw_linked(locale, &links, &|place| place + 1 == links.len()))
         @if is_contract {
             (table(&caption("insights-total-by-year"), &titles(locale, &["year", "payments", "spent"]), rows.collect()))
         }

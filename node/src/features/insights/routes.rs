@@ -2,11 +2,16 @@
 //!
 //! Amounts are decimal strings, and days are dates.
 
-use std::{collections::BTreeMap, num::NonZeroUsize, sync::Arc, time::Duration};
+use std::{cmp::Reverse, collections::BTreeMap, num::NonZeroUsize, ops::RangeInclusive, sync::Arc, time::Duration};
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    finance::{Books, contracts::Contract, days_between, readings::Usage},
+    finance::{
+        Books,
+        contracts::Contract,
+        readings::Usage,
+        sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total},
+    },
 };
 use axum::Json;
 use clap::ValueEnum;
@@ -21,9 +26,8 @@ use crate::{
     features::records::search::{self, with_index},
 };
 
-/// The value of `of` for payments that are not spending. [`REFUNDS`] is the group of the refunds among them.
+/// The value of `of` for payments that are not spending.
 pub const LEFT_OUT: &str = "left-out";
-pub const REFUNDS: &str = "refunds";
 
 const QUERY_WITHIN: Duration = Duration::from_secs(20);
 
@@ -93,14 +97,6 @@ impl By {
             Self::Year => "year",
         }
     }
-
-    fn around(self, day: Date) -> (Date, Date) {
-        match self {
-            Self::Day => (day, day),
-            Self::Month => (day.first_of_month(), day.last_of_month()),
-            Self::Year => (day.first_of_year(), day.last_of_year()),
-        }
-    }
 }
 
 /// The sum of one period, unit and group.
@@ -124,73 +120,83 @@ async fn books(api: &Api) -> Result<Arc<Books>, Failure> {
     search::books(api).await
 }
 
-fn written(amount: Decimal) -> String {
+pub fn written(amount: Decimal) -> String {
     amount.normalize().to_string()
 }
 
-/// What was spent or used, oldest first.
+impl SumJson {
+    /// A sum of payments, with its period cut to the days that were asked for.
+    fn of(total: &Total<'_>, days: &RangeInclusive<Date>) -> Self {
+        Self {
+            from: total.period.0.max(*days.start()).to_string(),
+            to: total.period.1.min(*days.end()).to_string(),
+            value: written(total.amount),
+            unit: total.currency.to_owned(),
+            group: total.group.to_owned(),
+            count: total.count,
+        }
+    }
+}
+
+/// Reads `since` and `until`. Without them, the days are all that a payment can have.
+pub fn days(parameters: &Parameters) -> Result<RangeInclusive<Date>, Failure> {
+    let day = |name| parameters.one(name)?.map_or(Ok(None), |_| parameters.read::<Date>(name, "a date"));
+    Ok(day("since")?.unwrap_or(Date::ZERO)..=day("until")?.unwrap_or(Date::MAX))
+}
+
+/// What was spent, earned or used, oldest first.
 #[utoipa::path(get, path = "/v1/insights", responses((status = 200, body = Items<SumJson>)),
     params(
-        ("of" = Option<String>, Query, description = "`spend` (the default), `energy`, `steps`, a company's name, or \
-            `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and `future`"),
-        ("by" = Option<String>, Query, description = "`day`, `month` (the default) or `year`"),
+        ("of" = Option<String>, Query, description = "`spend` (the default), `income`, `energy`, `steps`, a company's \
+            name, or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and \
+            `future`"),
+        ("by" = Option<String>, Query, description = "`day`, `month` (the default), `year`, or `whole` for one period"),
+        ("group" = Option<String>, Query, description = "For money: `category`, `payee` or `none`. The default is \
+            `payee` for income and for a company, else `category`"),
+        ("largest" = Option<usize>, Query,
+            description = "Only so many groups of each period and unit, the largest first"),
         ("since" = Option<String>, Query, description = "The first day"),
         ("until" = Option<String>, Query, description = "The last day")))]
 async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>> {
     let of = parameters.one("of")?.unwrap_or_else(|| "spend".to_owned());
-    let by = parameters.one("by")?.map_or(Ok(By::Month), |by| By::from_str(&by, false));
-    let by = by.map_err(|_| bad_parameter("by", "is not day, month or year"))?;
-    let day = |name| parameters.one(name)?.map_or(Ok(None), |_| parameters.read::<Date>(name, "a date"));
-    let (since, until) = (day("since")?.unwrap_or(Date::MIN), day("until")?.unwrap_or(Date::MAX));
-    let books = books(&api).await?;
-    type Group<'a> = ((Date, Date), &'a str, &'a str);
-    let mut sums: BTreeMap<Group<'_>, (Decimal, u64)> = BTreeMap::new();
-    let mut add = |day, unit, group, amount: Decimal, counts: bool| {
-        if (since..=until).contains(&day) {
-            let (sum, count) = sums.entry((by.around(day), unit, group)).or_default();
-            (*sum, *count) = (*sum + amount, *count + u64::from(counts));
-        }
-    };
-    match of.as_str() {
-        "spend" => {
-            for (paid, amount) in books.spending() {
-                add(paid.day, paid.currency.as_str(), paid.category, amount, amount > Decimal::ZERO);
-            }
-        }
-        LEFT_OUT => {
-            let refunds = books.refunds.iter().map(|refund| (refund, REFUNDS));
-            for (paid, why) in books.left_out.iter().map(|paid| (paid, paid.category)).chain(refunds) {
-                add(paid.day, &paid.currency, why, paid.amount, true);
-            }
-        }
-        "energy" | "steps" => {
-            for usage in books.usage.iter().filter(|usage| (usage.group == "steps") == (of == "steps")) {
-                for (day, amount) in &usage.days {
-                    add(*day, &usage.unit, &usage.group, *amount, true);
-                }
-            }
-        }
+    let steps = [("day", Step::Day), ("month", Step::Month), ("year", Step::Year), ("whole", Step::Whole)];
+    let groups = [("category", Group::Category), ("payee", Group::Payee), ("none", Group::Nothing)];
+    let (step, group) = (parameters.word("by", &steps)?.unwrap_or(Step::Month), parameters.word("group", &groups)?);
+    let (days, largest) = (days(&parameters)?, parameters.read::<usize>("largest", "a number")?);
+    let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
+    let mut totals = match of.as_str() {
+        "spend" => books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category)),
+        INCOME => books.totals(&all(Flow::Income), step, group.unwrap_or(Group::Payee)),
+        LEFT_OUT => books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category)),
+        "energy" | "steps" => measured(&books, of == "steps", &days, step),
         name => {
-            let keys = books.payees_named(name);
-            if keys.is_empty() {
+            let filter = Filter { payees: Some(books.payees_named(name)), ..all(Flow::Spending) };
+            if books.lines(&Filter { days: Date::MIN..=Date::MAX, ..filter.clone() }, 0, 1).is_empty() {
                 return Err(NodeRefusal::NeverPaid { name: of }.into());
             }
-            for (paid, amount) in books.spending() {
-                if let Some(payee) = paid.payee.as_ref().filter(|payee| keys.contains(payee.key.as_str())) {
-                    add(paid.day, &paid.currency, &payee.name, amount, amount > Decimal::ZERO);
-                }
-            }
+            books.totals(&filter, step, group.unwrap_or(Group::Payee))
+        }
+    };
+    if largest.is_some() {
+        totals.sort_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
+    }
+    let alike = totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
+    let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
+    Ok(Json(Items { items: items.map(|total| SumJson::of(total, &days)).collect(), next: None }))
+}
+
+/// The sums of steps, or else of all meters. Their unit stands in place of a currency.
+fn measured<'b>(books: &'b Books, of_steps: bool, days: &RangeInclusive<Date>, step: Step) -> Vec<Total<'b>> {
+    let mut sums: BTreeMap<_, (Decimal, u64)> = BTreeMap::new();
+    for usage in books.usage.iter().filter(|usage| (usage.group == "steps") == of_steps) {
+        for (day, amount) in usage.days.iter().filter(|(day, _)| days.contains(day)) {
+            let (sum, count) = sums.entry((step.around(*day), usage.unit.as_str(), usage.group.as_str())).or_default();
+            (*sum, *count) = (*sum + amount, *count + 1);
         }
     }
-    let items = sums.into_iter().map(|(((from, to), unit, group), (sum, count))| SumJson {
-        from: from.max(since).to_string(),
-        to: to.min(until).to_string(),
-        value: written(sum),
-        unit: unit.to_owned(),
-        group: group.to_owned(),
-        count,
-    });
-    Ok(Json(Items { items: items.collect(), next: None }))
+    let total =
+        |((period, currency, group), (amount, count))| Total { period, currency, group, amount, count, refunds: 0 };
+    sums.into_iter().map(total).collect()
 }
 
 /// Payments that will probably come again.
@@ -298,40 +304,31 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
     })
 }
 
-/// Sums the seven days up to the last payment, either all spending or only the refunds.
-fn last_week(books: &Books, of_refunds: bool) -> Vec<SumJson> {
-    let Some(last) = books.spending().map(|(paid, _)| paid.day).max() else { return Vec::new() };
-    let mut currencies: BTreeMap<&str, (u64, BTreeMap<&str, Decimal>)> = BTreeMap::new();
-    for (paid, amount) in books.spending().filter(|(paid, _)| days_between(paid.day, last) < 7) {
-        let is_refund = amount < Decimal::ZERO;
-        if is_refund || !of_refunds {
-            let (count, payees) = currencies.entry(&paid.currency).or_default();
-            *count += u64::from(is_refund == of_refunds);
-            let name = paid.payee.as_ref().map_or("", |payee| &payee.name);
-            *payees.entry(name).or_default() += if of_refunds { paid.amount } else { amount };
-        }
-    }
-    let sums = currencies.into_iter().map(|(unit, (count, payees))| {
-        let most = payees.iter().filter(|(_, sum)| **sum > Decimal::ZERO).max_by_key(|(_, sum)| **sum);
-        SumJson {
-            from: last.saturating_sub(jiff::Span::new().days(6)).to_string(),
-            to: last.to_string(),
-            value: written(payees.values().sum()),
-            unit: unit.to_owned(),
-            group: most.map_or("", |(name, _)| name).to_owned(),
-            count,
-        }
-    });
-    sums.collect()
+/// Sums the seven days up to the last payment: all spending, and then only the refunds.
+fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
+    let newest = [&books.payments, &books.refunds].into_iter().filter_map(|list| Some(list.last()?.day)).max();
+    let Some(last) = newest else { return Default::default() };
+    let days = last.saturating_sub(jiff::Span::new().days(6))..=last;
+    let refunds = Filter { category: Some(REFUNDS.to_owned()), ..Filter::of(Flow::LeftOut, days.clone()) };
+    [Filter::of(Flow::Spending, days.clone()), refunds].map(|filter| {
+        let payees = books.totals(&filter, Step::Whole, Group::Payee);
+        let sum = |total: Total<'_>| {
+            let paid = payees.iter().filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO);
+            let group = paid.max_by_key(|payee| payee.amount).map_or("", |payee| payee.group);
+            SumJson::of(&Total { group, ..total }, &days)
+        };
+        books.totals(&filter, Step::Whole, Group::Nothing).into_iter().map(sum).collect()
+    })
 }
 
 /// The last week of spending, the contracts, and each meter against the year before.
 #[utoipa::path(get, path = "/v1/insights/overview", responses((status = 200, body = InsightsJson)))]
 async fn insights_overview(api: Api) -> Reply<InsightsJson> {
     let books = books(&api).await?;
+    let [week, refunded] = last_week(&books);
     Ok(Json(InsightsJson {
-        week: last_week(&books, false),
-        refunded: last_week(&books, true),
+        week,
+        refunded,
         skipped: books.skipped,
         contracts: books.contracts.iter().map(Into::into).collect(),
         meters: books.usage.iter().filter_map(compared).collect(),

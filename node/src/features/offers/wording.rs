@@ -26,11 +26,11 @@ pub fn amount(lang: Lang, written: &str) -> String {
     format!("{whole}{}{decimals:0<2}", if lang == Lang::French { ',' } else { '.' })
 }
 
-/// The price of an offer's file, such as "15.00 EUR a month, 0.27 EUR a kWh".
+/// The price of an offer's file, such as "€15.00 a month, €0.27 a kWh".
 pub fn price(lang: Lang, file: &Value) -> String {
     let price = &file["price"];
     let said = |id: &str, written: &Value, facts: Facts| {
-        let money = format!("{} {}", amount(lang, written.as_str()?), price["currency"].as_str()?);
+        let money = crate::page::Locale::new(lang).money(written.as_str()?.parse().ok()?, price["currency"].as_str()?);
         Some(Messages::of(lang).text(id, &facts.text("amount", money)))
     };
     let is_due = |name: &&str| price[name].as_str().is_some_and(|amount| amount.contains(|digit| digit > '0'));

@@ -36,8 +36,11 @@ pub fn typed_amount(screen: &Screen, text: &str) -> String {
     converted.unwrap_or_else(|| text.to_owned())
 }
 
-/// A number or an amount with the decimal sign of the reader's language.
+/// A number or an amount of the API as the reader's language writes it.
 fn figure(screen: &Screen, written: &str) -> String {
+    if let Some((Ok(amount), currency)) = written.split_once(' ').map(|(digits, currency)| (digits.parse(), currency)) {
+        return crate::page::Locale::new(screen.lang()).money(amount, currency);
+    }
     if screen.lang() == Lang::French { plain(written).replace('.', ",") } else { plain(written) }
 }
 
@@ -154,10 +157,7 @@ fn tariff(screen: &Screen, tariff: &TariffJson) -> Option<String> {
     if tariff.kwh.is_none() && is_zero(&tariff.monthly) {
         return None;
     }
-    let price = |number: &str| {
-        let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-        Facts::none().text("price", figure(screen, &format!("{whole}.{part:0<2} {}", tariff.currency)))
-    };
+    let price = |number: &str| Facts::none().text("price", figure(screen, &format!("{number} {}", tariff.currency)));
     let fixed = [("wishes-price-once", &tariff.once), ("wishes-price-monthly", &tariff.monthly)];
     let fixed = fixed.into_iter().filter(|(_, number)| !is_zero(number));
     let parts = fixed.chain(tariff.kwh.iter().map(|kwh| ("wishes-price-kwh", kwh)));

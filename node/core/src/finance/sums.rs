@@ -1,0 +1,339 @@
+//! Adds up payments, and lists the payments behind each sum.
+//!
+//! One [`Filter`] serves both, so a list always adds up to its figure. Each month's sums are made once, with the
+//! books. Only a request that cuts a month, or that names payees, reads single payments.
+
+#[cfg(test)]
+mod tests;
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
+    ops::{Range, RangeInclusive},
+};
+
+use allod_formats::payee;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+use super::{Books, FUTURE, OWN, Payment, REPAID};
+
+/// The category of all income.
+pub const INCOME: &str = "income";
+/// The category of refunds where they are listed by themselves. In spending, each has the category of its purchase.
+pub const REFUNDS: &str = "refunds";
+/// The categories that are no spending.
+pub const NOT_SPENT: [&str; 5] = [INCOME, REFUNDS, OWN, REPAID, FUTURE];
+
+/// What is added up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flow {
+    /// Payments, less refunds.
+    Spending,
+    Income,
+    /// Refunds, and debits that are no spending. Both are positive here.
+    LeftOut,
+}
+
+impl Flow {
+    /// The flow to which a category belongs.
+    #[must_use]
+    pub fn of(category: &str) -> Self {
+        match category {
+            INCOME => Self::Income,
+            _ if NOT_SPENT.contains(&category) => Self::LeftOut,
+            _ => Self::Spending,
+        }
+    }
+
+    const fn lists(self) -> &'static [List] {
+        match self {
+            Self::Spending => &[List::Refunds, List::Payments],
+            Self::Income => &[List::Income],
+            Self::LeftOut => &[List::Refunds, List::LeftOut],
+        }
+    }
+}
+
+/// Which payments count. A part that is `None` lets all through.
+#[derive(Clone, Debug)]
+pub struct Filter {
+    pub flow: Flow,
+    pub days: RangeInclusive<Date>,
+    pub category: Option<String>,
+    /// Exact names, as [`Books::payees`] gives them.
+    pub payees: Option<BTreeSet<String>>,
+    /// An empty one means the payments whose file names no currency.
+    pub currency: Option<String>,
+}
+
+impl Filter {
+    /// All of a flow on these days.
+    #[must_use]
+    pub const fn of(flow: Flow, days: RangeInclusive<Date>) -> Self {
+        Self { flow, days, category: None, payees: None, currency: None }
+    }
+
+    fn admits(&self, line: &Line<'_>) -> bool {
+        self.category.as_ref().is_none_or(|category| category == line.category)
+            && self.currency.as_ref().is_none_or(|currency| *currency == line.payment.currency)
+    }
+}
+
+/// The length of the periods that get a sum each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Day,
+    Month,
+    Year,
+    /// One period for all days.
+    Whole,
+}
+
+impl Step {
+    /// The first and the last day of the period around a day.
+    #[must_use]
+    pub fn around(self, day: Date) -> (Date, Date) {
+        match self {
+            Self::Day => (day, day),
+            Self::Month => (day.first_of_month(), day.last_of_month()),
+            Self::Year => (day.first_of_year(), day.last_of_year()),
+            Self::Whole => (Date::MIN, Date::MAX),
+        }
+    }
+}
+
+/// What gets a sum of its own, besides each period and each currency.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    Nothing,
+    Category,
+    /// Payments without a payee have an empty name.
+    Payee,
+}
+
+/// A payment as it counts in its flow.
+pub struct Line<'b> {
+    pub payment: &'b Payment,
+    pub category: &'static str,
+    /// Negative for a refund among spending.
+    pub amount: Decimal,
+}
+
+/// The sum of one period, currency and group.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Total<'b> {
+    pub period: (Date, Date),
+    pub currency: &'b str,
+    pub group: &'b str,
+    pub amount: Decimal,
+    /// The lines that were added.
+    pub count: u64,
+    /// The lines that were taken off.
+    pub refunds: u64,
+}
+
+#[derive(Clone, Copy)]
+enum List {
+    Payments,
+    Refunds,
+    Income,
+    LeftOut,
+}
+
+impl List {
+    const ALL: [Self; 4] = [Self::Payments, Self::Refunds, Self::Income, Self::LeftOut];
+
+    fn of(self, books: &Books) -> &[Payment] {
+        match self {
+            Self::Payments => &books.payments,
+            Self::Refunds => &books.refunds,
+            Self::Income => &books.income,
+            Self::LeftOut => &books.left_out,
+        }
+    }
+
+    fn line(self, flow: Flow, payment: &Payment, amount: Decimal) -> Line<'_> {
+        let (category, amount) = match (self, flow) {
+            (Self::Refunds, Flow::Spending) => (payment.category, -amount),
+            (Self::Refunds, _) => (REFUNDS, amount),
+            (Self::Income, _) => (INCOME, amount),
+            _ => (payment.category, amount),
+        };
+        Line { payment, category, amount }
+    }
+}
+
+/// The sum of alike payments in one month. The first of them tells the month and what they have in common.
+#[derive(Clone, Copy)]
+struct Sum {
+    first: u32,
+    count: u32,
+    amount: Decimal,
+}
+
+/// The monthly sums of one list, oldest first.
+#[derive(Default)]
+struct Monthly {
+    by_category: Vec<Sum>,
+    /// Each category of a payee has its own.
+    by_payee: Vec<Sum>,
+    /// The places of each payee's payments, by its name.
+    places: HashMap<String, Vec<u32>>,
+}
+
+/// The monthly sums of all lists.
+#[derive(Default)]
+pub(super) struct Sums([Monthly; 4]);
+
+impl Sums {
+    pub(super) fn of(books: &Books) -> Self {
+        Self(List::ALL.map(|list| Monthly::of(list.of(books))))
+    }
+}
+
+impl Monthly {
+    fn of(payments: &[Payment]) -> Self {
+        let by_payee = summed(payments, (0..payments.len()).map(|place| alone(payments, place)), name);
+        let by_category = summed(payments, by_payee.iter().copied(), |_| "");
+        let mut places: HashMap<&str, Vec<u32>> = HashMap::new();
+        for (place, payment) in payments.iter().enumerate().filter(|(_, payment)| payment.payee.is_some()) {
+            places.entry(name(payment)).or_default().push(place as u32);
+        }
+        let places = places.into_iter().map(|(name, places)| (name.to_owned(), places)).collect();
+        Self { by_category, by_payee, places }
+    }
+}
+
+fn name(payment: &Payment) -> &str {
+    payment.payee.as_ref().map_or("", |payee| &payee.name)
+}
+
+fn alone(payments: &[Payment], place: usize) -> Sum {
+    Sum { first: place as u32, count: 1, amount: payments[place].amount }
+}
+
+/// Joins the parts that share their month, currency, category and `group`. They come oldest first.
+fn summed(payments: &[Payment], parts: impl Iterator<Item = Sum>, group: fn(&Payment) -> &str) -> Vec<Sum> {
+    let (mut sums, mut known, mut month) = (Vec::new(), HashMap::new(), Date::MIN);
+    for part in parts {
+        let payment = &payments[part.first as usize];
+        if payment.day > month {
+            month = payment.day.last_of_month();
+            known.clear();
+        }
+        let place = *known.entry((&payment.currency, payment.category, group(payment))).or_insert(sums.len());
+        match sums.get_mut(place) {
+            Some(Sum { count, amount, .. }) => (*count, *amount) = (*count + part.count, *amount + part.amount),
+            None => sums.push(part),
+        }
+    }
+    sums.shrink_to_fit();
+    sums
+}
+
+/// The places of the items on these days, in a list that is sorted by day.
+fn within<T>(items: &[T], days: &RangeInclusive<Date>, day: impl Fn(&T) -> Date) -> Range<usize> {
+    let start = items.partition_point(|item| day(item) < *days.start());
+    start..items.partition_point(|item| day(item) <= *days.end()).max(start)
+}
+
+impl Books {
+    /// The sums of what passes the filter, ordered by period, currency and group.
+    #[must_use]
+    pub fn totals(&self, filter: &Filter, step: Step, group: Group) -> Vec<Total<'_>> {
+        let (since, until) = (*filter.days.start(), *filter.days.end());
+        let is_monthly =
+            step != Step::Day && filter.payees.is_none() && since.day() == 1 && until == until.last_of_month();
+        let mut sums: BTreeMap<_, (Decimal, [u64; 2])> = BTreeMap::new();
+        for &list in filter.flow.lists() {
+            let (payments, monthly) = (list.of(self), &self.sums.0[list as usize]);
+            let mut add = |sum: Sum| {
+                let line = list.line(filter.flow, &payments[sum.first as usize], sum.amount);
+                if filter.admits(&line) {
+                    let group = match group {
+                        Group::Nothing => "",
+                        Group::Category => line.category,
+                        Group::Payee => name(line.payment),
+                    };
+                    let key = (step.around(line.payment.day), line.payment.currency.as_str(), group);
+                    let (amount, counts) = sums.entry(key).or_default();
+                    *amount += line.amount;
+                    counts[usize::from(line.amount.is_sign_negative())] += u64::from(sum.count);
+                }
+            };
+            if is_monthly {
+                let made = if group == Group::Payee { &monthly.by_payee } else { &monthly.by_category };
+                made[within(made, &filter.days, |sum| payments[sum.first as usize].day)].iter().copied().for_each(add);
+            } else {
+                self.places(list, filter).for_each(|place| add(alone(payments, place)));
+            }
+        }
+        let total = |((period, currency, group), (amount, [count, refunds])): (_, (_, [u64; 2]))| Total {
+            period,
+            currency,
+            group,
+            amount,
+            count,
+            refunds,
+        };
+        sums.into_iter().map(total).collect()
+    }
+
+    /// Up to `limit` of the payments that pass the filter, newest first, after the first `skip`.
+    #[must_use]
+    pub fn lines(&self, filter: &Filter, skip: usize, limit: usize) -> Vec<Line<'_>> {
+        let mut lines = Vec::new();
+        for &list in filter.flow.lists() {
+            let payments = list.of(self);
+            let line = |place: usize| list.line(filter.flow, &payments[place], payments[place].amount);
+            let passed = self.places(list, filter).map(line).filter(|line| filter.admits(line));
+            lines.extend(passed.take(skip.saturating_add(limit)));
+        }
+        lines.sort_by_key(|line| Reverse(line.payment.day));
+        lines.into_iter().skip(skip).take(limit).collect()
+    }
+
+    /// The lines of these records on these days, whatever their flow. A refund is given as it counts in spending.
+    #[must_use]
+    pub fn lines_of(&self, records: &HashSet<&str>, days: &RangeInclusive<Date>) -> Vec<Line<'_>> {
+        let mut lines = Vec::new();
+        for list in List::ALL {
+            let payments = list.of(self);
+            let near = payments[within(payments, days, |payment| payment.day)].iter();
+            let found = near.filter(|payment| records.contains(&*payment.record));
+            lines.extend(found.map(|payment| list.line(Flow::Spending, payment, payment.amount)));
+        }
+        lines.sort_by_key(|line| Reverse(line.payment.day));
+        lines
+    }
+
+    /// The places of the payments with the filter's days and payees, newest first.
+    fn places(&self, list: List, filter: &Filter) -> Box<dyn Iterator<Item = usize>> {
+        let range = within(list.of(self), &filter.days, |payment| payment.day);
+        let Some(payees) = &filter.payees else { return Box::new(range.rev()) };
+        let known = payees.iter().filter_map(|name| self.sums.0[list as usize].places.get(name));
+        let mut places: Vec<usize> =
+            known.flatten().map(|place| *place as usize).filter(|place| range.contains(place)).collect();
+        places.sort_unstable();
+        Box::new(places.into_iter().rev())
+    }
+
+    /// The names of all who were paid or who paid. A name may be repeated.
+    pub fn payees(&self) -> impl Iterator<Item = &str> {
+        self.sums.0.iter().flat_map(|monthly| monthly.places.keys()).map(String::as_str)
+    }
+
+    /// Returns the payee with exactly this name, or else in any spelling, or else all whose names contain these words.
+    #[must_use]
+    pub fn payees_named(&self, name: &str) -> BTreeSet<String> {
+        if self.sums.0.iter().any(|monthly| monthly.places.contains_key(name)) {
+            return BTreeSet::from([name.to_owned()]);
+        }
+        let words = format!(" {} ", payee::key(self.corrections.name(name)));
+        let keyed = self.payees().map(|name| (format!(" {} ", payee::key(name)), name));
+        let found: Vec<_> = keyed.filter(|(key, _)| key.contains(&words)).collect();
+        let is_exact = found.iter().any(|(key, _)| *key == words);
+        found.into_iter().filter(|(key, _)| !is_exact || *key == words).map(|(_, name)| name.to_owned()).collect()
+    }
+}

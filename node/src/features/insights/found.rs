@@ -1,0 +1,109 @@
+//! What a statement shows at first sight: the contracts, what they cost a month, and what became dearer.
+
+use std::cmp::Reverse;
+
+use maud::{Markup, html};
+use rust_decimal::Decimal;
+
+use super::{
+    news::{charges_path, rise},
+    routes::ContractJson,
+};
+use crate::{
+    cli::{Screen, Table},
+    messages::plain,
+    page::{Locale, bdi},
+};
+
+/// The dearest contracts that are named.
+const NAMED: usize = 8;
+/// A higher price is told for this many days.
+pub const RISE_DAYS: i64 = 365;
+
+/// The contracts of some payments. There is at least one.
+pub struct Found<'c> {
+    locale: &'c Locale,
+    /// By currency, and then the dearest first.
+    pub contracts: Vec<&'c ContractJson>,
+}
+
+impl<'c> Found<'c> {
+    pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
+        let mut contracts: Vec<_> = contracts.iter().collect();
+        contracts.sort_by_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
+        (!contracts.is_empty()).then_some(Self { locale, contracts })
+    }
+
+    /// What they cost a month, in each currency.
+    pub fn monthly(&self) -> String {
+        let total = |same: &[&ContractJson]| {
+            let yearly: Decimal = same.iter().map(|contract| contract.yearly(&contract.value)).sum();
+            self.locale.money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
+        };
+        let totals: Vec<String> = self.contracts.chunk_by(|one, other| one.unit == other.unit).map(total).collect();
+        totals.join(&format!(" {} ", self.locale.text("page-and", [])))
+    }
+
+    /// Returns a title such as "Allod found 17 regular payments, about €1,234.00 a month".
+    pub fn title(&self) -> String {
+        self.locale.text("insights-found", [("count", self.contracts.len().into()), ("amount", self.monthly().into())])
+    }
+
+    /// Those whose price rose, the latest first, each with the sentence that says so.
+    fn risen(&self) -> Vec<(&'c ContractJson, String)> {
+        let risen = self.contracts.iter().filter(|contract| contract.rose_within(self.locale, RISE_DAYS));
+        let mut risen: Vec<_> = risen.filter_map(|contract| Some((*contract, rise(self.locale, contract)?))).collect();
+        risen.sort_by_key(|(contract, _)| Reverse(&contract.since));
+        risen.truncate(NAMED);
+        risen
+    }
+
+    fn others(&self) -> Option<String> {
+        let count = self.contracts.len().checked_sub(NAMED).filter(|count| *count > 0)?;
+        Some(self.locale.text("insights-found-others", [("count", count.into())]))
+    }
+
+    /// Renders all but the title. Before a home exists, there are no screens to link to.
+    pub fn sections(&self, is_linked: bool) -> Markup {
+        let (locale, risen) = (self.locale, self.risen());
+        let name = |contract: &ContractJson| {
+            let name = bdi(&contract.group);
+            html! { span.yours { @if is_linked { a href=(charges_path(&contract.group)) { (name) } } @else { (name) } } }
+        };
+        html! {
+            @if !risen.is_empty() {
+                section.part {
+                    h2 { (locale.word("insights-dearer-title")) }
+                    ul.ledger { @for (contract, why) in &risen { li { (name(contract)) p { (why) } } } }
+                }
+            }
+            section.part {
+                h2 { (locale.word("insights-found-dearest")) }
+                ul.ledger.short {
+                    @for contract in self.contracts.iter().take(NAMED) {
+                        li { div.row { (name(contract)) span.end { (contract.price(locale)) } } }
+                    }
+                }
+                p.soft {
+                    @if let Some(others) = self.others() { (others) " " }
+                    (locale.word("insights-found-guessed"))
+                }
+                @if is_linked { p { a href="/insights/renews" { (locale.word("insights-found-see")) } } }
+            }
+        }
+    }
+
+    /// The same for a terminal, with the title.
+    pub fn text(&self, screen: &Screen) -> String {
+        let row = |contract: &&ContractJson| vec![plain(&contract.group), contract.price(self.locale)];
+        let titles = ["insights-column-company", "insights-column-price"].map(|id| screen.word(id));
+        let table = Table::of(titles.to_vec(), self.contracts.iter().take(NAMED).map(row).collect());
+        let mut lines = vec![String::new(), format!("{}.", self.title()), screen.draw(table)];
+        lines.extend(self.others());
+        for (contract, why) in self.risen() {
+            lines.push(format!("{}. {why}", self.locale.text("insights-dearer", [("name", (&contract.group).into())])));
+        }
+        lines.push(screen.word("insights-found-next"));
+        lines.join("\n")
+    }
+}

@@ -1,0 +1,126 @@
+//! The days that a figure covers, in words and in the address of its payments.
+
+use allod_formats::time_text::Meaning;
+use jiff::civil::Date;
+use maud::{Markup, Render, html};
+
+use super::{
+    figures::{day, month, months_before},
+    routes::SumJson,
+};
+use crate::{
+    cli::{Done, Session, forms},
+    client::Url,
+    letter::long_date,
+    page::Locale,
+};
+
+/// Stands in an address for the currency of payments whose file names none. Real currencies are in capitals.
+pub const NO_CURRENCY: &str = "none";
+
+/// A span of days, both ends included. An end that is `None` is open.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct Period {
+    pub since: Option<Date>,
+    pub until: Option<Date>,
+}
+
+impl Period {
+    pub const fn between(since: Date, until: Date) -> Self {
+        Self { since: Some(since), until: Some(until) }
+    }
+
+    pub fn month(day: Date) -> Self {
+        Self::between(day.first_of_month(), day.last_of_month())
+    }
+
+    pub fn year(day: Date) -> Self {
+        Self::between(day.first_of_year(), day.last_of_year())
+    }
+
+    pub fn of(sum: &SumJson) -> Self {
+        Self::between(day(&sum.from), day(&sum.to))
+    }
+
+    /// Reads a command's `--since` and `--until`.
+    pub fn typed(session: &Session, since: Option<&str>, until: Option<&str>) -> Done<Self> {
+        let read = |option, typed, meaning| {
+            let at = forms::time(session, option, typed, meaning)?.and_then(|at| at.parse().ok());
+            Done::Ok(at.map(|at| session.screen.zone().to_datetime(at).date()))
+        };
+        Ok(Self { since: read("--since", since, Meaning::Since)?, until: read("--until", until, Meaning::Until)? })
+    }
+
+    pub fn contains(self, day: Date) -> bool {
+        self.since.is_none_or(|since| since <= day) && self.until.is_none_or(|until| day <= until)
+    }
+
+    /// The month or the year that is `steps` earlier, if this is a month or a year.
+    pub fn earlier(self, steps: i64) -> Option<Self> {
+        match self.since? {
+            first if self == Self::month(first) => Some(Self::month(months_before(first, steps))),
+            first if self == Self::year(first) => Some(Self::year(months_before(first, steps * 12))),
+            _ => None,
+        }
+    }
+
+    /// Its name, such as `December 2026` or `2026`, if it is a month or a year.
+    pub fn name(self, locale: &Locale) -> Option<String> {
+        match self.since? {
+            first if self == Self::month(first) => Some(month(locale, first)),
+            first if self == Self::year(first) => Some(first.year().to_string()),
+            _ => None,
+        }
+    }
+
+    /// The end of a sentence about it, such as "in December 2026".
+    pub fn words(self, locale: &Locale) -> String {
+        let on = |name, day| (name, long_date(day, locale.lang()).into());
+        match (self.name(locale), self.since, self.until) {
+            (Some(name), ..) => locale.text("insights-when-in", [("name", name.into())]),
+            (_, Some(since), Some(until)) if since == until => locale.text("insights-when-on", [on("day", since)]),
+            (_, Some(since), Some(until)) => {
+                locale.text("insights-when-between", [on("since", since), on("until", until)])
+            }
+            (_, Some(since), None) => locale.text("insights-when-since", [on("day", since)]),
+            (_, None, Some(until)) => locale.text("insights-when-until", [on("day", until)]),
+            (_, None, None) => locale.text("insights-when-ever", []),
+        }
+    }
+
+    /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
+    pub fn spent(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
+        let id = match self.name(locale).is_some() && self.contains(locale.day_ahead(0)) {
+            _ if is_negative => "insights-got-back",
+            true => "insights-spent-so-far",
+            false => "insights-spent",
+        };
+        locale.say(id, [("amount", figure.into()), ("when", self.words(locale).into())])
+    }
+
+    /// Adds its ends to an address.
+    pub fn on(self, url: Url) -> Url {
+        let [since, until] = [self.since, self.until].map(|end| end.map(|day| day.to_string()));
+        url.with_some("since", since.as_deref()).with_some("until", until.as_deref())
+    }
+
+    /// Insights of this month or year, or else of the newest month.
+    pub fn insights(self) -> Url {
+        let url = Url::new("/insights");
+        match self.since {
+            Some(day) if self == Self::month(day) => url.with("month", &format!("{}-{:02}", day.year(), day.month())),
+            Some(day) if self == Self::year(day) => url.with("year", &day.year().to_string()),
+            _ => url,
+        }
+    }
+
+    /// The screen of its spending in one currency. `category` or `payee` may be added.
+    pub fn payments(self, currency: &str) -> Url {
+        self.on(Url::new("/payments")).with("currency", if currency.is_empty() { NO_CURRENCY } else { currency })
+    }
+}
+
+/// Renders a figure as a link to its payments.
+pub fn opens(payments: &Url, figure: impl Render) -> Markup {
+    html! { a.figure href=(payments.as_str()) { (figure) } }
+}

@@ -1,0 +1,73 @@
+//! The command `payments`.
+
+use allod_formats::payee::key;
+use clap::Args;
+
+use super::{
+    routes::{PaymentJson, PaymentsTotalJson, categories},
+    table::counted,
+};
+use crate::{
+    cli::{Done, Page, Pages, Screen, Session, answers, forms},
+    client::Url,
+    features::insights::{
+        figures::{group_name, number},
+        period::Period,
+    },
+    messages::{Facts, plain},
+    page::Locale,
+};
+
+#[derive(Args, Debug)]
+pub struct PaymentsArgs {
+    #[arg(long, value_name = "WHO")]
+    pub company: Option<String>,
+    #[arg(long, value_name = "CATEGORY")]
+    pub category: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub since: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn payments(session: &Session, args: PaymentsArgs) -> Done {
+    let (screen, locale) = (&session.screen, Locale::new(session.screen.lang()));
+    // A category may be typed as the tables show it.
+    let category = args
+        .category
+        .as_deref()
+        .map(|typed| categories().find(|known| key(&group_name(&locale, known)) == key(typed)).unwrap_or(typed));
+    let url = Url::new("/v1/payments").with_some("company", args.company.as_deref()).with_some("category", category);
+    let period = Period::typed(session, args.since.as_deref(), args.until.as_deref())?;
+    let mut pages = Pages::new(session, period.on(url), &args.page);
+    let Some(payments) = pages.json_or::<PaymentJson>().await? else { return Ok(()) };
+    if payments.is_empty() {
+        return screen.say("payments-none", &Facts::none());
+    }
+    let amount = |payment: &PaymentJson| locale.money(number(&payment.amount), &payment.currency);
+    let widest = payments.iter().map(|payment| amount(payment).chars().count()).max();
+    let width = widest.filter(|_| !screen.is_accessible()).unwrap_or(0);
+    let row = |_: &Screen, payment: &PaymentJson| {
+        let guess = if payment.guessed { "?" } else { "" };
+        vec![
+            ("payments-column-date", payment.date.clone()),
+            ("payments-column-payee", plain(payment.payee.as_deref().unwrap_or("-"))),
+            ("insights-column-category", group_name(&locale, &payment.category) + guess),
+            ("insights-column-sum", format!("{:>width$}", amount(payment))),
+            ("payments-column-label", forms::cell(plain(&payment.label))),
+        ]
+    };
+    screen.table(screen.tabulate(&payments, row))?;
+    let total = |total: &PaymentsTotalJson| {
+        let amount = locale.money(number(&total.amount), &total.currency);
+        locale.text("payments-total-line", [("amount", amount.into()), ("lines", counted(&locale, total).into())])
+    };
+    let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about["totals"])?;
+    let mut lines: Vec<String> = totals.iter().map(total).collect();
+    lines.extend(payments.iter().any(|payment| payment.guessed).then(|| screen.word("payments-guess-sign")));
+    screen.print(&format!("\n{}", lines.join("\n")))?;
+    screen.note_more(pages.rest());
+    Ok(())
+}

@@ -1,0 +1,89 @@
+//! The table of payments that the screens share.
+
+use allod_core::finance::sums::Flow;
+use maud::{Markup, html};
+use rust_decimal::Decimal;
+
+use super::routes::{PaymentJson, PaymentsTotalJson};
+use crate::{
+    features::{
+        corrections::{OWN, category_control, correct_link},
+        insights::figures::{group_name, month_name, number},
+    },
+    page::{Locale, PageContext, bdi, record_path},
+};
+
+/// The rows of one page. Each has a list of all categories, and with more of them a page would pass 100 KB.
+pub const ROWS: usize = 25;
+
+/// Renders payments, and below them the totals of all pages. `caption` is a message id.
+pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], totals: &[PaymentsTotalJson]) -> Markup {
+    let locale = &context.locale;
+    html! {
+        table.statement {
+            caption { (locale.word(caption)) }
+            thead {
+                tr {
+                    @for id in ["payments-column-date", "payments-column-payee", "insights-column-category"] {
+                        th scope="col" { (locale.word(id)) }
+                    }
+                    th.number scope="col" { (locale.word("insights-column-sum")) }
+                }
+            }
+            tbody { @for payment in payments { (row(context, payment)) } }
+            tfoot {
+                @for total in totals {
+                    tr {
+                        th scope="row" colspan="3" {
+                            (locale.say("payments-total", [("lines", counted(locale, total).into())]))
+                        }
+                        td.number { (locale.money(number(&total.amount), &total.currency)) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Returns a text such as "12 payments and one refund".
+pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
+    locale.text("payments-counted", [("count", total.count.into()), ("refunds", total.refunds.into())])
+}
+
+fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
+    let (locale, amount) = (&context.locale, payment.amount.parse::<Decimal>());
+    let name = match &payment.payee {
+        Some(payee) => bdi(payee),
+        None if payment.category == "cash" => html! { (group_name(locale, &payment.category)) },
+        None => locale.word("payments-no-payee"),
+    };
+    html! {
+        tr {
+            td.day {
+                @if let Ok(day) = payment.date.parse::<jiff::civil::Date>() {
+                    (day.day()) " " (month_name(locale, "insights-months", day)) " " (day.year())
+                }
+            }
+            th scope="row" {
+                a.yours href=(record_path(&payment.record)) { (name) } " " span.hint { (bdi(&payment.label)) }
+            }
+            td.sort { (category(context, payment)) }
+            td.number { @if let Ok(amount) = amount { (locale.money(amount, &payment.currency)) } }
+        }
+    }
+}
+
+/// Renders a payment's category with the way to correct it. A correction is made for a payee, so it needs one.
+fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
+    let (locale, back, category) = (&context.locale, context.here.to_string(), payment.category.as_str());
+    let (name, is_spent) = (group_name(locale, category), Flow::of(category) == Flow::Spending);
+    match &payment.payee {
+        _ if category.is_empty() => locale.word("payments-in-no-sum"),
+        Some(payee) if is_spent || category == OWN => {
+            category_control(context, payee, category, payment.guessed, &back)
+        }
+        Some(payee) => html! { (name) " " (correct_link(locale, payee, &back)) },
+        None if payment.guessed => locale.say("payments-guess", [("category", name.into())]),
+        None => html! { (name) },
+    }
+}

@@ -1,0 +1,139 @@
+//! Shows what a bank's file holds, before there is a passphrase or a recovery phrase.
+//!
+//! No home exists yet, so nothing can be lost: the file stays in memory, and is imported once three of the 24 words are
+//! typed back. As always, it is parsed in a child process.
+
+use std::sync::Mutex;
+
+use allod_core::finance::Books;
+use allod_formats::import::{Hints, ImportError, confined};
+use axum::{extract::Request, response::Response};
+use maud::{Markup, html};
+
+use crate::{
+    features::insights::{found::Found, routes::ContractJson},
+    page::{PageContext, Upload, back, first_visit::Stage, go, late, locked},
+};
+
+const HERE: &str = "/first/try";
+
+/// The file that the person tried last.
+#[derive(Default)]
+struct Tried(Mutex<Option<(Upload, Seen)>>);
+
+/// What a file shows.
+struct Seen {
+    /// Zero if it can be read only after questions about its columns.
+    payments: usize,
+    contracts: Vec<ContractJson>,
+}
+
+/// The name that the person gave, while a trial is possible.
+fn name(context: &PageContext) -> Option<String> {
+    match &*context.page.first().stage() {
+        Stage::Asking { name, .. } if !name.is_empty() && !context.is_company() => Some(name.clone()),
+        _ => None,
+    }
+}
+
+pub(super) async fn show(context: PageContext) -> Response {
+    if name(&context).is_none() {
+        return go("/first/name");
+    }
+    let (locale, tried) = (&context.locale, context.page.kept::<Tried>());
+    let content = match &*locked(&tried.0) {
+        Some((_, seen)) => result(&context, seen),
+        None => html! {
+            div.top { h1 { (locale.word("page-first-try")) } p.lead { (locale.word("page-first-try-how")) } }
+            (form(&context))
+            p { a href="/first/passphrase" { (locale.word("page-first-try-skip")) } }
+        },
+    };
+    let content = html! { (back("/first/name", locale.word("page-first-your-name"))) (context.said_first()) (content) };
+    context.step(&locale.text("page-first-try", []), &content)
+}
+
+fn form(context: &PageContext) -> Markup {
+    let locale = &context.locale;
+    html! {
+        form.part method="post" enctype="multipart/form-data" action=(context.to(HERE)) {
+            div.field {
+                label for="file" {
+                    (locale.word("page-first-try-file")) " " span.hint { (locale.word("page-first-try-where")) }
+                }
+                input #file type="file" name="file" required;
+            }
+            div.actions { button { (locale.word("page-import-read")) } }
+        }
+    }
+}
+
+fn result(context: &PageContext, seen: &Seen) -> Markup {
+    let (locale, count) = (&context.locale, ("count", seen.payments.into()));
+    html! {
+        @if let Some(found) = Found::of(locale, &seen.contracts) {
+            div.top { h1 { (found.title()) } p.lead { (locale.say("page-first-try-read", [count])) } }
+            (found.sections(false))
+        } @else if seen.payments > 0 {
+            div.top {
+                h1 { (locale.say("page-first-try-no-contract", [count])) }
+                p.lead { (locale.word("insights-none-renews")) }
+            }
+        } @else {
+            div.top { h1 { (locale.word("page-first-try-unsure")) } p.lead { (locale.word("page-first-try-later")) } }
+        }
+        section.note {
+            h2 { (locale.word("page-first-try-not-kept")) }
+            p { (locale.word("page-first-try-keep-how")) }
+            div.actions { a.button href="/first/passphrase" { (locale.word("page-first-try-keep")) } }
+        }
+        details {
+            summary { (locale.word("page-first-try-other")) }
+            div.opened {
+                (form(context))
+                form method="post" action=(context.to("/first/try/drop")) {
+                    button.plain { (locale.word("page-first-try-skip")) }
+                }
+            }
+        }
+    }
+}
+
+pub(super) async fn read(context: PageContext, form: Request) -> Response {
+    let Some(name) = name(&context) else { return go("/first/name") };
+    let upload = Upload::read(form).await;
+    let tried = tokio::task::spawn_blocking(move || see(&name, &upload).map(|seen| (upload, seen))).await;
+    let tried = tried.ok().flatten();
+    let has_payments = tried.is_some();
+    *locked(&context.page.kept::<Tried>().0) = tried;
+    if has_payments { go(HERE) } else { context.tell(HERE, late(context.locale.word("page-first-try-none"))) }
+}
+
+pub(super) async fn drop_file(context: PageContext) -> Response {
+    *locked(&context.page.kept::<Tried>().0) = None;
+    go("/first/passphrase")
+}
+
+/// Reads the payments of an upload. Returns `None` if it has none, and no table that might.
+fn see(name: &str, upload: &Upload) -> Option<Seen> {
+    let (mut records, mut is_unsure) = (Vec::new(), false);
+    for (file, _) in &upload.files {
+        match file.content.as_ref().map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None))) {
+            Ok(Ok(read)) => records.extend(read.records),
+            Ok(Err(ImportError::Unsure(_))) => is_unsure = true,
+            _ => {}
+        }
+    }
+    // The statements of an archive may overlap.
+    records.sort_by(|one, other| one.record.cmp(&other.record));
+    records.dedup_by(|one, other| one.record == other.record);
+    let payments = records.iter().filter(|item| item.record.kind.as_str() == "transaction").count();
+    let contracts = Books::preview(name, &records).contracts.iter().map(Into::into).collect();
+    (payments > 0 || is_unsure).then_some(Seen { payments, contracts })
+}
+
+/// Takes the file that was tried, for the new home to import.
+pub(super) fn take(context: &PageContext) -> Option<Upload> {
+    let (upload, _) = locked(&context.page.kept::<Tried>().0).take()?;
+    (!context.is_company()).then_some(upload)
+}
