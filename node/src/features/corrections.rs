@@ -1,6 +1,6 @@
 //! The controls with which a guess is corrected on the screen that shows it.
 //!
-//! The routes and the screens to which they lead are in `companies`, since a correction names a company of the register.
+//! Their routes and screens are in `companies`, since a correction names a company of the register.
 
 use allod_formats::payee::category::{ALL, OTHER, TRANSFERS};
 use maud::{Markup, html};
@@ -108,7 +108,9 @@ pub fn category_select(locale: &Locale, label: &str, category: &str, is_guessed:
     let is_topic = category == OWN || ALL.contains(&category);
     let name =
         if is_guessed && is_topic { locale.text("corrections-guess", [("category", name.into())]) } else { name };
-    html! { select name="category" aria-label=(label) { option value="" { (name) } (category_options(locale)) } }
+    // Saving a guess as it is confirms it.
+    let value = if is_topic { category } else { "" };
+    html! { select name="category" aria-label=(label) { option value=(value) { (name) } (category_options(locale)) } }
 }
 
 /// Renders the category of a payee as a control that changes it for all its payments.

@@ -458,7 +458,7 @@ fn one_field(
                 }
                 @if !context.is_company() { (having) }
                 details name=(group) {
-                    summary { (source(locale, field)) }
+                    summary { span { (source(locale, field)) } }
                     div.opened {
                         ul.happened {
                             @for version in versions {

@@ -25,8 +25,8 @@ use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct Sender {
-    /// Its registrable domain, its whole address if it writes from a mail provider, or `NAME@DOMAIN` if it writes
-    /// through a mailing service.
+    /// Its registrable domain, its whole address if it writes from a mail provider, or `NAME via @DOMAIN` if it
+    /// writes through a mailing service.
     pub sender: String,
     pub name: String,
     /// Whether the person's mail provider confirmed the sender.

@@ -9,6 +9,7 @@ use allod_protocol::{
     step::command::{self, NodeKind, PeerState},
 };
 use axum::Json;
+use clap::builder::BoolishValueParser;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -48,7 +49,7 @@ pub struct CompanySetRequest {
     /// A category such as `groceries`, or `own` for the person's own account.
     #[arg(long, value_name = "C|own", required_unless_present = "contract")]
     pub category: Option<String>,
-    #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
+    #[arg(long, value_name = "yes|no", value_parser = BoolishValueParser::new(), hide_possible_values = true)]
     pub contract: Option<bool>,
     /// With `contract` false, and if the payee has several contracts: the price of the one that is none.
     #[arg(long, requires = "contract")]

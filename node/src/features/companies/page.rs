@@ -303,7 +303,8 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
         details {
             summary { (locale.word("page-register-not-mine")) }
             form.opened method="post" action=(context.to(&format!("{}/remove", company_path(&who.handle)))) {
-                p { (locale.word(if one.known_by == ["typed"] { "page-register-remove-how" } else { "page-register-hide-how" })) }
+                @let is_typed = one.known_by == ["typed"];
+                p { (locale.word(if is_typed { "page-register-remove-how" } else { "page-register-hide-how" })) }
                 div.actions { button.second { (locale.word("page-register-remove")) } }
             }
         }

@@ -36,8 +36,8 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         step("form.stack button", said("3 answers", "3 réponses"));
         assert_eq!(whats(), ["leave", "category", "own"]);
 
-        let payment = ana.items("payments --company Zorval")[0]["record"].as_str().unwrap().to_owned();
-        browser.go(&format!("/data/{payment}"));
+        let found = ana.items("search zorval --kind transaction");
+        browser.go(&format!("/data/{}", found[0]["path"].as_str().unwrap().rsplit_once('/').unwrap().0));
         browser.click(".correct option[value=health]");
         step("button[name=payment]", said("One payment to Zorval", "Un paiement à Zorval"));
         browser.look("payment-corrected");

@@ -21,14 +21,14 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
     let world = World::new(Engine::Sled);
     let (ana, here) = (world.person("ana"), world.place().display());
     let lines = "2024-01-15;CB ZORVAL 14/01;-10,00\n2024-01-16;CB QUINEL 15/01;-5,00\n\
-                 2024-01-17;VIR SEPA BRANTOME REF 1181;-300,00\n2024-01-18;CB KDNR 17/01;-1,00\n";
+                 2024-01-17;VIR SEPA BRANTOME REF 1181;-300,00\n2024-01-18;CB TAVOLO 17/01;-1,00\n";
     bank(&world, &ana, "one.csv", lines);
     ana.does("companies rename Zorval 'Chez Zoé'");
     ana.does("companies add 'Chez Zoé' --email zoe@zorval.example");
     ana.does("companies set 'Chez Zoé' --category restaurants");
     assert_eq!(ana.does("companies rename Quinel 'chez zoe'")["merged"], json!(["Chez Zoé", "Quinel"]));
     assert_eq!(ana.does("companies set Brantome --category own")["category"], "own");
-    ana.does("companies remove KDNR");
+    ana.does("companies remove TAVOLO");
     has(&ana.refused("companies set Zorval --category snacks").message, &["groceries"]);
 
     bank(&world, &ana, "two.csv", &lines.replace("-01-", "-02-").replace("/01", "/02").replace("1181", "2297"));
@@ -52,7 +52,7 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
     assert_eq!(ana.does("companies show Zorval")["email"], "zoe@zorval.example");
     undo(2);
     assert_eq!(shown(&ana, "Quinel"), json!(["Quinel", "other", 2]));
-    for who in ["Brantome", "KDNR", "Zorval"] {
+    for who in ["Brantome", "TAVOLO", "Zorval"] {
         ana.does(&format!("companies reset {who}"));
     }
     assert_eq!(shown(&ana, "Brantome"), json!(["Brantome", "transfers", 2]));

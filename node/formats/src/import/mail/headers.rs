@@ -205,7 +205,7 @@ fn judge(head: &Head<'_>) -> Option<Author> {
     let at_mailer = MAILERS.contains(label(domain)) && own_name.is_none() && shown != from;
     let (sender, name) = match () {
         // Shops may even share the mailbox, so that only their names tell them apart.
-        () if at_mailer => (format!("{}@{domain}", key(&shown)), shown),
+        () if at_mailer => (format!("{} via @{domain}", key(&shown)), shown),
         () if at_provider && !is_the_provider => (from.clone(), shown),
         () => (domain.to_owned(), own_name.unwrap_or_else(|| name_of_domain(domain))),
     };

@@ -151,7 +151,9 @@ pub async fn one(context: PageContext, wanted: Sent) -> Shown {
         div.top {
             h1 { (locale.say("corrections-one-title", [("name", name.into())])) }
             p.lead { (locale.word("corrections-one-lead")) }
-            @if !one.unlisted { p { a href=(company_path(&one.who.handle)) { (bdi(name)) } ": " (summary(locale, &one)) } }
+            @if !one.unlisted {
+                p { a href=(company_path(&one.who.handle)) { (bdi(name)) } ". " (summary(locale, &one)) }
+            }
         }
         dl.record {
             (category_row(&context, &one, &then))
@@ -164,7 +166,10 @@ pub async fn one(context: PageContext, wanted: Sent) -> Shown {
             (company_row(&context, &one, &then))
         }
         @if !one.corrections.is_empty() {
-            section.part { h2 { (locale.word("corrections-title")) } (ledger(&context, context.paged(&one.corrections))) }
+            section.part {
+                h2 { (locale.word("corrections-title")) }
+                (ledger(&context, context.paged(&one.corrections)))
+            }
             (context.pager(one.corrections.len()))
         }
     };
