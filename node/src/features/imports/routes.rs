@@ -344,7 +344,14 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     };
 
     let mine = match has_mine {
-        true => Some(records.remove(me::own_card(format, &records, &own_details(&api).await?)?)),
+        true => {
+            let card = me::own_card(format, &records, &own_details(&api).await?);
+            match card {
+                // The export of a home without own details still has its corrections, letters and rules.
+                Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => None,
+                card => Some(records.remove(card?)),
+            }
+        }
         false => None,
     };
     let imported = writing.write(&api, format.as_str(), mine, records).await?;
