@@ -151,6 +151,8 @@ async fn found(context: &PageContext, words: &str) -> Shown {
     let screen_of = |field: &FoundJson| own_screen(&field.path);
     let screens: BTreeSet<_> = answer.items.iter().filter_map(screen_of).collect();
     let found: Vec<&FoundJson> = answer.items.iter().filter(|field| screen_of(field).is_none()).collect();
+    let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
+    let paid = if has_payments { payments::page::of_search(context, words).await } else { Markup::default() };
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
     let content = html! {
         (back("/data", locale.word("page-place-data")))
@@ -163,6 +165,7 @@ async fn found(context: &PageContext, words: &str) -> Shown {
             }
         }
         (search_box(locale, words))
+        (paid)
         ul.ledger {
             @for (screen, title) in screens { li { a href=(screen) { (locale.word(title)) } } }
             @for field in found {

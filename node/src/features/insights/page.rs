@@ -70,8 +70,7 @@ async fn year(context: PageContext) -> Shown {
                 @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
-        (spending.render(&context))
-        (unknown)
+        (spending.render(&context, &unknown))
         (became_dearer(locale, rises))
         @for series in Series::by_group(&measured) { (usage(locale, &series)) }
         (too_many(locale, skipped))

@@ -9,8 +9,8 @@ help-payments-more = The amounts add up to the figure in allod insights: a payme
 
 ## Answers
 
-node-no-payment-category = There is no category "{ $name }".
-    .try = choose one of { $known }
+node-no-payment-category = There is no category "{ $name }". There are: { $known }.
+    .try = allod payments --category groceries
 payments-none = No payment matches. Income is listed by itself: allod payments --category income
 payments-total-line = Total: { $amount }, from { $lines }.
 payments-guess-sign = A question mark shows a category that Allod guessed from the bank’s text.
@@ -52,6 +52,7 @@ payments-of-company = { $count ->
         [one] See your payment
        *[other] See your { $count } payments
     }
+payments-of-search = See the payments to { $name }, with their total
 payments-choose = Choose other payments
 payments-all-spending = All spending
 payments-since = First day

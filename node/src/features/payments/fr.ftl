@@ -9,8 +9,8 @@ help-payments-more = La somme des montants est le chiffre d’allod insights : u
 
 ## Answers
 
-node-no-payment-category = La catégorie « { $name } » n’existe pas.
-    .try = choisissez parmi { $known }
+node-no-payment-category = La catégorie « { $name } » n’existe pas. Il y a : { $known }.
+    .try = allod payments --category groceries
 payments-none = Aucun paiement ne correspond. Les revenus ont leur propre liste : allod payments --category income
 payments-total-line = Total : { $amount }, pour { $lines }.
 payments-guess-sign = Un point d’interrogation signale une catégorie qu’Allod a devinée d’après le libellé de la banque.
@@ -52,6 +52,7 @@ payments-of-company = { $count ->
         [one] Voir votre paiement
        *[other] Voir vos { $count } paiements
     }
+payments-of-search = Voir les paiements à { $name }, avec leur total
 payments-choose = Choisir d’autres paiements
 payments-all-spending = Toutes les dépenses
 payments-since = Premier jour

@@ -1,5 +1,7 @@
 //! The screen of the payments behind a figure, and the list of all that moved on the person's accounts.
 
+use std::time::Duration;
+
 use allod_core::finance::sums::{Flow, INCOME};
 use axum::Router;
 use jiff::civil::Date;
@@ -187,4 +189,22 @@ pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> 
         }
     };
     Ok(table(context, "payments-caption-all", &records.iter().map(row).collect::<Vec<_>>(), &[]))
+}
+
+/// Renders a link to the payments to those whom a search names, if there are any.
+pub async fn of_search(context: &PageContext, words: &str) -> Markup {
+    // A search does not wait for books that are still being made.
+    const AWAITED: Duration = Duration::from_millis(300);
+    let (locale, url) = (&context.locale, Url::new("/v1/payments").with("payee", words).with("limit", "1"));
+    let found = tokio::time::timeout(AWAITED, context.try_get::<PaymentsJson>(&url)).await.ok().and_then(Result::ok);
+    html! {
+        @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
+            @let names = locale.some_of(&found.payees.iter().map(|name| bdi(name)).collect::<Vec<_>>());
+            p {
+                a href=(Url::new("/payments").with("payee", words).as_str()) {
+                    (locale.say("payments-of-search", [("name", names.into())]))
+                }
+            }
+        }
+    }
 }

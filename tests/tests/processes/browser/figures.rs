@@ -99,6 +99,10 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     browser.follow(".chart a:last-of-type");
     browser.look("payments");
     assert!(browser.texts("tbody .number").iter().any(|amount| amount.starts_with('\u{2212}')), "a refund");
+    browser.click("tbody tr:nth-child(2) option[value=giving]");
+    browser.follow("tbody tr:nth-child(2) button");
+    browser.find("#said");
+    assert!(!browser.texts("tbody tr:nth-child(2) option")[0].contains('('), "it is no guess any more");
     browser.follow("tbody th a");
     browser.find(".record");
     browser.go("/insights/Darty");

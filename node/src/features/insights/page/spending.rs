@@ -103,7 +103,8 @@ impl Spending {
         self.months.is_empty()
     }
 
-    pub(super) fn render(&self, context: &PageContext) -> Markup {
+    /// `question` follows the figures in the main currency.
+    pub(super) fn render(&self, context: &PageContext, question: &Markup) -> Markup {
         let locale = &context.locale;
         let all = [&self.categories, &self.income, &self.left_out];
         let all: Vec<&SumJson> = all.into_iter().flatten().flatten().collect();
@@ -117,7 +118,10 @@ impl Spending {
                     p { (locale.say("insights-nothing-then", [("when", self.view.chosen.words(locale).into())])) }
                 }
             }
-            @for (place, unit) in currencies.iter().enumerate() { (self.in_currency(context, unit, place == 0)) }
+            @for (place, unit) in currencies.iter().enumerate() {
+                (self.in_currency(context, unit, place == 0))
+                @if place == 0 { (question) }
+            }
             @for series in Series::by_unit(&self.future) {
                 @let payments = Period::default().payments(series.unit).with("category", FUTURE);
                 @let amount = opens(&payments, locale.money(series.total(), series.unit));
@@ -191,16 +195,16 @@ impl Spending {
                     }
                 }
                 (self.companies(context, unit))
-                @if has(&self.income) {
-                    div.part {
-                        (groups(&self.income, "insights-income", "insights-column-why"))
-                        (self.by_payee(locale, &named(&self.payers, unit), Some(INCOME)))
-                    }
-                }
                 @if has(&self.left_out) {
                     div.part {
                         (groups(&self.left_out, "insights-left-out", "insights-column-why"))
                         p.soft.small { (locale.word("insights-left-out-guessed")) }
+                    }
+                }
+                @if has(&self.income) {
+                    div.part {
+                        (groups(&self.income, "insights-income", "insights-column-category"))
+                        (self.by_payee(locale, &named(&self.payers, unit), Some(INCOME)))
                     }
                 }
             }
@@ -211,7 +215,7 @@ impl Spending {
         let periods = Series { unit, group: "", sums: of_unit(&self.by_month, unit).collect() }.periods();
         let firsts = (0..12).rev().map(|ago| months_before(self.view.last, ago));
         let firsts: Vec<Date> = firsts.skip_while(|first| !periods.contains_key(first)).collect();
-        if firsts.is_empty() {
+        if firsts.len() < 2 {
             return Markup::default();
         }
         // The newest month may be incomplete, so the average leaves it out.
