@@ -380,6 +380,7 @@ impl Live {
     fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         crate::operations::migrate_ids::older_home(tx)?;
         crate::sharing::gift::acceptance::older_home(tx)?;
+        crate::record::packing::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
         if self.settings.kind == NodeKind::Vendor {
             listing::take_up(tx)?;

@@ -1,17 +1,19 @@
 //! Reads, lists and writes our own records and their history.
 //!
-//! A record is one row with its current fields. Each superseded version and each long value has a row of its own. A
-//! version number is never reused within a record, even if the record is removed and created again.
+//! A record with its current fields is one row in a pack. Each superseded version and each long value has a row of its
+//! own. A version number is never reused within a record, even if the record is removed and created again.
 
 pub mod answers;
+pub(crate) mod identities;
 pub(crate) mod import_digests;
+pub(crate) mod packing;
 pub(crate) mod writing;
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::writing::write;
+pub(crate) use self::writing::{insert, write};
 pub use self::writing::{remove, set};
 use crate::{
     model::{
@@ -47,8 +49,6 @@ pub(crate) struct RecordRow {
     last_version: u64,
     pub(crate) fields: Vec<FieldRow>,
 }
-
-impl Coded for RecordRow {}
 
 impl RecordRow {
     pub(crate) fn path(&self) -> RecordPath {
@@ -121,7 +121,13 @@ fn key_of(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
 }
 
 pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<RecordRow>, StoreFault> {
-    tx.get(&key_of(tx, record).0)
+    tx.packed(&key_of(tx, record).0)
+}
+
+/// Whether no record had this tag when the step began, and none has it now.
+pub(crate) fn is_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> Result<bool, StoreFault> {
+    let was_removed = tx.had_rows(Table::Tombstones)? && tx.has(&Key::tombstone(tag))?;
+    Ok(!was_removed && !tx.has_packed::<RecordRow>(&Key::record(kind, tag))?)
 }
 
 fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, StepError> {
@@ -264,18 +270,15 @@ pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<
     };
     let wanted = page.limit.saturating_add(1);
     let Some(kind) = kind else {
-        return Ok(tx
-            .scan(&Key::table(Table::Records), after.as_ref(), wanted)?
-            .into_iter()
-            .map(|row| row.1)
-            .collect());
+        let rows = tx.scan_packed(&Key::table(Table::Records), after.as_ref(), wanted)?;
+        return Ok(rows.into_iter().map(|row| row.1).collect());
     };
     let kind_tag = tx.kind_tag(kind);
     let mut found = Vec::new();
     for bucket in after.as_ref().map_or(0, Key::bucket)..=u8::MAX {
         let prefix = Key::records_of(bucket, kind_tag);
         let start = after.as_ref().filter(|key| key.bucket() == bucket);
-        found.extend(tx.scan(&prefix, start, wanted - found.len())?.into_iter().map(|row| row.1));
+        found.extend(tx.scan_packed(&prefix, start, wanted - found.len())?.into_iter().map(|row| row.1));
         if found.len() >= wanted {
             break;
         }
@@ -374,16 +377,20 @@ pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, S
 pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, StepError> {
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
     let (mut items, mut bytes) = (Vec::<ExportedRecord>::new(), 0);
-    for row in rows.iter() {
+    for row in rows {
         if bytes > EXPORT_PAGE_MAX_BYTES && page.limit < usize::MAX {
             let next = items.last().map(|last| last.record.to_string());
             return Ok(Listing { items, next });
         }
-        let record = row.path();
-        let mut fields = Vec::new();
-        for field in &row.fields {
-            let path = record.field(field.name.clone());
-            fields.push((field.name.clone(), view(tx, &path, field)?));
+        let record = RecordPath { kind: row.kind, id: row.id };
+        let mut fields = Vec::with_capacity(row.fields.len());
+        for field in row.fields {
+            let path = [record.kind.as_str(), record.id.as_str(), field.name.as_str()].join("/");
+            let value = match field.value {
+                Kept::Here(value) => value,
+                Kept::Apart => load(tx, &record.field(field.name.clone()), &field)?,
+            };
+            fields.push((field.name, FieldView::new(path, value, field.version, field.at, field.source)));
         }
         let about = about::named(tx, &record)?;
         let exported = ExportedRecord { about, ..ExportedRecord::new(record, fields) };
@@ -398,7 +405,7 @@ pub(crate) fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
     let mut counts = Counts::default();
     let mut after = None;
     loop {
-        let page = tx.scan::<RecordRow>(&Key::table(Table::Records), after.as_ref(), 1_000)?;
+        let page = tx.scan_packed::<RecordRow>(&Key::table(Table::Records), after.as_ref(), 1_000)?;
         for (_, row) in &page {
             counts.records += 1;
             counts.fields += u64::try_from(row.fields.len()).expect("a record holds few fields");
@@ -429,6 +436,6 @@ pub(crate) fn covered(
         tags.extend(rows.iter().map(|(key, _)| key.sixteen(24)));
     }
     let missing = || StoreFault::damaged("a record about somebody is missing");
-    let rows = tags.into_iter().take(limit).map(|tag| tx.get(&Key::record(kind, tag))?.ok_or_else(missing));
+    let rows = tags.into_iter().take(limit).map(|tag| tx.packed(&Key::record(kind, tag))?.ok_or_else(missing));
     Ok(rows.collect::<Result<_, _>>()?)
 }

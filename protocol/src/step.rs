@@ -6,6 +6,7 @@ pub(crate) mod deadline;
 pub mod effect;
 pub mod event;
 pub mod job;
+pub(crate) mod pack;
 pub mod secret;
 pub mod short_id;
 pub mod store;

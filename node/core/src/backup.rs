@@ -32,10 +32,9 @@ const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The tags of a row and of the final count.
 const ROW: u8 = 1;
 const END: u8 = 0;
-/// The newest content version. Version 1 has no listen addresses.
-const VERSION: u32 = 3;
-/// The version without announced addresses. It is written where there are none, so that older programs read it.
-const VERSION_UNANNOUNCED: u32 = 2;
+/// The content version. Version 1 has no listen addresses, and 2 no announced ones. Version 3 has no packs, which an
+/// older program would restore and then overlook.
+const VERSION: u32 = 4;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,8 +77,7 @@ impl<W: Write> BackupWriter<W> {
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.as_deref().unwrap_or_default().join("\n");
-        let version = if about.announce.is_empty() { VERSION_UNANNOUNCED } else { VERSION };
-        writer.push(&version.to_le_bytes(), rng)?;
+        writer.push(&VERSION.to_le_bytes(), rng)?;
         writer.push(&about.at.as_millis().to_le_bytes(), rng)?;
         writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES, rng)?;
         writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES, rng)?;
@@ -87,9 +85,7 @@ impl<W: Write> BackupWriter<W> {
         writer.push(&about.records.to_le_bytes(), rng)?;
         writer.push(&about.peers.to_le_bytes(), rng)?;
         writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
-        if version > VERSION_UNANNOUNCED {
-            writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
-        }
+        writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
         writer.push_long(vault, VAULT_MAX_BYTES as usize, rng)?;
         Ok(writer)
     }
@@ -220,7 +216,7 @@ impl<R: Read> ClosedBackup<R> {
             let listen = rows.text(CONFIG_MAX_BYTES as usize)?;
             about.listen = Some(listen.lines().map(str::to_owned).collect());
         }
-        if version > VERSION_UNANNOUNCED {
+        if version > 2 {
             about.announce = rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect();
         }
         let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
@@ -423,6 +419,24 @@ mod tests {
             let (file, _) = writer.end(rng).unwrap();
             let made = Made { phrase, file };
             assert_eq!(made.read(&made.file).unwrap().0, about);
+        }
+    }
+
+    #[test]
+    fn backups_from_before_packs_are_read() {
+        for (version, lists) in [(1_u32, 0), (2, 1), (3, 2)] {
+            let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+            let rng = &mut rng();
+            let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
+            let mut writer = BackupWriter { out, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+            writer.push(&version.to_le_bytes(), rng).unwrap();
+            // Each number is zero, and each name and list is empty.
+            writer.push(&vec![0; 34 + 4 * lists], rng).unwrap();
+            writer.push_long(b"the vault", 9, rng).unwrap();
+            writer.row(b"Ra", b"loose", rng).unwrap();
+            let made = Made { phrase, file: writer.end(rng).unwrap().0 };
+            let (_, vault, rows) = made.read(&made.file).unwrap();
+            assert_eq!((vault, rows), (b"the vault".to_vec(), vec![(b"Ra".to_vec(), b"loose".to_vec())]));
         }
     }
 

@@ -34,8 +34,8 @@ pub(crate) const CONFIG_MAX_BYTES: u64 = 64 * 1024;
 /// The largest vault file, which is several times its 256 buckets with two generations each.
 pub const VAULT_MAX_BYTES: u64 = 1024 * 1024;
 const PORTS_FILE: &str = "ports.toml";
-/// The newest home format that this program can read.
-pub const FORMAT: u32 = 1;
+/// The home format that this program writes, and the newest that it reads. Format 1 has no packs.
+pub const FORMAT: u32 = 2;
 /// A person's new node listens on loopback only, at ports that the system chooses once.
 const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 
@@ -142,7 +142,7 @@ impl From<NodeKind> for KindWord {
 /// The part of the settings that every version has.
 #[derive(Deserialize)]
 struct AnyFormat {
-    format: u32,
+    format: toml::Spanned<u32>,
 }
 
 /// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
@@ -257,6 +257,20 @@ impl Settings {
         Ok(listen)
     }
 
+    /// Marks an older home as one of this format, so that an older program refuses it. Such a program would overlook
+    /// the packs, so this comes before the first step. The rest of the file stays as its owner wrote it.
+    pub fn raise_format(&self, home: &Path) -> Result<(), Failure> {
+        if self.format == FORMAT {
+            return Ok(());
+        }
+        let path = home.join(FILE);
+        let failed = |error: io::Error| Failure::io(&path, &error);
+        let mut text = read_small(&path).map_err(failed)?;
+        let AnyFormat { format } = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
+        text.replace_range(format.span(), &FORMAT.to_string());
+        replace_file(&path, text.as_bytes()).map_err(failed)
+    }
+
     /// The listen addresses, without the IPv6 wildcards if this system has no IPv6.
     #[must_use]
     pub fn listens(&self) -> Vec<String> {
@@ -295,6 +309,7 @@ impl Settings {
             NodeRefusal::BadSettings { path: path.clone(), why: format!("line {line}: {}", error.message()) }
         };
         let AnyFormat { format } = toml::from_str(text).map_err(|error| bad(&error))?;
+        let format = format.into_inner();
         if format > FORMAT {
             return Err(NodeRefusal::HomeNewer { version: format.into() }.into());
         }
@@ -487,8 +502,8 @@ mod tests {
 
     #[test]
     fn settings_of_a_newer_program_are_known_as_such_even_if_they_do_not_read() {
-        let failure = read("format = 2\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
-        assert_eq!(failure, NodeRefusal::HomeNewer { version: 2 }.into());
+        let failure = read("format = 3\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
+        assert_eq!(failure, NodeRefusal::HomeNewer { version: 3 }.into());
         assert_eq!(failure.code, Code::Failed);
     }
 

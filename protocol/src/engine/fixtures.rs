@@ -69,7 +69,7 @@ impl TryCryptoRng for TestRng {}
 pub struct Memory(pub BTreeMap<Vec<u8>, Vec<u8>>, pub Cell<usize>);
 
 impl Memory {
-    fn apply(&mut self, batch: &Batch) {
+    pub fn apply(&mut self, batch: &Batch) {
         for (key, value) in batch.writes() {
             match value {
                 Some(value) => drop(self.0.insert(key.to_vec(), value.to_vec())),
@@ -93,7 +93,7 @@ impl View for Memory {
     }
 }
 
-fn now() -> Now {
+pub fn now() -> Now {
     Now { wall: Timestamp::from_millis(T0), running: Duration::from_secs(1) }
 }
 
@@ -101,7 +101,7 @@ fn settings() -> Settings {
     Settings { name: "ours".to_owned(), kind: NodeKind::Vendor, carrier: false }
 }
 
-fn vault(rng: &mut TestRng) -> Vault {
+pub fn vault(rng: &mut TestRng) -> Vault {
     Vault::create(Protection::None, rng).0
 }
 

@@ -3,8 +3,9 @@
 use super::Live;
 use crate::{
     dispatch::admission,
-    model::limits::SELECTORS_MAX,
+    model::limits::{SELECTORS_MAX, STEP_MAX_BYTES},
     peer::{backlog::Backlog, case::Case, relationship::Relationship},
+    record::packing,
     sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
     step::{
         job::{Announce, Job, ResealStage, Round},
@@ -32,11 +33,10 @@ fn reseal_rows(
             let rows = tx.scan_raw(&Key::bucket_prefix(present, bucket), start.as_ref(), left)?;
             for (row, stored) in &rows {
                 tx.reseal(row, stored)?;
-            }
-            left -= rows.len();
-            if left == 0 {
-                let after = rows.last().map(|(row, _)| row.as_bytes().to_vec());
-                return Ok(ResealStage::Rows { table, after });
+                left -= 1;
+                if left == 0 || tx.written().1 > STEP_MAX_BYTES {
+                    return Ok(ResealStage::Rows { table, after: Some(row.as_bytes().to_vec()) });
+                }
             }
         }
         table += 1;
@@ -68,6 +68,10 @@ impl Job {
             Self::TellFollowers { after } => match crate::exchanges::offers::tell_followers(tx, after)? {
                 None => tx.delete(key),
                 after => tx.put(key, &Self::TellFollowers { after }),
+            },
+            Self::Pack { after } => match packing::step(tx, after)? {
+                None => tx.delete(key),
+                after => tx.put(key, &Self::Pack { after }),
             },
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
@@ -159,6 +163,8 @@ impl Live {
             }
             // Each follower catches up when she next connects.
             Some((key, Job::TellFollowers { .. })) if self.is_disk_full => tx.delete(&key),
+            // Loose rows can be read, so the room is left to what needs it. The next start packs them.
+            Some((key, Job::Pack { .. })) if self.is_short_of_room || self.is_disk_full => tx.delete(&key),
             Some((key, job)) => {
                 job.step(tx, &key)?;
                 self.last_job = Some(key);

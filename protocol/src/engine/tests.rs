@@ -439,7 +439,7 @@ fn a_value_that_came_and_went_between_a_new_key_and_its_first_row_is_gone_from_o
     assert!(step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault)), "the vault has the new key");
     ours.starts_again();
     sets(&mut ours, CITY, "Lyon");
-    let old = ours.sees(|tx| tx.scan_raw(&Key::table(Table::Records), None, 9).unwrap());
+    let old = ours.sees(|tx| tx.scan_raw(&Key::table(Table::RecordPacks), None, 9).unwrap());
     removes(&mut ours);
     for _ in 0..50 {
         ours.works();

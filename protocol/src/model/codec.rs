@@ -61,9 +61,7 @@ pub trait Coded: Serialize + DeserializeOwned {
 
     /// The length of [`Coded::encode`]'s output, computed without allocating.
     fn encoded_bytes(&self) -> usize {
-        let mut counted = SizeWriter::default();
-        write(self, &mut counted);
-        size_of::<u16>() + counted.bytes_written
+        size_of::<u16>() + length_of(self)
     }
 
     /// Decodes canonical bytes, and refuses any other encoding of the same value.
@@ -102,6 +100,20 @@ pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result
     let (own, rest) = bytes.split_at(read);
     *bytes = rest;
     if is_encoding_of(&value, own) { Ok(value) } else { Err(DecodeError::Malformed) }
+}
+
+/// Like [`take`], for what we encoded and sealed ourselves, which need not be compared.
+pub(crate) fn take_stored<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
+    let (value, read) = bincode::serde::decode_from_slice(bytes, CONFIG).ok()?;
+    *bytes = &bytes[read..];
+    Some(value)
+}
+
+/// How many bytes [`append`] writes.
+pub(crate) fn length_of<T: Serialize>(value: &T) -> usize {
+    let mut counted = SizeWriter::default();
+    write(value, &mut counted);
+    counted.bytes_written
 }
 
 /// Writes a value without a version at the end of `bytes`.

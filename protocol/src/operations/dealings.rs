@@ -80,7 +80,7 @@ impl Task for DealingsWith {
 fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<RecordRow>, StoreFault> {
     let mut rows = Vec::<RecordRow>::new();
     for (key, _) in tx.scan_raw(&Key::all_among(peer), None, RECORDS_COUNTED)? {
-        let row = tx.get(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?;
+        let row = tx.packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?;
         rows.push(row.ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?);
     }
     rows.sort_by_key(|row| Reverse(row.fields.iter().map(|field| field.at).max()));

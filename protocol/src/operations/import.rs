@@ -252,7 +252,7 @@ impl Import {
                 let kind = tx.kind_tag(&record.kind);
                 self.wrote.push(Wrote { kind, record: who.tag, made: writing.is_new, fields: changes.fields });
             }
-            let more = writing.finish(tx);
+            let more = writing.finish(tx)?;
             self.added.records += more.records;
             self.added.fields += more.fields;
             if outcome != ImportOutcome::Unchanged || !who.is_known_by_identifier {

@@ -63,9 +63,55 @@ pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &st
     answers::refuse_writing(&path.record.kind)?;
     let mut writing = Writing::begin(tx, &path.record, Tombstones::Some)?;
     let written = writing.write(tx, &path.field, value, source)?;
-    let added = writing.finish(tx);
+    let added = writing.finish(tx)?;
     add(tx, added)?;
     Ok(written)
+}
+
+/// Writes a whole record whose tags are known and [unused](super::is_unused), from checked values. Of two with the same
+/// name, the later one counts. Returns what the caller has to [`add`].
+pub(crate) fn insert(
+    tx: &mut Tx<'_>,
+    kind: [u8; 8],
+    tag: [u8; 16],
+    record: &RecordPath,
+    values: Vec<(FieldName, Value)>,
+    source: &str,
+) -> Result<Counts, StepError> {
+    let mut fields: Vec<FieldRow> = Vec::with_capacity(values.len());
+    let mut version = 0;
+    for (name, value) in values {
+        version += 1;
+        let value = keep(tx, tag, &name, version, value);
+        let field = FieldRow { name, value, version, at: tx.wall(), source: source.to_owned() };
+        match fields.binary_search_by(|other| other.name.cmp(&field.name)) {
+            Ok(place) => fields[place] = field,
+            Err(_) if fields.len() >= FIELDS_PER_RECORD_MAX => return Err(too_many_fields(record)),
+            Err(place) => fields.insert(place, field),
+        }
+    }
+    if fields.is_empty() {
+        return Ok(Counts::default());
+    }
+    let added = Counts { records: 1, fields: u64::try_from(fields.len()).expect("a record holds few fields") };
+    let row = RecordRow { kind: record.kind.clone(), id: record.id.clone(), last_version: version, fields };
+    tx.put_packed(&Key::record(kind, tag), &row)?;
+    tx.note_changed(record);
+    Ok(added)
+}
+
+/// Gives a long value its own row.
+fn keep(tx: &mut Tx<'_>, record: [u8; 16], name: &FieldName, version: u64, value: Value) -> Kept {
+    if value.encoded_bytes() <= INLINE_MAX_BYTES {
+        return Kept::Here(value);
+    }
+    tx.put(&Key::long_value(record, tx.field_tag(name), version), &value);
+    Kept::Apart
+}
+
+fn too_many_fields(record: &RecordPath) -> StepError {
+    let most = u64::try_from(FIELDS_PER_RECORD_MAX).expect("the limit fits 64 bits");
+    Refusal::TooManyFields { record: record.to_string(), most }.into()
 }
 
 /// Removes one field, or the whole record if none is named. The caller then schedules the key rotation that makes the
@@ -93,7 +139,7 @@ pub(crate) fn take_out(
     field: Option<&FieldName>,
 ) -> Result<Vec<Removed>, StepError> {
     let (key, record_tag) = key_of(tx, record);
-    let mut row: RecordRow = tx.get(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
+    let mut row: RecordRow = tx.packed(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
     let removed = |field: &FieldRow| Removed { path: record.field(field.name.clone()), version: field.version };
     let fields_before = row.fields.len();
     let (gone, versions, long_values) = match field {
@@ -120,11 +166,11 @@ pub(crate) fn take_out(
         tx.delete_all(&prefix)?;
     }
     if row.fields.is_empty() {
-        tx.delete(&key);
+        tx.delete_packed::<RecordRow>(&key)?;
         tx.put(&Key::tombstone(record_tag), &GraveRow { last_version: row.last_version });
         about::note(tx, record, Whose::Nobody)?;
     } else {
-        tx.put(&key, &row);
+        tx.put_packed(&key, &row)?;
     }
     tx.note_changed(record);
     let records = u64::from(row.fields.is_empty());
@@ -290,19 +336,12 @@ impl<'r> Writing<'r> {
             let field_tag = tx.field_tag(name);
             tx.put(&Key::version(self.tag, field_tag, present.version), &VersionRow(present.clone()));
         } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
-            let most = u64::try_from(FIELDS_PER_RECORD_MAX).expect("the limit fits 64 bits");
-            return Err(Refusal::TooManyFields { record: self.record.to_string(), most }.into());
+            return Err(too_many_fields(self.record));
         }
         self.row.last_version += 1;
         self.changed = true;
         let version = self.row.last_version;
-        let value = if value.encoded_bytes() > INLINE_MAX_BYTES {
-            let field_tag = tx.field_tag(name);
-            tx.put(&Key::long_value(self.tag, field_tag, version), &value);
-            Kept::Apart
-        } else {
-            Kept::Here(value)
-        };
+        let value = keep(tx, self.tag, name, version, value);
         let field = FieldRow { name: name.clone(), value, version, at, source: source.to_owned() };
         match place {
             Ok(place) => self.row.fields[place] = field,
@@ -326,16 +365,16 @@ impl<'r> Writing<'r> {
     }
 
     /// Writes the row if it changed. Returns how many records and fields were added.
-    pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> Counts {
+    pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> Result<Counts, StoreFault> {
         if let Some(brought) = self.brought.take() {
             brought.save(tx);
         }
         if !self.changed {
-            return Counts::default();
+            return Ok(Counts::default());
         }
-        tx.put(&self.key, &self.row);
+        tx.put_packed(&self.key, &self.row)?;
         tx.note_changed(self.record);
         let more = self.row.fields.len() - self.fields_before;
-        Counts { records: u64::from(self.is_new), fields: u64::try_from(more).expect("a record holds few fields") }
+        Ok(Counts { records: u64::from(self.is_new), fields: u64::try_from(more).expect("a record holds few fields") })
     }
 }

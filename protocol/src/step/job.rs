@@ -46,6 +46,8 @@ pub enum Job {
     AskEverybody,
     /// Send the changes of our standing offers to those who follow them.
     TellFollowers { after: Option<RelationshipId> },
+    /// Move the records and identities of a home of format 1 into packs, from behind this key.
+    Pack { after: Option<Vec<u8>> },
 }
 
 /// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile makes it run `again`.

@@ -54,7 +54,7 @@ macro_rules! tables {
 }
 
 tables! {
-    /// Each record with its current fields.
+    /// Each record with its current fields, in a home of format 1. [`Table::RecordPacks`] has them under these keys.
     Records = b'R', Padded;
     /// Superseded versions, one row each.
     Versions = b'V', Padded;
@@ -129,7 +129,7 @@ tables! {
     Overdue = b'o', Tight;
     /// Digests of the last imported values of fields that were edited or removed since.
     ImportDigests = b'b', Tight;
-    /// Index from a file's identifier or a natural key to its records.
+    /// Index from a file's identifier or a natural key to its records, until it is in [`Table::IdentityPacks`].
     Identities = b'd', Tight;
     /// The time, files and counts of each import.
     Imports = b'm', Tight;
@@ -225,6 +225,10 @@ tables! {
     OfferIndex = b'/', Tight;
     /// What we last left at a market for each peer, and what we took from it there.
     Postings = b'{', Tight;
+    /// The records of one kind with neighbouring tags, under the last tag that the pack covers.
+    RecordPacks = b'&', Padded;
+    /// The identities with neighbouring tags, likewise.
+    IdentityPacks = b'|', Tight;
 }
 
 impl Table {

@@ -3,6 +3,8 @@
 //! Rows are sealed only here, each under the key of its bucket. The row's store key is the AAD, so that no row opens in
 //! another's place. A refused step is dropped whole and writes nothing.
 
+pub(crate) mod packs;
+
 use std::{
     cell::{OnceCell, RefCell},
     collections::{BTreeMap, BTreeSet},
@@ -12,6 +14,7 @@ use std::{
 use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind};
 use rand_core::CryptoRng;
 
+use self::packs::OpenPacks;
 use crate::{
     model::{
         codec::Coded,
@@ -25,6 +28,7 @@ use crate::{
     step::{
         answer::{AnyOutput, FieldView, Gone, Ticket, WatchEvent, Written},
         effect::Effect,
+        pack::Plain,
         store::{Batch, Overlay, StoreFault, View},
         table::{Key, Sealing, Table},
     },
@@ -142,6 +146,7 @@ pub struct Tx<'a> {
     stood: InClear,
     /// Plaintext of rows that this step wrote.
     wrote: InClear,
+    packs: OpenPacks,
     /// Caches whether this is a company's home, which is checked for every record that is sent.
     pub(crate) companys: OnceCell<bool>,
 }
@@ -149,8 +154,6 @@ pub struct Tx<'a> {
 /// A cache of decrypted rows, since a step reads the same few repeatedly. It is wiped when the step ends.
 #[derive(Default)]
 struct InClear(RefCell<BTreeMap<Vec<u8>, Plain>>);
-
-type Plain = Rc<Zeroizing<Vec<u8>>>;
 
 impl InClear {
     /// A long step caches only its first rows.
@@ -194,20 +197,24 @@ impl<'a> Tx<'a> {
             notes: Vec::new(),
             stood: InClear::default(),
             wrote: InClear::default(),
+            packs: OpenPacks::default(),
             companys: OnceCell::new(),
         }
     }
 
     /// Returns the writes to commit, and the effects to perform afterwards.
     #[must_use]
-    pub fn finish(self) -> (Batch, Vec<Effect>) {
+    pub fn finish(mut self) -> (Batch, Vec<Effect>) {
+        self.seal_packs();
         (self.batch, self.effects)
     }
 
     /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can continue.
     pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, StepError>) -> Result<T, StepError> {
         let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
+        let packs = self.packs.clone();
         part(self).inspect_err(|_| {
+            self.packs = packs;
             self.batch = batch;
             self.effects.truncate(effects);
             self.notes.truncate(notes);
@@ -246,10 +253,10 @@ impl<'a> Tx<'a> {
         self.started_job
     }
 
-    /// The number of keys and the approximate number of bytes written so far.
+    /// The number of keys and the approximate number of bytes written so far. A packed row counts without its pack.
     #[must_use]
     pub fn written(&self) -> (usize, usize) {
-        (self.batch.len(), self.batch.size_bytes())
+        (self.batch.len() + self.packs.written.0, self.batch.size_bytes() + self.packs.written.1)
     }
 
     /// The wall clock.
@@ -526,8 +533,11 @@ pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<T, S
 }
 
 fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> Result<T, StoreFault> {
-    crate::model::codec::decode_row(plain)
-        .map_err(|_| StoreFault::Damaged { detail: format!("a row of table {} cannot be read", Table::letter(key)) })
+    crate::model::codec::decode_row(plain).map_err(|_| unreadable(key))
+}
+
+fn unreadable(key: &[u8]) -> StoreFault {
+    StoreFault::Damaged { detail: format!("a row of table {} cannot be read", Table::letter(key)) }
 }
 
 #[cfg(test)]

@@ -169,7 +169,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
     let open = open_rows(loot);
     for vault in &loot.vaults {
         for name in names {
-            keys.extend(keys_of_name(vault, name).iter().map(|key| key.as_bytes().to_vec()));
+            keys.extend(keys_of_name(loot, vault, name).iter().map(|key| key.as_bytes().to_vec()));
         }
     }
     for grant in open.iter().filter(|row| row.table == Table::Grants).filter_map(OpenRow::read::<Grant>) {
@@ -192,7 +192,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
 }
 
 /// The rows of one field: `tag = HMAC(index key, what ‖ 0 ‖ part ‖ …)`.
-fn keys_of_name(vault: &Vault, name: &str) -> Vec<Key> {
+fn keys_of_name(loot: &Loot, vault: &Vault, name: &str) -> Vec<Key> {
     let parts: Vec<&str> = name.split('/').collect();
     let [kind, id, field] = parts[..] else { return Vec::new() };
     let tag = |parts: &[&str]| hmac16(vault.index_key(), &[parts.join("\0").as_bytes()]);
@@ -200,6 +200,11 @@ fn keys_of_name(vault: &Vault, name: &str) -> Vec<Key> {
     let record = tag(&["record", kind, id]);
     let (kind, field) = (half(tag(&["kind", kind])), half(tag(&["field", field])));
     let mut keys = vec![Key::record(kind, record), Key::tombstone(record)];
+    // A pack that is gone ended with its bucket, or with a record that has left a tombstone.
+    let tombstones = loot.rows.iter().filter_map(|(key, _)| key.strip_prefix(&[Table::Tombstones.byte(), record[0]]));
+    for last in tombstones.chain([&[0xff; 15][..]]) {
+        keys.push(Key::table(Table::RecordPacks).and(&record[..1]).and(&kind).and(&record[..1]).and(last));
+    }
     for version in 0..u64::from(GUESSES) {
         keys.extend([Key::version(record, field, version), Key::long_value(record, field, version)]);
     }

@@ -238,8 +238,8 @@ fn a_home_of_a_newer_version_is_refused_untouched(engine: Engine) {
     alice.stop();
     let settings = alice.home.join("config.toml");
     let text = fs::read_to_string(&settings).unwrap();
-    assert!(text.contains("format = 1"), "{text}");
-    fs::write(&settings, text.replace("format = 1", "format = 999\nnews = \"of tomorrow\"")).unwrap();
+    assert!(text.contains("format = 2"), "{text}");
+    fs::write(&settings, text.replace("format = 2", "format = 999\nnews = \"of tomorrow\"")).unwrap();
     let before = content(&alice.home);
     let (exit, error) = refused_start(&alice);
     assert_eq!(exit, 1);

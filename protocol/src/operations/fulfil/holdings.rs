@@ -74,7 +74,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stor
     let mut all = Vec::new();
     for (key, _) in tx.scan_raw(&Key::all_among(peer.id), None, usize::MAX)? {
         let row: RecordRow = tx
-            .get(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?
+            .packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?
             .ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?;
         let mut fields = Vec::new();
         for field in &row.fields {

@@ -7,12 +7,9 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use serde::{Deserialize, Serialize};
-
 use super::{payment::is_another, places::Place};
 use crate::{
     model::{
-        codec::Coded,
         path::{FieldName, RecordId, RecordPath},
         schema::Schema,
         value::Value,
@@ -22,7 +19,12 @@ use crate::{
         about,
         petname::{EVERYBODY, NOBODY},
     },
-    record::{RecordRow, import_digests::ImportDigests, load, present_in, row_of},
+    record::{
+        RecordRow,
+        identities::{self, Given, Known},
+        import_digests::ImportDigests,
+        load, present_in, row_of,
+    },
     sharing::grant::hex,
     step::{
         command::{Identity, ImportItem, Whose},
@@ -32,31 +34,10 @@ use crate::{
     },
 };
 
-/// The most records that one identity can refer to.
-const SAME_IDENTITY_MAX: usize = 16;
 /// How many numbers are tried as a name's suffix before a hash is used instead.
 const NUMBERS_MAX: usize = 100;
 /// The fields that distinguish two people of the same name, when nothing else is known about them.
 const TELLING: [&str; 4] = ["email", "phone", "birthday", "iban"];
-
-/// A blinded identifier: its prefix, and the whole text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Given {
-    sort: [u8; 16],
-    whole: [u8; 16],
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Known {
-    record: [u8; 16],
-    /// The identifier that it came with.
-    given: Option<Given>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct IdentityRow(Vec<Known>);
-
-impl Coded for IdentityRow {}
 
 /// The record that an item was matched to.
 pub(super) struct Who {
@@ -124,7 +105,7 @@ impl Who {
         let marks: Vec<[u8; 16]> = scoped.into_iter().chain(likely).collect();
         let me = around.me_tag;
         let found = |record, is_known_by_identifier| -> Result<Self, StoreFault> {
-            let row: Option<RecordRow> = tx.get(&Key::record(tx.kind_tag(kind), record))?;
+            let row: Option<RecordRow> = tx.packed(&Key::record(tx.kind_tag(kind), record))?;
             let path = row.as_ref().map(RecordRow::path);
             Ok(Self {
                 record: path.unwrap_or_else(|| item.record.clone()),
@@ -138,7 +119,7 @@ impl Who {
         };
         let rows = |mark: &[u8; 16]| -> Result<Vec<Known>, StoreFault> {
             let mut fitting = Vec::new();
-            for known in tx.get::<IdentityRow>(&Key::identity(*mark))?.unwrap_or_default().0 {
+            for known in identities::of(tx, *mark)? {
                 if !is_another(tx, known.record, item)? {
                     fitting.push(known);
                 }
@@ -172,8 +153,8 @@ impl Who {
         let exact = identity.likely.iter().find(|text| text.starts_with(Identity::EXACT));
         if let Some(exact) = exact.filter(|_| candidates.is_empty()) {
             // A corrected reading may change day, amount and text at once, so no field is compared here.
-            let same: IdentityRow = tx.get(&Key::identity(tx.identity_tag(kind, &within, exact)))?.unwrap_or_default();
-            let free = same.0.iter().filter(|known| !(around.is_taken)(known.record));
+            let same = identities::of(tx, tx.identity_tag(kind, &within, exact))?;
+            let free = same.iter().filter(|known| !(around.is_taken)(known.record));
             candidates.extend(free.map(|known| (known.record, false)));
         }
         if candidates.is_empty() {
@@ -250,20 +231,7 @@ impl Who {
     /// Stores the item's identities, so that they lead to this record.
     pub(super) fn remember(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         let known = Known { record: self.tag, given: self.given };
-        for mark in &self.marks {
-            let key = Key::identity(*mark);
-            let mut row: IdentityRow = tx.get(&key)?.unwrap_or_default();
-            let before = row.clone();
-            match row.0.iter().position(|other| other.record == self.tag) {
-                Some(same) => row.0[same].given = known.given.or(row.0[same].given),
-                None if row.0.len() < SAME_IDENTITY_MAX => row.0.push(known),
-                None => {}
-            }
-            if row != before {
-                tx.put(&key, &row);
-            }
-        }
-        Ok(())
+        self.marks.iter().try_for_each(|mark| identities::note(tx, *mark, known))
     }
 }
 

@@ -24,7 +24,7 @@ pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Re
     if kind.as_str() != "transaction" {
         return Ok(false);
     }
-    let Some(row) = tx.get::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? else { return Ok(false) };
+    let Some(row) = tx.packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? else { return Ok(false) };
     let both = |name: &str| -> Result<Option<[Value; 2]>, StoreFault> {
         let stored = row.fields.iter().find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
         let brought = item.fields.iter().find(|(field, _)| field.as_str() == name);

@@ -214,7 +214,7 @@ impl Undoing {
     /// Undoes the changes to one record. Returns `false` if that has to wait for consent.
     fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> Result<bool, StepError> {
         let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
-        let Some(row) = tx.get::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
+        let Some(row) = tx.packed::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
         let record = row.path();
         if wrote.made {
             if !row.fields.iter().all(is_as_left) {
@@ -271,7 +271,7 @@ impl Undoing {
             brought.put(change.field, change.brought);
         }
         writing.brought = Some(brought);
-        let more = writing.finish(tx);
+        let more = writing.finish(tx)?;
         add(tx, more)?;
         for name in added {
             let whose = about::whose(tx, &record)?;

@@ -167,7 +167,7 @@ fn a_long_answer_arrives_after_forget_weeks_of_absence_and_an_erasure() {
     world.stop(alice);
     done(&mut world, shop, access);
     done(&mut world, shop, erase);
-    assert_eq!(world.rows(shop, Table::Records), 0);
+    assert_eq!(world.rows(shop, Table::RecordPacks), 0);
     both_are_off(&mut world, [shop, alice], 50);
     let view = show(&mut world, alice, access);
     assert_eq!((view.transfer, view.request.outcome.unwrap().parts), (Some(Transfer::Complete), 3));
@@ -226,7 +226,7 @@ fn a_restored_company_still_delivers_and_finds_an_undone_erasure_in_its_queue() 
         restore(&mut world, shop, before);
         assert_eq!(show(&mut world, shop, erase).state, State::Waiting);
         done(&mut world, shop, erase);
-        assert_eq!(world.rows(shop, Table::Records), 0);
+        assert_eq!(world.rows(shop, Table::RecordPacks), 0);
     }
 }
 

@@ -16,7 +16,7 @@ use allod_protocol::{
     step::{
         command::{self, Page},
         secret::StoredKey,
-        table::{EntryPart, Key},
+        table::{EntryPart, Key, Table},
         tx::Tx,
     },
     wire::body::entry_aad,
@@ -180,7 +180,8 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
 fn a_check_counts_the_records_too() {
     let lost = found_after(|tx, _| {
         let record: RecordPath = "contact/me".parse().unwrap();
-        let key = Key::record(tx.kind_tag(&record.kind), tx.record_tag(&record));
+        let packs = Key::table(Table::RecordPacks).and(&tx.record_tag(&record)[..1]);
+        let (key, _) = tx.scan_raw(&packs, None, 1).unwrap().remove(0);
         tx.delete(&key);
     });
     assert_eq!(lost, ["verify-counts"]);

@@ -91,7 +91,7 @@ fn an_answer_waits_for_each_system_and_carries_their_records_to_the_asker_alone(
     assert!(marks(&world, bob).is_empty());
     let systems = show(&mut world, alice, id).request.covered.unwrap().systems;
     assert_eq!(Vec::from_iter(systems.iter().map(|one| (&one.name[..], one.given.len()))), [("crm", 1), ("erp", 2)]);
-    assert_eq!((world.rows(shop, Table::SystemParts), world.rows(shop, Table::Records)), (0, 1));
+    assert_eq!((world.rows(shop, Table::SystemParts), world.rows(shop, Table::RecordPacks)), (0, 1));
     assert!(world.done(shop, ListOpen(all())).items.is_empty());
     assert!(matches!(world.outcome(shop, part("crm", id, &[])), Err(Refusal::CaseIsOver { .. })));
 }

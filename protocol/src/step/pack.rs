@@ -1,0 +1,208 @@
+//! A pack: the rows of neighbouring blinded tags, which are sealed and stored as one (`docs/PROTOCOL.md` §21).
+//!
+//! ```text
+//! pack   = version:u16 ‖ first tag:16 ‖ member × n
+//! member = tag:16 ‖ number of its shape ‖ [length ‖ shape] ‖ length ‖ rest
+//! ```
+//!
+//! A shape is what rows tend to have in common, such as the names of their fields. It is written out only where it
+//! first occurs, so nothing of it outlasts its last member.
+//!
+//! The key of a packed row ends in its tag, and the tag begins with its bucket. Rows whose keys differ only behind that
+//! byte form a group. The packs of a group cover all its tags without a gap: each one's key has its last tag, and its
+//! plaintext its first. So a pack that is lost is noticed, and is not taken for rows that never were.
+
+use std::{ops::Range, rc::Rc};
+
+use allod_crypto::Zeroizing;
+use serde::{Serialize, de::DeserializeOwned};
+
+use crate::{
+    model::codec::{append, length_of, take_stored},
+    step::table::{Key, Table},
+};
+
+const VERSION: [u8; 2] = 1_u16.to_le_bytes();
+const TAG_BYTES: usize = 16;
+/// The longest plaintext of a pack with several members. Padded and sealed, it is just below the 4 KiB from which the
+/// store slices a row.
+const PACK_MAX_BYTES: usize = 3_964;
+/// The most bytes that a length takes.
+const LENGTH_MAX_BYTES: usize = 5;
+/// The bits of a tag behind its bucket.
+const WITHIN_BUCKET: u128 = u128::MAX >> 8;
+
+/// Decrypted bytes, which are wiped when their last user ends.
+pub(super) type Plain = Rc<Zeroizing<Vec<u8>>>;
+
+/// A row that is stored in packs. Its serde form is the row of its own that it had in a home of format 1.
+pub(crate) trait Packed: Serialize + DeserializeOwned {
+    /// The table of the row's key, in which only such a home has rows.
+    const LOOSE: Table;
+    /// The table of its packs.
+    const PACKS: Table;
+
+    /// Appends what neighbours may have in common.
+    fn write_shape(&self, to: &mut Vec<u8>);
+
+    /// Appends all else.
+    fn write_rest(&self, to: &mut Vec<u8>);
+
+    /// Puts the row together again. `None` if these are not its parts.
+    fn read(shape: &[u8], rest: &[u8]) -> Option<Self>;
+}
+
+/// The tag that a key ends in.
+pub(super) fn tag_of(key: &Key) -> u128 {
+    u128::from_be_bytes(key.last_id())
+}
+
+/// The prefix that a key shares with its group.
+pub(super) fn group_of(key: &Key) -> &[u8] {
+    let bytes = key.as_bytes();
+    &bytes[..bytes.len().saturating_sub(TAG_BYTES - 1)]
+}
+
+/// The same key in another table, and with another tag of its bucket.
+pub(super) fn moved(key: &Key, table: Table, tag: u128) -> Key {
+    let mut bytes = [group_of(key), &tag.to_be_bytes()[1..]].concat();
+    bytes[0] = table.byte();
+    Key::from_stored(bytes)
+}
+
+/// The first tag of this tag's bucket.
+pub(super) fn bucket_start(tag: u128) -> u128 {
+    tag & !WITHIN_BUCKET
+}
+
+/// The last tag of this tag's bucket.
+pub(super) fn bucket_end(tag: u128) -> u128 {
+    tag | WITHIN_BUCKET
+}
+
+/// One row of a pack, still encoded.
+#[derive(Clone)]
+pub(super) struct Member {
+    pub(super) tag: u128,
+    bytes: Plain,
+    shape: Range<usize>,
+    rest: Range<usize>,
+}
+
+impl Member {
+    pub(super) fn of<T: Packed>(tag: u128, row: &T) -> Self {
+        // The parts are hardly longer than the serde form. A buffer that grew would leave plaintext behind.
+        let mut bytes = Zeroizing::new(Vec::with_capacity(length_of(row) * 5 / 4));
+        row.write_shape(&mut bytes);
+        let middle = bytes.len();
+        row.write_rest(&mut bytes);
+        Self { tag, shape: 0..middle, rest: middle..bytes.len(), bytes: Rc::new(bytes) }
+    }
+
+    pub(super) fn row<T: Packed>(&self) -> Option<T> {
+        T::read(self.shape(), self.rest())
+    }
+
+    /// What it adds to a pack that has its shape already.
+    pub(super) fn size_bytes(&self) -> usize {
+        TAG_BYTES + 1 + LENGTH_MAX_BYTES + self.rest.len()
+    }
+
+    fn shape(&self) -> &[u8] {
+        &self.bytes[self.shape.clone()]
+    }
+
+    fn rest(&self) -> &[u8] {
+        &self.bytes[self.rest.clone()]
+    }
+}
+
+/// An open pack. It may grow to any size, since it is cut only when it is stored.
+#[derive(Clone)]
+pub(super) struct Pack {
+    /// The first tag that it covers.
+    pub(super) first: u128,
+    /// In the order of their tags.
+    pub(super) members: Vec<Member>,
+}
+
+impl Pack {
+    /// `None` if this is no pack.
+    pub(super) fn decode(plain: &Plain) -> Option<Self> {
+        let tag = |left: &mut &[u8]| Some(u128::from_be_bytes(left.split_off(..TAG_BYTES)?.try_into().ok()?));
+        let part = |left: &mut &[u8]| {
+            let length: usize = take_stored(left)?;
+            let start = plain.len() - left.len();
+            left.split_off(..length).map(|_| start..start + length)
+        };
+        let mut left = plain.strip_prefix(&VERSION)?;
+        let first = tag(&mut left)?;
+        let (mut shapes, mut members) = (Vec::new(), Vec::with_capacity(64));
+        while !left.is_empty() {
+            let tag = tag(&mut left)?;
+            let number = usize::from(*left.split_off_first()?);
+            if number == shapes.len() {
+                shapes.push(part(&mut left)?);
+            }
+            let (shape, rest) = (shapes.get(number)?.clone(), part(&mut left)?);
+            members.push(Member { tag, bytes: Rc::clone(plain), shape, rest });
+        }
+        Some(Self { first, members })
+    }
+
+    /// Where the member with this tag is, or else where it belongs.
+    pub(super) fn place(&self, tag: u128) -> Result<usize, usize> {
+        self.members.binary_search_by_key(&tag, |member| member.tag)
+    }
+
+    /// Encodes it as packs that are small enough, and passes each one on with its last tag.
+    pub(super) fn cut(&self, last: u128, store: &mut impl FnMut(u128, &[u8])) {
+        cut(self.first, &self.members, last, store);
+    }
+}
+
+fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128, &[u8])) {
+    let size_bytes = measure(members);
+    if size_bytes > PACK_MAX_BYTES && members.len() > 1 {
+        let (lower, upper) = members.split_at(members.len() / 2);
+        let bound = lower[lower.len() - 1].tag;
+        cut(first, lower, bound, store);
+        return cut(bound + 1, upper, last, store);
+    }
+    let mut plain = Zeroizing::new(Vec::with_capacity(size_bytes));
+    plain.extend_from_slice(&VERSION);
+    plain.extend_from_slice(&first.to_be_bytes());
+    let mut shapes = Vec::new();
+    for member in members {
+        plain.extend_from_slice(&member.tag.to_be_bytes());
+        let (number, new) = number_of(member.shape(), &mut shapes);
+        plain.push(u8::try_from(number).expect("a pack has room for fewer than 256 members"));
+        for part in new.into_iter().chain([member.rest()]) {
+            append(&part.len(), &mut plain);
+            plain.extend_from_slice(part);
+        }
+    }
+    store(last, &plain);
+}
+
+/// An upper bound of the size of a pack of these members. Counting stops once that is too large.
+fn measure(members: &[Member]) -> usize {
+    let (mut size_bytes, mut shapes) = (VERSION.len() + TAG_BYTES, Vec::new());
+    for member in members {
+        let (_, new) = number_of(member.shape(), &mut shapes);
+        size_bytes += member.size_bytes() + new.map_or(0, |shape| LENGTH_MAX_BYTES + shape.len());
+        if size_bytes > PACK_MAX_BYTES {
+            break;
+        }
+    }
+    size_bytes
+}
+
+/// The number of a shape, and the shape itself if it is new.
+fn number_of<'p>(shape: &'p [u8], shapes: &mut Vec<&'p [u8]>) -> (usize, Option<&'p [u8]>) {
+    if let Some(number) = shapes.iter().position(|known| *known == shape) {
+        return (number, None);
+    }
+    shapes.push(shape);
+    (shapes.len() - 1, Some(shape))
+}
