@@ -27,6 +27,7 @@ pub mod revoke;
 pub mod start;
 pub mod tariffs;
 pub mod through_market;
+pub mod unlock;
 pub mod wire;
 
 use allod_store::EngineName;

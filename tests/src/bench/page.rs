@@ -1,9 +1,10 @@
 //! PAGE: how long each screen takes with 1,000,000 fields and 1,000 companies, from a real daemon over one open
 //! connection.
 //!
-//! The floor is the empty page that says that there is nothing at an address. Each company has four fields and one open
-//! ask, and none is online. The page caches what it knows of companies, so the first screen and a screen after a change
-//! have lines of their own.
+//! The floor is the empty page that says that there is nothing at an address. Nineteen in twenty fields are those of
+//! bank payments. A thousand companies are connected, each with four fields and one open ask, and none is online. The
+//! payments go to a thousand more. The page caches what it knows of companies, so the first screen and a screen after a
+//! change have lines of their own. [`super::unlock`] measures the first search in the same home.
 
 use std::{
     path::Path,
@@ -19,11 +20,14 @@ use super::{
     measure::{Seconds, Series, line, print, verdict},
     node::Dir,
     pair::{Pair, Who, column, customer, grant, item, path, petname, purpose},
-    prepared,
+    prepared, unlock,
 };
 use crate::{process::http::Http, real::process::Node};
 
 const ROUNDS: usize = 15;
+/// Together a million fields: payments have five, and the other records ten.
+const PAYMENTS: usize = 190_000;
+const OTHER_RECORDS: usize = 5_000;
 const GOAL_SECONDS: f64 = 0.05;
 const GOAL_KB: f64 = 100.0;
 
@@ -79,12 +83,10 @@ pub fn run() {
     };
     let (dir, engine) = (Dir::new(), EngineName::default());
     let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine.as_str());
-    crowd(&node.home, engine, 1_000, 100_000);
+    crowd(&node.home, engine, 1_000, OTHER_RECORDS);
     node.must_start();
-    let (api, engine, began) = (node.api().within(Duration::from_secs(600)), engine.as_str(), Instant::now());
-    api.get("/v1/kinds", &[]).expect("the index is filled");
-    let (took, size) = (Seconds(began.elapsed().as_secs_f64()), node.rss_bytes() >> 20);
-    line("PAGE search index filled", engine, format_args!("{took}, {size} MiB resident"));
+    unlock::measure(&binary, &mut node, engine.as_str(), PAYMENTS);
+    let (api, engine) = (node.api().within(Duration::from_secs(600)), engine.as_str());
     let mut http = Http::entering(api.post("/v1/open", &json!({})).expect("a link")["url"].as_str().expect("a link"));
     let mut load = |path: &str| {
         let began = Instant::now();
@@ -105,6 +107,7 @@ pub fn run() {
         print(&format!("PAGE {name}"), engine, &series, format_args!("{kb:.0} KB  goal 50 ms, 100 KB: {reached}"));
     };
     let ask = api.get("/v1/asks", &[]).expect("asks")["items"][0]["ask"].as_str().expect("an ask").to_owned();
+    let shop = prepared::shop(1);
     for path in [
         "/",
         "/asks",
@@ -113,7 +116,9 @@ pub fn run() {
         "/happened?q=www",
         "/happened?skip=1000",
         "/companies",
+        "/companies?has=address",
         "/companies/%20..",
+        &format!("/companies/{shop}"),
         "/take-back?from=..",
         "/connect",
         "/move",
@@ -122,9 +127,17 @@ pub fn run() {
         "/data?q=lyon",
         "/data?q=quick",
         "/data?q=quic",
+        &format!("/data?q={shop}"),
+        "/data?q=cb",
+        "/data?q=c",
         "/data/transaction",
-        "/data/transaction/t00050000",
+        "/data/transaction?skip=100000",
+        "/data/transaction/t00002500",
         "/data/contact/me",
+        "/insights",
+        "/payments",
+        &format!("/payments?payee={shop}"),
+        "/requests",
         "/import",
         "/settings",
     ] {

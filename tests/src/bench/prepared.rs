@@ -1,8 +1,9 @@
 //! The records, vendors and grants that workloads start from, built in memory and not timed.
 
-use std::time::Duration;
+use std::{fmt::Write, time::Duration};
 
 use allod_crypto::{AgreementIdentity, RelationshipSecret, SecretKey, SigningIdentity};
+use allod_formats::time_text;
 use allod_protocol::{
     model::{
         id::{LogId, RouteId},
@@ -66,6 +67,32 @@ pub fn pages(records: usize, fields: usize, value_bytes: usize) -> impl Iterator
 fn field_names(fields: usize) -> Vec<FieldName> {
     let name = |place| if place == 0 { "amount".to_owned() } else { format!("field{place}") };
     (0..fields).map(|place| FieldName::parse(&name(place)).expect("a plain name")).collect()
+}
+
+/// The name of one of a thousand shops.
+pub fn shop(number: usize) -> String {
+    const SYLLABLES: [&str; 10] = ["BA", "CHE", "DOR", "FLI", "GRAN", "LU", "MON", "PRE", "SOL", "VAL"];
+    [100, 10, 1].map(|place| SYLLABLES[number / place % 10]).concat() + "NET"
+}
+
+/// A bank's file with five columns, and twenty payments a day until today. They go to a thousand shops, of which a few
+/// get most. One in twenty is a direct debit, and hardly any two have the same text.
+pub fn statement(rows: usize) -> String {
+    let mut statement = "date,counterparty,description,amount,currency\n".to_owned();
+    let today = time_text::now();
+    for row in 0..rows {
+        // There are no times before 1970, which is far enough for 400,000 rows.
+        let day = &time_text::known_time(today.before(Duration::from_secs(row as u64 / 20 * 86_400)))[..10];
+        let mixed = row * 2_654_435_761 % 4_294_967_291;
+        let number = if row % 2 == 0 { mixed % 1_000 } else { mixed % 30 };
+        let (name, euros, cents) = (shop(number), mixed % 89 + 1, mixed % 97);
+        let label = match number % 20 {
+            0 => format!("PRLV SEPA {name} REF {mixed}"),
+            _ => format!("CB {name} {}/{} {mixed}", &day[8..], &day[5..7]),
+        };
+        let _ = writeln!(statement, "{day},{name},{label},-{euros}.{cents:02},EUR");
+    }
+    statement
 }
 
 /// An import, as a command.
