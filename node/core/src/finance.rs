@@ -152,7 +152,8 @@ impl Books {
 
     fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
         self.corrections.apply(&mut all);
-        all.sort_by_key(|one| (one.payment.day, one.is_credit));
+        // A plain stable sort would copy half of the movements, which are large.
+        all.sort_by_cached_key(|one| (one.payment.day, one.is_credit));
         let future = all.split_off(all.partition_point(|one| one.payment.day <= today));
         drop_booked(&mut all);
         corrections::settle_roles(&mut all);
@@ -160,7 +161,7 @@ impl Books {
         // Matching the two ends of a transfer is a guess too.
         corrections::settle_roles(&mut all);
         refunds::settle(&mut all);
-        for Movement { payment, role, is_credit, label, paid_by, .. } in all {
+        let spent = all.into_iter().filter_map(|Movement { payment, role, is_credit, label, paid_by, .. }| {
             if let (Some(payee), Some(means)) = (&payment.payee, paid_by)
                 && !payment.is_foreign
                 && matches!(role, Role::Spent | Role::Income | Role::Repayment)
@@ -171,15 +172,19 @@ impl Books {
                 (Role::Refund, _) => self.refunds.push(payment),
                 (Role::Income, true) if !payment.is_foreign => self.income.push(payment),
                 (Role::Income, _) | (_, true) => {}
-                (Role::Spent, _) => self.payments.push(payment),
+                (Role::Spent, _) => return Some(payment),
                 (Role::Own, _) => self.left_out.push(Payment { category: OWN, ..payment }),
                 (Role::Repaid, _) => self.left_out.push(Payment { category: REPAID, ..payment }),
                 (Role::Repayment, _) => {
                     let payee = payment.payee.filter(|_| label.is_issuer);
-                    self.payments.push(Payment { category: CARD, payee, ..payment });
+                    return Some(Payment { category: CARD, payee, ..payment });
                 }
             }
-        }
+            None
+        });
+        // Collecting reuses the memory of the movements.
+        self.payments = spent.collect();
+        self.payments.shrink_to_fit();
         let future = future.into_iter().filter(|one| !one.is_credit);
         self.left_out.extend(future.map(|one| Payment { category: FUTURE, ..one.payment }));
     }

@@ -46,6 +46,8 @@ pub struct Index {
     owner: String,
     books: Option<Arc<LazyBooks>>,
     are_books_stale: bool,
+    /// How many records were put so far.
+    revision: u64,
     waiting_bytes: usize,
     /// Whether values that wait for a yes were left out, because they took too much room.
     is_incomplete: bool,
@@ -60,6 +62,7 @@ impl Index {
             owner: owner.to_owned(),
             books: None,
             are_books_stale: false,
+            revision: 0,
             waiting_bytes: 0,
             is_incomplete: false,
             encoded: Vec::with_capacity(ENCODED_BYTES),
@@ -72,6 +75,8 @@ impl Index {
             Some(table) => table,
             None => self.tables.entry(record.kind.to_owned()).or_default(),
         };
+        self.revision += 1;
+        table.revision = self.revision;
         let old = table.get(record.id);
         self.waiting_bytes -= old.map_or(0, waiting_bytes);
         if !record.fields.is_empty() {
@@ -107,6 +112,12 @@ impl Index {
     #[must_use]
     pub fn bytes(&self) -> u64 {
         self.tables.values().map(|table| table.bytes() as u64).sum()
+    }
+
+    /// A number that changes with each record of this kind. It can be compared for as long as the same books last.
+    #[must_use]
+    pub fn revision(&self, kind: &str) -> u64 {
+        self.tables.get(kind).map_or(0, |table| table.revision)
     }
 
     /// How many records each giver gave unasked, by kind.

@@ -1,5 +1,6 @@
 //! The register of companies that hold the person's data, with the evidence for each and the address for letters.
 
+mod cache;
 pub mod commands;
 mod correct;
 mod correction;

@@ -206,7 +206,12 @@ pub fn kept_body(
     sequence: u64,
 ) -> Result<Option<(WireBody, Body)>, StoreFault> {
     let Some(wire) = log::kept(tx, peer, log, sequence)? else { return Ok(None) };
-    let body = Body::decode(wire.kind, &wire.bytes)
-        .unwrap_or_else(|_| Body::Unknown { kind: wire.kind, bytes: wire.bytes.clone() });
+    let body = body_of(&wire);
     Ok(Some((wire, body)))
+}
+
+/// Decodes the body of an entry that we kept. One that this program can't read is [`Body::Unknown`].
+pub(crate) fn body_of(wire: &WireBody) -> Body {
+    Body::decode(wire.kind, &wire.bytes)
+        .unwrap_or_else(|_| Body::Unknown { kind: wire.kind, bytes: wire.bytes.clone() })
 }

@@ -23,16 +23,41 @@ pub struct Changes(Mutex<Kept>, watch::Sender<()>);
 
 #[derive(Default)]
 struct Kept {
-    revision: u64,
-    /// Changes up to this revision are no longer all known.
-    forgotten: u64,
+    changed: Recent,
+    /// The same, and also those with which there was mere contact.
+    touched: Recent,
     /// The revision of the last change to an ask or a relationship. Relationships count because asks show the peer's
     /// name.
     asks: u64,
-    /// The relationships with the revision of their last change, oldest first.
-    changed: VecDeque<(u64, RelationshipId)>,
     /// What has changed since the search index last looked. It is `None` if that is not known.
     records: Option<BTreeSet<RecordChange>>,
+}
+
+#[derive(Default)]
+struct Recent {
+    revision: u64,
+    /// Changes up to this revision are no longer all known.
+    forgotten: u64,
+    /// The relationships with the revision of their last change, oldest first.
+    relationships: VecDeque<(u64, RelationshipId)>,
+}
+
+impl Recent {
+    fn add(&mut self, id: RelationshipId) {
+        self.revision += 1;
+        self.relationships.retain(|(_, other)| *other != id);
+        self.relationships.push_back((self.revision, id));
+        if self.relationships.len() > KEPT_MAX
+            && let Some((revision, _)) = self.relationships.pop_front()
+        {
+            self.forgotten = revision;
+        }
+    }
+
+    fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        let later = |known| self.relationships.iter().filter(|(at, _)| *at > known).map(|(_, id)| *id).collect();
+        (self.revision, revision.filter(|known| (self.forgotten..=self.revision).contains(known)).map(later))
+    }
 }
 
 impl Changes {
@@ -44,19 +69,22 @@ impl Changes {
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
         for (key, _) in batch.writes() {
-            let counts = match Table::of(key) {
+            let table = Table::of(key);
+            let counts = match table {
                 Some(Table::Relationships | Table::Grants | Table::EndedGrants | Table::Suspended | Table::Asks) => {
                     true
                 }
                 Some(Table::OwnLogs | Table::TheirLogs) => has_entries,
-                _ => false,
+                _ => continue,
             };
-            if counts && let Some(id) = key[1..].first_chunk() {
-                self.add(RelationshipId::from_bytes(*id));
-                if matches!(Table::of(key), Some(Table::Asks | Table::Relationships)) {
-                    let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
-                    kept.asks = kept.revision;
-                }
+            let Some(id) = key[1..].first_chunk().copied().map(RelationshipId::from_bytes) else { continue };
+            let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            kept.touched.add(id);
+            if counts {
+                kept.changed.add(id);
+            }
+            if matches!(table, Some(Table::Asks | Table::Relationships)) {
+                kept.asks = kept.changed.revision;
             }
         }
     }
@@ -69,18 +97,6 @@ impl Changes {
 
     pub(super) fn wake_feed(&self) {
         self.1.send_replace(());
-    }
-
-    fn add(&self, id: RelationshipId) {
-        let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        kept.revision += 1;
-        kept.changed.retain(|(_, other)| *other != id);
-        kept.changed.push_back((kept.revision, id));
-        if kept.changed.len() > KEPT_MAX
-            && let Some((revision, _)) = kept.changed.pop_front()
-        {
-            kept.forgotten = revision;
-        }
     }
 
     /// Notes what a commit has changed of our records. This must happen before anybody is told of it.
@@ -110,9 +126,12 @@ impl Changes {
     /// Returns the current revision, and the relationships that changed after `revision`. If that list is `None`, the
     /// caller must reload everything.
     pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let later = |known| kept.changed.iter().filter(|(revision, _)| *revision > known).map(|(_, id)| *id).collect();
-        (kept.revision, revision.filter(|known| (kept.forgotten..=kept.revision).contains(known)).map(later))
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).changed.after(revision)
+    }
+
+    /// As [`Changes::after`], with revisions of its own, but it also names those that were only seen.
+    pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).touched.after(revision)
     }
 }
 
@@ -122,12 +141,20 @@ mod tests {
 
     #[test]
     fn a_client_learns_every_change_or_that_it_must_read_everything() {
-        let (changes, id) = (Changes::default(), |number| RelationshipId::from_bytes([number; 16]));
+        let (mut changes, id) = (Recent::default(), |number| RelationshipId::from_bytes([number; 16]));
         [1, 2, 1].into_iter().for_each(|number| changes.add(id(number)));
         assert_eq!(changes.after(Some(2)), (3, Some(vec![id(1)])));
         (3..=129).for_each(|number| changes.add(id(number)));
         assert_eq!(changes.after(Some(1)).1, None);
         assert_eq!(changes.after(Some(2)).1.unwrap().len(), KEPT_MAX);
+    }
+
+    #[test]
+    fn mere_contact_touches_a_relationship_without_changing_it() {
+        let (changes, id, mut batch) = (Changes::default(), RelationshipId::from_bytes([1; 16]), Batch::new());
+        batch.put(allod_protocol::step::table::Key::their_log(id).as_bytes().to_vec(), Vec::new());
+        changes.note(&batch);
+        assert_eq!([changes.after(Some(0)).1, changes.touched_after(Some(0)).1], [Some(vec![]), Some(vec![id])]);
     }
 
     #[test]

@@ -14,7 +14,7 @@ use super::{
     encoding::{Record, as_str},
     table::Pages,
 };
-use crate::finance::{self, Books, row::Row};
+use crate::finance::{self, Books, corrections::MARKS, row::Row};
 
 /// The books of one day and one state of the records. They are made when they are first asked for.
 pub struct LazyBooks {
@@ -59,22 +59,21 @@ impl LazyBooks {
 
     /// Whether they would be different if a record were replaced by another.
     pub(super) fn depend_on(&self, kind: &str, old: Option<Record<'_>>, new: Option<Record<'_>>) -> bool {
-        let read = |record| {
-            let own = Option::into_iter(record).flat_map(|record: Record<'_>| {
-                record.own_fields().filter(move |field| self.read(kind, record.id(), field.name, field.text))
-            });
-            Vec::from_iter(own.map(|field| (field.name, field.text, field.source)))
-        };
-        finance::KINDS.contains(&kind) && read(old) != read(new)
+        finance::KINDS.contains(&kind) && self.read(kind, old) != self.read(kind, new)
     }
 
-    /// Whether [`Books::read`] makes use of this field of a record of its kinds.
-    fn read(&self, kind: &str, id: &[u8], field: &[u8], text: &[u8]) -> bool {
-        match kind {
-            "contact" => id == b"me",
-            "request" => field == b"who" && self.made.get().is_none_or(|made| made.answering.contains(as_str(text))),
+    /// The name, text and source of each field that [`Books::read`] makes use of, in a record of its kinds.
+    fn read<'a>(&self, kind: &str, record: Option<Record<'a>>) -> Vec<[&'a [u8]; 3]> {
+        let Some(record) = record else { return Vec::new() };
+        let is_correction = || record.own_fields().any(|field| MARKS.contains(&as_str(field.name)));
+        let has_answered = |who| self.made.get().is_none_or(|made| made.answering.contains(as_str(who)));
+        let read = record.own_fields().filter(|field| match kind {
+            "contact" => record.id() == b"me",
+            "company" => is_correction(),
+            "request" => field.name == b"who" && has_answered(field.text),
             _ => true,
-        }
+        });
+        read.map(|field| [field.name, field.text, field.source]).collect()
     }
 }
 

@@ -110,6 +110,8 @@ impl Pages {
 /// The records of one kind.
 #[derive(Default)]
 pub(super) struct Table {
+    /// See [`super::Index::revision`].
+    pub(super) revision: u64,
     pages: Pages,
     /// The page that takes new records.
     open: usize,

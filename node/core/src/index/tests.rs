@@ -32,7 +32,9 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
     assert!(index.search("lyon", Some("note"), 1).is_empty());
     index.put(&record("contact/1", &[("city", "Lille")]));
     assert_eq!((paths(&index, "lyon").len(), paths(&index, "lille").len()), (0, 1));
+    let revision = index.revision("contact");
     index.put(&record("contact/1", &[]));
+    assert_ne!(index.revision("contact"), revision);
     assert_eq!((paths(&index, "lille").len(), index.kinds()), (0, vec![("contact".to_owned(), 1)]));
     index.put(&record("contact/2", &[]));
     assert_eq!((index.kinds().len(), index.bytes()), (0, 0));
@@ -134,6 +136,8 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
     };
     assert!(are_kept(record("request/1", &[("who", "Ondelle"), ("state", "draft")])));
     assert!(are_kept(record("contact/friend", &[("name", "Bo")])));
+    assert!(are_kept(record("company/ondelle", &[("name", "Ondelle")])));
+    assert!(!are_kept(record("company/ondelle_removed", &[("removed", "[]")])));
     assert!(are_kept(waiting(record("transaction/given-1", &paid))));
     assert!(!are_kept(record("transaction/given-1", &paid)));
     assert!(!are_kept(record("request/2", &[("who", "Grandval")])));

@@ -21,11 +21,14 @@ use allod_formats::{
     payee::brands,
 };
 use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
-use tokio::sync::OnceCell;
+use tokio::sync::Mutex;
 
 pub use self::entry::{Entry, ID_PREFIX, undo};
-use super::{paid::Tally, stored::Stored};
-use crate::{api::Api, features::records::search::books};
+use super::{cache, paid::Tally, stored::Stored};
+use crate::{
+    api::Api,
+    features::records::search::{books, with_index},
+};
 
 /// The data from which the register is built.
 pub struct Sources {
@@ -34,16 +37,17 @@ pub struct Sources {
     pub peers: Vec<PeerView>,
 }
 
-/// What is cached with the books, which a change of any `company` record makes anew.
+/// What is cached with the books, and read again when a `company` record has changed.
 struct Known {
+    revision: u64,
     typed: Vec<Stored>,
     /// The best evidence comes first.
     senders: Vec<Sender>,
-    payees: Vec<Tally>,
+    payees: Arc<Vec<Tally>>,
 }
 
 impl Known {
-    async fn read(api: &Api, books: &Books) -> Result<Arc<Self>, Failure> {
+    async fn read(api: &Api, books: &Books, revision: u64) -> Result<Arc<Self>, Failure> {
         let (mut typed, mut senders) = (Vec::new(), Vec::new());
         for record in Stored::all(api, "company").await?.into_iter().filter(|record| !record.is_correction()) {
             match record.sender() {
@@ -52,7 +56,7 @@ impl Known {
             }
         }
         senders.sort_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
-        Ok(Arc::new(Self { typed, senders, payees: Tally::all(books) }))
+        Ok(Arc::new(Self { revision, typed, senders, payees: books.derived(Tally::all) }))
     }
 }
 
@@ -63,19 +67,29 @@ impl Sources {
 
     pub async fn without_peers(api: &Api) -> Result<Self, Failure> {
         let books = books(api).await?;
-        let cached = books.derived(|_| OnceCell::<Arc<Known>>::new());
-        let known = Arc::clone(cached.get_or_try_init(|| Known::read(api, &books)).await?);
+        let revision = with_index(api, |index| Ok(index.revision("company"))).await?;
+        let shared = books.derived(|_| Mutex::<Option<Arc<Known>>>::default());
+        let mut cached = shared.lock().await;
+        let known = match cached.take().filter(|known| known.revision == revision) {
+            Some(known) => known,
+            None => Known::read(api, &books, revision).await?,
+        };
+        *cached = Some(Arc::clone(&known));
         Ok(Self { books, known, peers: Vec::new() })
     }
 
     pub async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
-        let (peers, _) = api.run(command::Peers {}).await?;
-        Ok(Self { peers, ..self })
+        Ok(Self { peers: cache::peers(api, &self.books).await?, ..self })
+    }
+
+    /// A number that changes with the `company` records, as long as the books are the same.
+    pub fn revision(&self) -> u64 {
+        self.known.revision
     }
 
     /// Whether there is nothing to join the relationships with. Then they need not be read, and there may be thousands.
     pub fn is_empty(&self) -> bool {
-        let Known { typed, senders, payees } = &*self.known;
+        let Known { typed, senders, payees, .. } = &*self.known;
         typed.is_empty() && senders.is_empty() && payees.is_empty() && self.books.corrections.all().is_empty()
     }
 
@@ -124,7 +138,7 @@ impl Register {
         peers.iter().for_each(|peer| register.add_peer(peer.clone(), corrections));
         known.typed.iter().for_each(|record| register.add_typed(record.clone()));
         known.senders.iter().for_each(|sender| register.add_sender(sender.clone()));
-        for tally in &known.payees {
+        for tally in known.payees.iter() {
             let known = register.place(&tally.keys);
             // A transfer may go to a friend and a fee names nobody, so neither makes an entry listed.
             let place = register.entry(known, &tally.payee.name, &tally.keys[..1]);

@@ -9,7 +9,10 @@ use allod_formats::{
 };
 use allod_protocol::{
     exchanges::rights,
-    model::refusal::{Code, Refusal},
+    model::{
+        id::RelationshipId,
+        refusal::{Code, Refusal},
+    },
     step::command::{GrantState, GrantView, NodeKind, Page, PeerState},
 };
 use serde::{Deserialize, Serialize};
@@ -18,6 +21,7 @@ use utoipa::ToSchema;
 
 pub use super::recipient::Who;
 use super::{
+    cache,
     correction::CorrectionJson,
     directory::{Directory, Match},
     paid::{GuessJson, PaidJson},
@@ -27,7 +31,10 @@ use super::{
 };
 use crate::{
     api::{Api, json::HoldJson},
-    features::{peers::routes::loans, records::sender::sender},
+    features::{
+        peers::routes::loans,
+        records::{search::books, sender::sender},
+    },
 };
 /// A company of the register.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -102,8 +109,10 @@ pub async fn all(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
     described(api, &Register::read(api).await?.listed()).await
 }
 
-/// The last answer of [`brief`], with all of the relationships that it depends on. It is cached with the books.
-type Brief = Mutex<Option<(Vec<(String, String, PeerState, Option<NodeKind>)>, Arc<[CompanyJson]>)>>;
+/// The last answer of [`brief`], with all else that it depends on. It is cached with the books.
+type Brief = Mutex<Option<(Basis, Arc<[CompanyJson]>)>>;
+/// The revision of the `company` records, and the relationships.
+type Basis = (u64, Vec<(RelationshipId, String, PeerState, Option<NodeKind>)>);
 
 /// The companies that are not connected, in the order of [`all`]. Of their requests only letters are counted, and the
 /// public list is not read.
@@ -120,17 +129,18 @@ async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
         return Ok(Arc::default());
     }
     let sources = sources.with_peers(api).await?;
-    let peers = sources.peers.iter().map(|peer| (peer.id.long(), peer.peer.clone(), peer.state, peer.kind));
-    let (peers, cache) = (peers.collect::<Vec<_>>(), sources.books.derived(|_| Brief::default()));
+    let peers = sources.peers.iter().map(|peer| (peer.id, peer.peer.clone(), peer.state, peer.kind));
+    let (basis, cache): (Basis, _) =
+        ((sources.revision(), peers.collect()), sources.books.derived(|_| Brief::default()));
     let mut cached = cache.lock().await;
-    if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == peers) {
+    if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == basis) {
         return Ok(Arc::clone(all));
     }
     let mut entries = sources.join().listed();
     entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
     let mut all: Vec<_> = entries.iter().map(|entry| CompanyJson::of(entry, &[], Match::default())).collect();
     all.sort_by_cached_key(CompanyJson::rank);
-    Ok(Arc::clone(&cached.insert((peers, all.into())).1))
+    Ok(Arc::clone(&cached.insert((basis, all.into())).1))
 }
 
 /// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
@@ -176,7 +186,7 @@ pub(super) async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<Compan
     let loans = match (peers.next(), peers.next()) {
         (None, _) => Vec::new(),
         (Some(peer), None) => loans(api, Some(peer.peer.clone())).await?,
-        _ => loans(api, None).await?,
+        _ => cache::loans(api, &*books(api).await?).await?,
     };
     let mut by_peer: HashMap<&str, Vec<&GrantView>> = HashMap::new();
     loans.iter().for_each(|loan| by_peer.entry(&loan.peer).or_default().push(loan));

@@ -9,6 +9,7 @@ use crate::{
         command::EntryView,
         tx::{StepError, Tx},
     },
+    wire::body::WireBody,
 };
 
 /// The message ids of routine entries that nodes exchange automatically. Lending one column can cause thousands of
@@ -25,22 +26,23 @@ pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) ->
         logs.extend(former.iter().map(|former| (relationship, former.log, former.sent, former.next)));
         logs.extend([(relationship, own.log, true, own.next), (relationship, theirs.log, false, theirs.next)]);
     }
-    // Each log has its newest unread entry in the heap.
-    let before = |place: usize, next: u64| {
+    // Each log has its newest unread entry in the heap, and that entry's body in `heads`.
+    let (mut heap, mut heads) = (BinaryHeap::new(), Vec::from_iter(logs.iter().map(|_| None)));
+    let before = |place: usize, next: u64, head: &mut Option<WireBody>| -> Result<_, StepError> {
         let (relationship, log, ..) = logs[place];
-        log::kept(tx, relationship, log, next - 1).map(|kept| kept.map(|wire| (wire.at, place, next - 1)))
+        *head = log::kept(tx, relationship, log, next - 1)?;
+        Ok(head.as_ref().map(|wire| (wire.at, place, next - 1)))
     };
-    let mut heap = BinaryHeap::new();
     for (place, (.., next)) in logs.iter().enumerate() {
-        heap.extend(before(place, *next)?);
+        heap.extend(before(place, *next, &mut heads[place])?);
     }
     let mut views = Vec::new();
     while views.len() < limit
         && let Some((at, place, sequence)) = heap.pop()
+        && let Some(wire) = heads[place].take()
     {
-        heap.extend(before(place, sequence)?);
-        let (relationship, log, sent, _) = logs[place];
-        let Some((_, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { continue };
+        heap.extend(before(place, sequence, &mut heads[place])?);
+        let ((relationship, log, sent, _), body) = (logs[place], kinds::body_of(&wire));
         let view = super::entry(tx, relationship, log, sequence, if sent { "sent" } else { "received" }, at, &body)?;
         match skip {
             _ if ROUTINE.contains(&view.summary.0) => {}
