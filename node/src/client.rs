@@ -191,7 +191,8 @@ impl Client {
 
     /// `GET`, and its answer in the route's type.
     pub async fn fetch<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
-        read(self.get(url).boxed().await?)
+        serde_json::from_slice(&self.answer(Method::GET, url, Body::None, ANSWER_DEADLINE).boxed().await?)
+            .map_err(broken)
     }
 
     /// Sends a `POST` request, and returns the JSON answer.
@@ -201,7 +202,11 @@ impl Client {
 
     /// Sends a request, and returns the JSON answer. An empty answer is `null`.
     pub async fn call(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Value, ClientError> {
-        let answer = async { read_json(self.send(Request::builder().method(method), url, body).await?).await };
+        serde_json::from_slice(&self.answer(method, url, body, deadline).await?).map_err(broken)
+    }
+
+    async fn answer(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Bytes, ClientError> {
+        let answer = async { json_text(self.send(Request::builder().method(method), url, body).await?).await };
         timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline)))
     }
 
@@ -247,7 +252,7 @@ impl Client {
         if status.is_success() {
             return Ok(response);
         }
-        let refusal = read::<ErrorJson>(read_json(response).await?);
+        let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
         Err(refusal.map_or_else(|_| broken(status), |refusal| ClientError::Answered(Box::new(refusal.error))))
     }
 }
@@ -271,10 +276,10 @@ fn broken(why: impl ToString) -> ClientError {
     ClientError::Broken(why.to_string())
 }
 
-async fn read_json(response: Response<Incoming>) -> Result<Value, ClientError> {
-    let status = response.status();
+/// The body of a response, with `null` for an empty one.
+async fn json_text(response: Response<Incoming>) -> Result<Bytes, ClientError> {
     let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES).collect().await.map_err(broken)?.to_bytes();
-    if bytes.is_empty() { Ok(Value::Null) } else { serde_json::from_slice(&bytes).map_err(|_| broken(status)) }
+    Ok(if bytes.is_empty() { Bytes::from_static(b"null") } else { bytes })
 }
 
 /// A path of the API with its query, escaped where it must be.

@@ -70,7 +70,8 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
     let agents = assistants::section(&context, &agents).await?;
     let mut others = register::without_allod(&context).await?;
     let known = names.len() + others.len();
-    others.retain(|other| key(&other.who.company).contains(&key(&words)));
+    let sought = key(&words);
+    others.retain(|other| sought.is_empty() || key(&other.who.company).contains(&sought));
     let requests = if others.is_empty() { Vec::new() } else { open_requests(&context).await? };
     let without_allod = register::section(&context, &others, &requests, wanted.one("q"));
     names.retain(|name| name.to_lowercase().contains(&words));

@@ -7,7 +7,7 @@ pub mod same;
 mod suggestions;
 mod unknown;
 
-use std::time::Duration;
+use std::{collections::HashSet, time::Duration};
 
 use allod_formats::time_text::{self, parse_rfc3339};
 use axum::Router;
@@ -201,7 +201,8 @@ pub async fn having(context: &PageContext, what: &str) -> Shown {
     let all: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", what)).await?;
     // People and assistants borrow too, and are not in the register.
     let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
-    others.retain(|other| all.iter().all(|one| !one.peers.contains(&other.peer)));
+    let listed: HashSet<&String> = all.iter().flat_map(|one| &one.peers).collect();
+    others.retain(|other| !listed.contains(&other.peer));
     let others: Vec<_> = others.iter().map(|other| company(&other.peer)).collect();
     let is_sure = |one: &CompanyJson| one.holds.iter().any(|hold| hold.sure);
     let (sure, maybe) = context.paged(&all).split_at(context.paged(&all).partition_point(is_sure));

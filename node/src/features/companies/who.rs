@@ -145,7 +145,10 @@ async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
 
 /// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
 pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> {
-    let mut companies = all(api).await?;
+    // Most are shops that hold nothing, and need no description.
+    let mut entries = Register::read(api).await?.listed();
+    entries.retain(|entry| !entry.peers.is_empty() || !holds(entry, &[]).is_empty());
+    let mut companies = described(api, &entries).await?;
     companies.iter_mut().for_each(|company| company.holds.retain(|hold| things::answers(&hold.what, what)));
     companies.retain(|company| !company.holds.is_empty());
     companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));

@@ -80,6 +80,9 @@ pub(super) enum Author {
 /// The comparison key of a name: its letters and digits, without case and accents.
 #[must_use]
 pub fn key(name: &str) -> String {
+    if name.is_ascii() {
+        return name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect();
+    }
     name.nfd().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
