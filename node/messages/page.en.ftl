@@ -121,6 +121,10 @@ page-today-title = { $part ->
         [one] One thing needs you.
        *[other] { $count } things need you.
     }
+page-today-also = { $count ->
+        [one] One more thing to know
+       *[other] { $count } more things to know
+    }
 page-today-more = See { $count } more
 page-today-nothing-else = Nothing else needs you this week.
 page-today-incomplete = Allod has not read all your data yet, so there may be more.

@@ -120,6 +120,10 @@ page-today-title = { $part ->
         [one] Une chose vous attend.
        *[other] { $count } choses vous attendent.
     }
+page-today-also = { $count ->
+        [one] Une autre chose à savoir
+       *[other] { $count } autres choses à savoir
+    }
 page-today-more = En voir { $count } de plus
 page-today-nothing-else = Rien d’autre ne vous attend cette semaine.
 page-today-incomplete = Allod n’a pas encore lu toutes vos données : il y a peut-être autre chose.

@@ -14,7 +14,10 @@ use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::messages::{Lang, Messages, plain};
+use crate::{
+    client::Url,
+    messages::{Lang, Messages, plain},
+};
 
 /// The file extensions in which a letter can be saved.
 pub const FORMATS: [&str; 3] = ["pdf", "eml", "txt"];
@@ -86,6 +89,13 @@ impl Letter {
             "eml" => self.draft(&all[1..]),
             _ => all.iter().map(|letter| letter.text()).collect::<Vec<_>>().join("\n----------\n\n").into_bytes(),
         }
+    }
+
+    /// A link that opens the letter, without its enclosures, in the person's mail program (RFC 6068).
+    pub fn mailto(&self) -> String {
+        let to = Url::new("").part(if is_email(&self.email) { &self.email } else { "" });
+        let link = Url::new(&format!("mailto:{}", to.as_str()[1..].replace("%40", "@")));
+        link.with("subject", &plain(&self.subject)).with("body", &self.text().replace('\n', "\r\n")).as_str().to_owned()
     }
 
     /// `X-Unsent` makes a mail program open the file as a draft.
@@ -181,5 +191,7 @@ mod tests {
         let mail = mailparse::parse_mail(&draft).unwrap();
         assert_eq!(mail.headers.get_first_value("Bcc"), None);
         assert!(mail.headers.get_first_value("Subject").unwrap().starts_with("Doğan"));
+        let link = Letter { email: "a&bcc=spy@shop.example".to_owned(), ..letter }.mailto();
+        assert!(link.starts_with("mailto:a%26bcc%3Dspy@shop.example?subject=Do") && link.matches('&').count() == 1);
     }
 }

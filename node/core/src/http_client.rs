@@ -1,7 +1,7 @@
 //! The node's HTTP client for the web, which makes one GET request with a limit on size and time.
 //!
 //! It uses the system's root certificates and resolver. It sends no cookies and nothing about the person, and it never
-//! follows a redirect to another host.
+//! follows a redirect to another host that the caller did not name.
 
 use std::{io::Read, sync::Arc, time::Duration};
 
@@ -58,14 +58,26 @@ impl WebError {
 
 /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
 pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
+    get_via(url, &[], max_bytes, within, reach).await
+}
+
+/// As [`get`], but also follows a redirect to one of the origins in `via`, such as `https://files.example`.
+pub async fn get_via(
+    url: &str,
+    via: &[&str],
+    max_bytes: u64,
+    within: Duration,
+    reach: Reach,
+) -> Result<Vec<u8>, WebError> {
+    let via: Vec<String> = via.iter().map(|origin| (*origin).to_owned()).collect();
     let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
-    let fetched = tokio::task::spawn_blocking(move || fetch(uri, max_bytes, within, reach));
+    let fetched = tokio::task::spawn_blocking(move || fetch(uri, &via, max_bytes, within, reach));
     tokio::time::timeout(within, fetched).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
 }
 
-fn fetch(mut uri: Uri, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
+fn fetch(mut uri: Uri, via: &[String], max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
     let is_local = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
-    let origin = match (uri.scheme_str(), uri.authority()) {
+    let mut origin = match (uri.scheme_str(), uri.authority()) {
         (Some("https"), Some(host)) => format!("https://{host}"),
         (Some("http"), Some(host)) if is_local && reach == Reach::Any => format!("http://{host}"),
         _ => return Err(WebError::NotAllowed),
@@ -83,6 +95,9 @@ fn fetch(mut uri: Uri, max_bytes: u64, within: Duration, reach: Reach) -> Result
             return if bytes.len() as u64 > max_bytes { Err(WebError::TooLarge) } else { Ok(bytes) };
         }
         let to = response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default();
+        if let Some(other) = via.iter().find(|other| to.starts_with(&format!("{other}/"))) {
+            origin.clone_from(other);
+        }
         let path = to.strip_prefix(&origin).unwrap_or(to);
         if !path.starts_with('/') || path.starts_with("//") {
             break;
@@ -168,6 +183,9 @@ mod tests {
         ] {
             assert_eq!(get(&format!("http://127.0.0.1:{port}/{path}"), cap, PATIENCE, Reach::Any).await, expected);
         }
+        let (away, named) = (format!("http://127.0.0.1:{port}/away"), format!("http://localhost:{port}"));
+        assert_eq!(get_via(&away, &[&named], 5, PATIENCE, Reach::Any).await, Ok(b"hello".to_vec()));
+        assert_eq!(get_via(&away, &["http://localhost"], 5, PATIENCE, Reach::Any).await, Err(WebError::Redirected));
     }
 
     #[tokio::test]

@@ -15,6 +15,9 @@ use crate::{
     messages::Facts,
 };
 
+/// More letters of one name and day than anybody writes.
+const NUMBERED_MAX: u32 = 100;
+
 impl Letter {
     /// Writes the files that [`places`] names and returns their paths. No file is replaced.
     pub fn save(&self, screen: &Screen, to: Option<&Path>, stem: &str, enclosed: &[Self]) -> Done<Vec<String>> {
@@ -34,7 +37,7 @@ impl Letter {
 /// Otherwise all three are named after `to`, or after `stem` if `to` is a folder or absent.
 pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
     let base = match to {
-        Some(folder) if folder.is_dir() || folder.to_string_lossy().ends_with('/') => folder.join(stem),
+        Some(folder) if is_folder(folder) => folder.join(stem),
         Some(file) => file.to_owned(),
         None => stem.into(),
     };
@@ -43,6 +46,17 @@ pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
         Some(format) => vec![(format, base)],
         None => FORMATS.map(|format| (format, format!("{}.{format}", base.display()).into())).into(),
     }
+}
+
+pub fn is_folder(path: &Path) -> bool {
+    path.is_dir() || path.to_string_lossy().ends_with('/')
+}
+
+/// Returns `stem`, with a number if the folder has a letter of that name already.
+pub fn free_stem(to: Option<&Path>, stem: &str) -> String {
+    let is_free = |stem: &String| places(to, stem).iter().all(|(_, path)| !path.exists());
+    let numbered = (2..NUMBERED_MAX).map(|number| format!("{stem}-{number}"));
+    std::iter::once(stem.to_owned()).chain(numbered).find(is_free).unwrap_or_else(|| stem.to_owned())
 }
 
 /// Writes a file that only its owner can read, and returns its path.

@@ -10,12 +10,10 @@ pub mod routes;
 pub mod survey;
 mod table_map;
 
-use self::routes::{ImportJson, ImportedJson, UndoneJson};
+use self::routes::ImportJson;
 use crate::cli::notes::Notes;
 
 super::commands! {
-    Import(batch::ImportArgs) => commands::import,
-        Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
     Imports(commands::ImportsArgs) => commands::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
         Notes::keys(r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#);

@@ -1,5 +1,6 @@
 //! Search, SQL queries, and sums of what the person spent and used.
 
+pub mod cancelled;
 pub mod chart;
 pub mod commands;
 pub mod figures;
@@ -10,10 +11,18 @@ pub mod period;
 pub mod routes;
 
 use self::routes::{ContractJson, SumJson};
-use super::records::search::FoundJson;
+use super::{
+    imports::{
+        batch::ImportArgs,
+        routes::{ImportedJson, UndoneJson},
+    },
+    records::search::FoundJson,
+};
 use crate::cli::notes::Notes;
 
 super::commands! {
+    Import(ImportArgs) => found::import,
+        Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
     Search(commands::SearchArgs) => commands::search, Notes::items::<FoundJson>().example("allod search lyon");
     Query(commands::QueryArgs) => commands::query,
         Notes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#).example("allod query 'SELECT name, city FROM contact'");

@@ -135,6 +135,20 @@ if (camera && navigator.registerProtocolHandler) {
   }
 }
 
+// A text to paste elsewhere. Without a script, or without leave to use the clipboard, it can be selected.
+for (const field of document.querySelectorAll("[data-copy]")) {
+  const text = field.querySelector("textarea");
+  const button = Object.assign(document.createElement("button"), {
+    type: "button", className: "second", textContent: field.dataset.copy, ariaLive: "polite"
+  });
+  field.append(button);
+  button.addEventListener("click", async () => {
+    text.select();
+    await navigator.clipboard.writeText(text.value);
+    button.textContent = field.dataset.copied;
+  });
+}
+
 // A file dropped anywhere on the page that takes files.
 const files = document.querySelector("input[type=file][multiple]");
 if (files) {

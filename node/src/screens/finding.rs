@@ -13,13 +13,18 @@ use crate::{
     api::json::Text,
     client::{ClientError, Url},
     features::{
-        companies::{directory::ListedJson, page as register, recipient::Who, routes::DirectoryJson},
+        companies::{
+            directory::{CNIL, ListedJson, ListsJson},
+            page as register,
+            recipient::Who,
+            routes::DirectoryJson,
+        },
         imports::survey::send_survey,
         records::search::KindJson,
     },
     page::{
         Choice, Field, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, company_path, get, get_post, go, late,
-        locked,
+        locked, own_details,
     },
 };
 
@@ -174,10 +179,15 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
         true => locale.text("page-directory-search", []),
         false => locale.text("page-companies-found", [("count", list.found.into()), ("words", words.into())]),
     };
-    let day = locale.day(&list.date);
+    let (day, lists) = (locale.day(&list.date), context.get::<ListsJson>(&Url::new("/v1/directory/lists")).await?);
+    let card = own_details(&context).await?;
+    let country =
+        card.iter().find(|field| field.path == "contact/me/country").map_or("", |field| field.value.as_text());
+    let may_be_french = country.is_empty() || allod_core::country::code(country) == Some("fr");
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top { h1 { (title) } }
+        @if lists.lost.contains(&true) { p.note { (locale.word("page-directory-lost-why")) } }
         @if listed > 0 {
             form.search role="search" {
                 input type="search" name="q" value=(words) aria-label=(locale.text("page-companies-search", []));
@@ -213,14 +223,27 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
         }
         (context.pager(list.items.len()))
         form.part method="post" action=(context.to(with_search(&context, "/companies/search").as_str())) {
-            @if listed == 0 {
-                p { (locale.word("page-directory-none")) }
-            } @else {
+            @if listed > 0 {
                 p.soft { (locale.say("companies-updated", [("count", listed.into()), ("day", day.into())])) }
             }
+            @if country.is_empty() {
+                @let label = html! {
+                    (locale.word("page-register-country")) " " span.hint { (locale.word("page-directory-country")) }
+                };
+                (Field { name: "country", label, kind: "text", complete: "country-name", value: "" })
+            }
+            @let [has_general, has_french] = [0, 1].map(|list| lists.here.get(list) == Some(&true));
+            @if !has_general { p { (locale.word("page-directory-none")) } }
             div.actions {
-                button.second[listed > 0] {
-                    (locale.word(if listed == 0 { "page-directory-fetch" } else { "page-directory-newest" }))
+                button.second[has_general] {
+                    (locale.word(if has_general { "page-directory-newest" } else { "page-directory-fetch" }))
+                }
+            }
+            @if may_be_french || lists.lost.get(1) == Some(&true) {
+                @if !has_french { p { (locale.word("page-directory-cnil")) } }
+                div.actions {
+                    @let id = if has_french { "page-directory-cnil-newest" } else { "page-directory-cnil-fetch" };
+                    button.second name="from" value=(CNIL) { (locale.word(id)) }
                 }
             }
         }
@@ -229,9 +252,15 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
     Ok(context.screen(Tab::Companies, &title, &content))
 }
 
-async fn update(context: PageContext) -> Shown {
+async fn update(context: PageContext, sent: Sent) -> Shown {
+    if let Some(country) = sent.some("country") {
+        context
+            .post(&Url::new("/v1/set"), json!({ "items": [{ "path": "contact/me/country", "value": country }] }))
+            .await?;
+    }
+    let from = sent.some("from").filter(|from| *from == CNIL);
     let back = with_search(&context, "/companies/search");
-    let fetched = context.try_post(&Url::new("/v1/directory"), json!({})).await;
+    let fetched = context.try_post(&Url::new("/v1/directory"), json!({ "from": from })).await;
     fetched.map_err(|error| context.refused(back.as_str(), &error))?;
     Ok(go(back.as_str()))
 }

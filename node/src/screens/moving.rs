@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{editing::write, today::address_fields};
 use crate::{
-    api::json::FieldJson,
+    api::json::{FieldJson, Text},
     client::Url,
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
@@ -42,6 +42,10 @@ fn address(context: &PageContext, mine: &[FieldJson]) -> String {
     of_fields(&context.locale, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
+fn country(mine: &[FieldJson]) -> &str {
+    mine.iter().find(|field| field.path == format!("{ME}/country")).map_or("", |field| field.value.as_text())
+}
+
 /// The companies that have some of the address.
 fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
     lent.having(|selector| paths.iter().any(|path| covers(selector, path)))
@@ -64,16 +68,16 @@ fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following:
 }
 
 async fn first(context: PageContext) -> Shown {
-    form(&context, ["", "", ""]).await
+    form(&context, &Sent::default()).await
 }
 
-async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
+async fn form(context: &PageContext, sent: &Sent) -> Shown {
     let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
     let locale = &context.locale;
     let paths = moved(context, &mine).await?;
     let (now, holders) = (address(context, &mine), holders(&lent.following(), &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let by_letter = letters::choices(context, &following).await?;
+    let by_letter = letters::choices(context, &following, country(&mine), sent).await?;
     let content = html! {
         (back("/", locale.word("page-place-today")))
         div.top {
@@ -84,8 +88,8 @@ async fn form(context: &PageContext, typed: [&str; 3]) -> Shown {
             }
         }
         form.stack method="post" action=(context.to("/move")) {
-            div.part { (address_fields(locale, typed)) }
-            section.part hidden[holders.is_empty() && !by_letter.0.is_empty()] {
+            div.part { (address_fields(locale, FIELDS.map(|name| sent.one(name)))) (letters::day(context, sent)) }
+            section.part hidden[self::holders(&lent, &paths).is_empty()] {
                 h2 { (locale.say("page-move-who", [("count", holders.len().into())])) }
                 ul.ledger {
                     @for holding in context.paged(&holders) {
@@ -119,10 +123,14 @@ async fn change(mut context: PageContext, sent: Sent) -> Shown {
     // Half an address would send somebody's parcel to a street in another city.
     if fields.iter().any(|(_, value)| value.is_empty()) {
         context.said = Some(context.locale.word("page-move-whole"));
-        return form(&context, FIELDS.map(|name| sent.one(name))).await;
+        return form(&context, &sent).await;
+    }
+    if letters::lacks_day(&context, &sent).await? {
+        context.said = Some(context.locale.word("letter-move-which-day"));
+        return form(&context, &sent).await;
     }
     write(&context, &fields, "/move/sent").await?;
-    letters::write(&context, &sent.all("letter")).await?;
+    letters::write(&context, &sent).await?;
     Ok(go("/move/sent"))
 }
 
@@ -194,6 +202,7 @@ async fn sent(context: PageContext) -> Shown {
         @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(is_left) {
             p { a href=(correct_path(peer, ME)) { (locale.about("letter-send-details", peer)) } }
         }
+        (letters::public_bodies(&context, country(&mine)))
         div.actions {
             a.button href="/" { (locale.word("page-back-today")) }
             @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } }

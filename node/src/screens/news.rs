@@ -32,5 +32,6 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::collect::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),
         features::corrections::news(reader).boxed(),
+        features::companies::page::choices::news(reader).boxed(),
     ]
 }

@@ -65,17 +65,16 @@ async fn today(context: PageContext) -> Shown {
         ("news", news.len().into()),
     ];
     let holdings = lent.by_company();
-    let (shown, rest) = news.split_at(news.len().min(NEEDS_SHOWN));
+    // The title counts what needs the person, so other news has a heading of its own.
+    let (needs, others) = news.split_at(news.partition_point(|item| item.rank.is_pressing()));
     let first = html! {
         (doubts)
-        @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
-        @if !rest.is_empty() {
-            details {
-                summary { (locale.say("page-today-more", [("count", rest.len().into())])) }
-                ul.needs { @for item in rest { (item) } }
-            }
-        }
+        (listed(locale, needs))
         (all_asks(locale, &asks))
+        @if pressing > 0 && !others.is_empty() {
+            h2 { (locale.say("page-today-also", [("count", others.len().into())])) }
+        }
+        (listed(locale, others))
         @if !is_complete {
             p.soft { (locale.word("page-today-incomplete")) " " a href="/" { (locale.word("page-look-again")) } }
         }
@@ -118,6 +117,20 @@ async fn today(context: PageContext) -> Shown {
         }
     };
     Ok(context.screen(Tab::Today, &locale.text("page-place-today", []), &content))
+}
+
+/// Renders the first items, and folds the rest away.
+fn listed(locale: &Locale, items: &[Item]) -> Markup {
+    let (shown, rest) = items.split_at(items.len().min(NEEDS_SHOWN));
+    html! {
+        @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
+        @if !rest.is_empty() {
+            details {
+                summary { (locale.say("page-today-more", [("count", rest.len().into())])) }
+                ul.needs { @for item in rest { (item) } }
+            }
+        }
+    }
 }
 
 /// The news of all sources that answer in time, and whether all did.

@@ -170,7 +170,7 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
     has(&text_of(&ana.does(&format!("rights complain {} --to {here} --yes", id(&ana)))), &["CNIL", "We like it."]);
     assert_eq!(ana.items("rights").len(), 1);
 
-    let notice = ana.does("rights request shop cancel --text 'Contract 7' --yes");
+    let notice = ana.does("rights request shop cancel --kind other --text 'Contract 7' --yes");
     until("the notice is there", 20, || shop.items("rights").len() == 2);
     shop.does(&format!("rights answer {} refuse --ground No", shop.items("rights")[1]["request"].as_str().unwrap()));
     until("its refusal is there", 20, || ana.items("rights")[1]["state"] == "refused");

@@ -40,6 +40,7 @@ mod letters;
 mod linking;
 mod market;
 mod mirror;
+mod notices;
 mod page;
 mod reach;
 mod readers;

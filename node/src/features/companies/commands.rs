@@ -272,6 +272,9 @@ fn show(screen: &Screen, company: &CompanyJson) -> Done {
         ("companies-thing-email", one_line(&who.email)),
         ("companies-thing-address", one_line(&who.address)),
         ("companies-web", one_line(&who.web)),
+        ("companies-contract-email", one_line(&who.contract_email)),
+        ("companies-contract-address", one_line(&who.contract_address)),
+        ("companies-number", one_line(&who.number)),
     ]);
     lines.extend((company.requests > 0).then(|| ("companies-requests", company.requests.to_string())));
     screen.properties(&lines)
@@ -302,7 +305,9 @@ async fn find(session: &Session, text: &str) -> Done {
 }
 
 async fn update(session: &Session, mut from: Option<String>) -> Done {
-    if let Some(file) = from.as_deref().filter(|from| !from.contains("://")).map(Path::new) {
+    if let Some(file) =
+        from.as_deref().filter(|from| !from.contains("://") && *from != super::directory::CNIL).map(Path::new)
+    {
         from = Some(file.canonicalize().map_err(|error| CliError::file(file, &error))?.display().to_string());
     }
     let (screen, list) = (&session.screen, session.post(&Url::new("/v1/directory"), json!({ "from": from })).await?);

@@ -23,6 +23,7 @@ use allod_platform::{
     home::replace_file,
     sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped},
 };
+use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -31,9 +32,18 @@ use super::{
     register::{Entry, short_key},
     stored::now,
 };
-use crate::{api::Api, letter::is_email, messages::plain_lines};
+use crate::{
+    api::{Api, rows::Row},
+    letter::is_email,
+    messages::plain_lines,
+};
 
 pub const SOURCE: &str = "https://www.datenanfragen.de/offline-data.json";
+/// What names the CNIL's list in place of an address.
+pub const CNIL: &str = "cnil";
+/// The lasting link to that list, and the server to which it leads.
+const CNIL_SOURCE: &str = "https://www.data.gouv.fr/api/1/datasets/r/c5d02b42-1008-4406-83f5-3a81c8b936a3";
+const CNIL_FILES: &str = "https://static.data.gouv.fr";
 /// Each list has its own file, so that updating one leaves the other.
 const FILES: [&str; 2] = ["public-companies.json", "public-companies-cnil.json"];
 /// Four times the size of the CNIL's file.
@@ -86,6 +96,34 @@ impl ListedJson {
     }
 }
 
+/// The state of the two lists: that of datenanfragen.de, and the CNIL's.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ListsJson {
+    pub here: Vec<bool>,
+    /// It was here once. A backup does not hold it, so a restore loses it.
+    pub lost: Vec<bool>,
+}
+
+/// Which of the lists this home has ever had. Unlike their files, it is in a backup.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Fetched([bool; 2]);
+
+impl Coded for Fetched {}
+
+impl Row for Fetched {
+    const NAME: &'static str = "public-lists";
+}
+
+impl ListsJson {
+    /// Looks for the files, and notes those that are there.
+    pub async fn read(api: &Api) -> Result<Self, Failure> {
+        let here = FILES.map(|name| api.node().home().join(name).is_file());
+        let noted = move |row: &mut Fetched| row.0 = [0, 1].map(|list| row.0[list] || here[list]);
+        let Fetched(before) = api.change_row(noted).await?;
+        Ok(Self { here: here.into(), lost: [0, 1].map(|list| before[list] && !here[list]).into() })
+    }
+}
+
 /// The result of looking up a register entry in the public list.
 #[derive(Clone, Copy, Default)]
 pub struct Match<'d> {
@@ -116,16 +154,15 @@ impl Directory {
 
     /// Replaces a list with the one at this URL or absolute path. If that is not a valid list, the old one stays.
     pub async fn update(api: &Api, from: String) -> Result<(), Failure> {
+        let (from, via) = if from == CNIL { (CNIL_SOURCE.to_owned(), &[CNIL_FILES][..]) } else { (from, &[][..]) };
         let fetched = match Path::new(&from).is_absolute() {
             true => None,
-            false => {
-                Some(http_client::get(&from, LIST_MAX_BYTES, FETCH_WITHIN, Reach::Any).await.map_err(|error| {
-                    match error {
-                        http_client::WebError::NotAllowed => NodeRefusal::BadCompanyDetail { what: "web".to_owned() },
-                        _ => NodeRefusal::ListNotFetched { from: from.clone(), fault: error.as_str().to_owned() },
-                    }
-                })?)
-            }
+            false => Some(http_client::get_via(&from, via, LIST_MAX_BYTES, FETCH_WITHIN, Reach::Any).await.map_err(
+                |error| match error {
+                    http_client::WebError::NotAllowed => NodeRefusal::BadCompanyDetail { what: "web".to_owned() },
+                    _ => NodeRefusal::ListNotFetched { from: from.clone(), fault: error.as_str().to_owned() },
+                },
+            )?),
         };
         let (home, now) = (api.node().home().to_owned(), now(api));
         blocking(move || {
@@ -138,7 +175,8 @@ impl Directory {
                 NodeRefusal::HomeIo { path: home.display().to_string(), detail: error.to_string() }.into()
             })
         })
-        .await
+        .await?;
+        ListsJson::read(api).await.map(drop)
     }
 
     /// Returns the companies with a name or domain that contains all of these words, closest first.

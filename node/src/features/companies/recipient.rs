@@ -35,7 +35,15 @@ pub struct Who {
     /// A postal address, which may have several lines.
     pub address: Option<String>,
     pub web: Option<String>,
-    /// Whether these come from the public list or from its mail, and the person has not confirmed them.
+    /// Where notices about a contract go, if the person said so. The addresses above are for questions about data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contract_email: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contract_address: Option<String>,
+    /// The person's customer or contract number there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// Whether `email`, `address` and `web` come from the public list or from its mail, and are not confirmed.
     pub guessed: bool,
     /// Where several domains write under its name, none is guessed, and all are here.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -56,6 +64,8 @@ pub struct ClaimJson {
 impl Who {
     pub(super) fn of(entry: &Entry, found: Match<'_>) -> Self {
         let typed = |name| entry.addressed().and_then(|typed| typed.text(name));
+        let written_to = entry.addressed().or(entry.noted());
+        let noted = |name| written_to.into_iter().chain(&entry.typed).find_map(|typed| typed.text(name));
         let mut who = Self {
             company: entry.name.clone(),
             id: entry.id(),
@@ -65,6 +75,9 @@ impl Who {
             email: typed("email"),
             address: typed("address"),
             web: typed("web"),
+            contract_email: noted("contract_email"),
+            contract_address: noted("contract_address"),
+            number: noted("number"),
             ..Self::default()
         };
         let reply = |reply: &String| Some(reply.clone()).filter(|reply| !reply.is_empty());
@@ -85,16 +98,24 @@ impl Who {
             }
         }
         who.guessed = who.is_reachable() && entry.addressed().is_none();
-        let is_meant = who.guessed || who.email.is_some() && found.listed.is_some_and(|one| one.email == who.email);
+        let is_same = |ours: &Option<String>, listed: &Option<String>| ours.is_some() && ours == listed;
+        let is_meant = who.guessed
+            || found.listed.is_some_and(|one| is_same(&who.email, &one.email) || is_same(&who.address, &one.address));
         who.legal_name = found.listed.filter(|_| is_meant).map(|listed| listed.company.clone());
         who
     }
 
-    /// Drops the guessed addresses that are only for privacy requests, which includes all from the public list.
+    /// Returns it with the addresses for a contract. Without those, the others serve unless they are for privacy
+    /// requests, as all of the public list are. That holds even if the person confirmed them, which was for data.
     #[must_use]
     pub fn for_a_contract(mut self) -> Self {
-        if self.guessed && (self.legal_name.is_some() || self.email.as_deref().is_some_and(is_privacy_mailbox)) {
+        if self.contract_email.is_some() || self.contract_address.is_some() {
+            let (email, address) = (self.contract_email.clone(), self.contract_address.clone());
+            self = Self { legal_name: None, email, address, web: None, guessed: false, claims: Vec::new(), ..self };
+        } else if self.legal_name.is_some() {
             self = Self { legal_name: None, email: None, address: None, web: None, guessed: false, ..self };
+        } else if self.email.take_if(|email| is_privacy_mailbox(email)).is_some() {
+            self.guessed = false;
         }
         for claim in &mut self.claims {
             claim.email.take_if(|email| is_privacy_mailbox(email));

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 
 pub use super::directory::ListedJson;
 use super::{
-    directory::{self, Directory},
+    directory::{self, Directory, ListsJson},
     register::Register,
     stored::{Stored, Turn, now},
     things,
@@ -48,7 +48,8 @@ pub fn routes() -> Routes {
             companies_note,
             companies_discover,
             companies_find,
-            companies_update
+            companies_update,
+            companies_lists
         ]
     )
     .merge(super::mail::routes())
@@ -69,6 +70,12 @@ pub struct CompanyRequest {
     pub address: Option<String>,
     #[arg(long, value_name = "URL")]
     pub web: Option<String>,
+    #[arg(long, value_name = "EMAIL")]
+    pub contract_email: Option<String>,
+    #[arg(long, value_name = "ADDRESS")]
+    pub contract_address: Option<String>,
+    #[arg(long)]
+    pub number: Option<String>,
 }
 
 /// What `POST /v1/companies/{who}/note` takes.
@@ -87,7 +94,7 @@ pub struct CompanyNoteRequest {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DirectoryRequest {
-    /// A URL or an absolute path; the list of datenanfragen.de unless given.
+    /// A URL, an absolute path or `cnil`; the list of datenanfragen.de unless given.
     from: Option<String>,
 }
 
@@ -145,16 +152,23 @@ pub(super) fn words(text: &str, what: &str) -> Result<String, Failure> {
     responses((status = 200, body = CompanyJson)))]
 async fn companies_add(api: Api, Body(request): Body<CompanyRequest>) -> Reply<CompanyJson> {
     let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
-    for (what, text) in [("email", request.email), ("address", request.address), ("web", request.web)] {
+    for (what, text) in [
+        ("email", request.email),
+        ("address", request.address),
+        ("web", request.web),
+        ("contract_email", request.contract_email),
+        ("contract_address", request.contract_address),
+        ("number", request.number),
+    ] {
         let Some(text) = text else { continue };
         let text = plain_lines(&text).trim().to_owned();
         let checked = match what {
             _ if text.len() > DETAIL_MAX_BYTES => None,
-            "email" if !text.is_empty() => is_email(&text).then_some(text),
+            "email" | "contract_email" if !text.is_empty() => is_email(&text).then_some(text),
             "web" if !text.is_empty() => directory::web_address(&text),
             _ => Some(text),
         };
-        fields.push((what, Value::text(checked.ok_or_else(|| bad(what))?)));
+        fields.push((what, Value::text(checked.ok_or_else(|| bad(what.trim_start_matches("contract_")))?)));
     }
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
@@ -237,4 +251,10 @@ async fn companies_update(api: Api, Body(request): Body<DirectoryRequest>) -> Re
     Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
     let Directory { date, companies } = Directory::load(&api).await?;
     Ok(Json(DirectoryJson { companies: companies.len(), date, found: 0, items: Vec::new() }))
+}
+
+/// Which public lists are here, and which were here before a restore.
+#[utoipa::path(get, path = "/v1/directory/lists", responses((status = 200, body = ListsJson)))]
+async fn companies_lists(api: Api) -> Reply<ListsJson> {
+    Ok(Json(ListsJson::read(&api).await?))
 }

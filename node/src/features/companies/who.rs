@@ -85,6 +85,12 @@ pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
     Ok(one(api, who).await?.who)
 }
 
+/// The present name of the company that `who` names, and every id that names it.
+pub async fn names(api: &Api, who: &str) -> Result<(String, Vec<String>), Failure> {
+    let entry = Register::find(api, who).await?;
+    Ok((entry.name.clone(), entry.ids().collect()))
+}
+
 /// As [`resolve`], with all that is known about it.
 pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
     Ok(described(api, &[Register::find(api, who).await?]).await?.remove(0))

@@ -14,12 +14,9 @@ use super::{
     table_map,
 };
 use crate::{
-    api::Items,
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::{Body, IMPORT_DEADLINE, Url},
-    features::insights::{found::Found, routes::ContractJson},
     messages::{Facts, Lang, for_shell, plain},
-    page::Locale,
 };
 
 /// How many skipped parts text output shows. JSON lists all.
@@ -36,7 +33,7 @@ impl ImportedJson {
     }
 }
 
-pub async fn import(session: &Session, args: ImportArgs) -> Done {
+pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Future<Output = Done>) -> Done {
     if let Some(id) = &args.undo {
         return undo(session, id, &args).await;
     }
@@ -57,7 +54,7 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
             screen.say("customer-list-numbered", &Facts::none().number("count", count))?;
         }
         if all.has_payments() && !args.dry_run {
-            show_contracts(session).await?;
+            after_payments.await?;
         }
     }
     // No confirmation can release these, so there is no prompt. They were listed with the skipped parts.
@@ -91,13 +88,6 @@ pub async fn import(session: &Session, args: ImportArgs) -> Done {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back", Facts::none()));
     }
     Ok(())
-}
-
-/// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
-async fn show_contracts(session: &Session) -> Done {
-    let contracts = session.fetch::<Items<ContractJson>>(&Url::new("/v1/insights/contracts")).await;
-    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), Locale::new(session.screen.lang()));
-    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.screen.print(&found.text(&session.screen)))
 }
 
 /// Counts the records that were held back at first and imported after confirmation.

@@ -263,10 +263,14 @@ async fn contracts(session: &Session, page: &Page) -> Done {
             let before = money(&locale, number(before), &contract.unit);
             locale.text("insights-rose", [("before", before.into()), ("day", locale.date_text(day(since)).into())])
         });
+        let ended = contract
+            .cancelled
+            .as_ref()
+            .map(|one| one.warning(&locale).unwrap_or_else(|| locale.text("insights-cancelled-short", [])));
         vec![
             ("insights-column-company", contract.group.clone()),
             ("insights-column-price", contract.price(&locale)),
-            ("insights-column-next", locale.date_text(day(&contract.to))),
+            ("insights-column-next", ended.unwrap_or_else(|| locale.date_text(day(&contract.to)))),
             ("insights-column-rose", rise.unwrap_or_default()),
         ]
     };

@@ -133,6 +133,19 @@ insights-price = { $amount } { $months ->
        *[other] every { $months } months
     }
 insights-end-it = Write to end it
+insights-cancelled = You cancelled { $name }
+insights-cancelled-short = cancelled
+insights-cancelled-when = You gave notice on { $sent }.{ $has-last ->
+        [yes] { " " }The last day is { $sure ->
+            [1] { $last }
+           *[0] likely { $last }
+        }.
+       *[no] { "" }
+    }
+insights-debit-late = { $name } charged { $amount } on { $day }, after the contract’s last day
+insights-debit-since = { $name } charged { $amount } on { $day }, after you cancelled
+insights-debit-check = It may be the last bill. If it is not, ask for it back, or ask your bank to stop these payments.
+insights-notice-debit = A cancelled contract was charged again.
 insights-keep = I want to keep it
 insights-kept = You keep { $name }. Allod will remind you before the renewal after this one.
 page-kind-renewal = Contracts that you keep

@@ -132,11 +132,13 @@ impl ContractJson {
 
     /// Whether it runs for a quarter or longer, and renews within `days`.
     pub fn renews_within(&self, locale: &Locale, days: i64) -> bool {
-        self.months >= 3 && (0..=days).contains(&days_between(locale.day_ahead(0), day(&self.to)))
+        self.cancelled.is_none()
+            && self.months >= 3
+            && (0..=days).contains(&days_between(locale.day_ahead(0), day(&self.to)))
     }
 
     pub fn rose_within(&self, locale: &Locale, days: i64) -> bool {
-        self.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
+        self.cancelled.is_none() && self.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
     }
 }
 

@@ -10,7 +10,10 @@ use super::{
     routes::ContractJson,
 };
 use crate::{
-    cli::{Screen, Table},
+    api::Items,
+    cli::{Done, Screen, Session, Table},
+    client::Url,
+    features::imports::{self, batch::ImportArgs},
     messages::plain,
     page::{Locale, bdi},
 };
@@ -29,7 +32,7 @@ pub struct Found<'c> {
 
 impl<'c> Found<'c> {
     pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
-        let mut contracts: Vec<_> = contracts.iter().collect();
+        let mut contracts: Vec<_> = contracts.iter().filter(|contract| contract.cancelled.is_none()).collect();
         contracts.sort_by_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
         (!contracts.is_empty()).then_some(Self { locale, contracts })
     }
@@ -106,4 +109,16 @@ impl<'c> Found<'c> {
         lines.push(screen.word("insights-found-next"));
         lines.join("\n")
     }
+}
+
+/// Handles `import`, which answers with the contracts. It is here because the figures stand above the imports.
+pub async fn import(session: &Session, args: ImportArgs) -> Done {
+    imports::commands::import(session, args, show_contracts(session)).await
+}
+
+/// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
+async fn show_contracts(session: &Session) -> Done {
+    let contracts = session.fetch::<Items<ContractJson>>(&Url::new("/v1/insights/contracts")).await;
+    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), Locale::new(session.screen.lang()));
+    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.screen.print(&found.text(&session.screen)))
 }

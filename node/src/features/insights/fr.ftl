@@ -133,6 +133,19 @@ insights-price = { $amount } { $months ->
        *[other] tous les { $months } mois
     }
 insights-end-it = Écrire pour résilier
+insights-cancelled = Vous avez résilié { $name }
+insights-cancelled-short = résilié
+insights-cancelled-when = Vous avez résilié le { $sent }.{ $has-last ->
+        [yes] { " " }Le dernier jour est { $sure ->
+            [1] le { $last }
+           *[0] sans doute le { $last }
+        }.
+       *[no] { "" }
+    }
+insights-debit-late = { $name } a prélevé { $amount } le { $day }, après le dernier jour du contrat
+insights-debit-since = { $name } a prélevé { $amount } le { $day }, après votre résiliation
+insights-debit-check = C’est peut-être la dernière facture. Sinon, demandez un remboursement, ou demandez à votre banque de bloquer ces paiements.
+insights-notice-debit = Un contrat résilié a encore été prélevé.
 insights-keep = Je le garde
 insights-kept = Vous gardez { $name }. Allod vous préviendra avant le renouvellement suivant.
 page-kind-renewal = Contrats que vous gardez

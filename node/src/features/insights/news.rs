@@ -57,6 +57,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     for rise in rises(reader, &overview.contracts, DEARER_DAYS, "/") {
         news.push(rise.notice(weekly(), locale.text("insights-notice-dearer", [])));
     }
+    news.extend(super::cancelled::news(locale, &overview.cancelled));
     news.extend(spending(locale, &overview.week, &overview.refunded));
     let mut meters = overview.meters.iter().filter(|meter| meter.group != "steps");
     // Old readings are only news where there is no other.
@@ -113,8 +114,11 @@ pub fn charges_path(name: &str) -> String {
 }
 
 pub fn end_it(locale: &Locale, contract: &ContractJson) -> Markup {
+    if let Some(cancelled) = &contract.cancelled {
+        return html! { a href={ "/requests/" (cancelled.request) } { (cancelled.line(locale)) } };
+    }
     let letter = Url::new("/requests/new").with("who", &contract.group).with("right", "cancel");
-    html! { a.button href=(letter.as_str()) { (locale.word("insights-end-it")) } }
+    html! { a.button href=(letter.with("price", &contract.value).as_str()) { (locale.word("insights-end-it")) } }
 }
 
 /// Leads to her wish of that category, or else to a new one with what the payments suggest filled in.

@@ -130,15 +130,20 @@ fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
     }
 }
 
+fn running(contracts: &[ContractJson]) -> usize {
+    contracts.iter().filter(|contract| contract.cancelled.is_none()).count()
+}
+
 fn renews_title(locale: &Locale, contracts: &[ContractJson]) -> String {
     match contracts.iter().filter(|contract| contract.renews_within(locale, AHEAD)).count() {
-        0 => locale.text("insights-contracts", [("count", contracts.len().into())]),
+        0 => locale.text("insights-contracts", [("count", running(contracts).into())]),
         soon => locale.text("insights-renew-soon", [("count", soon.into())]),
     }
 }
 
 async fn renews(context: PageContext) -> Shown {
-    let (contracts, locale) = (overview(&context).await?.contracts, &context.locale);
+    let (InsightsJson { contracts, cancelled, .. }, locale) = (overview(&context).await?, &context.locale);
+    let ending = super::cancelled::news(locale, &cancelled);
     let soon: Vec<_> = contracts.iter().filter(|contract| contract.renews_within(locale, AHEAD)).collect();
     let (title, here) = (renews_title(locale, &contracts), context.here.to_string());
     let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
@@ -153,6 +158,7 @@ async fn renews(context: PageContext) -> Shown {
                 @for contract in soon { (news::renewal(locale, contract).actions(actions(contract))) }
             }
         }
+        @if !ending.is_empty() { ul.needs { @for item in ending { (item) } } }
         (became_dearer(locale, rises))
         @if let Some(found) = Found::of(locale, &contracts) {
             (all_contracts(&context, &found))
@@ -247,8 +253,11 @@ async fn charges(context: PageContext, name: String) -> Shown {
                     }
                 }
             }
-            @if let Some(contract) = contracts.first() {
-                div.actions { (news::end_it(locale, contract)) (news::compare(locale, contract)) }
+            @for contract in &contracts {
+                div.actions {
+                    @if contracts.len() > 1 { b { (contract.price(locale)) } }
+                    (news::end_it(locale, contract)) (news::compare(locale, contract))
+                }
             }
         }
     };

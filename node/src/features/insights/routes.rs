@@ -21,6 +21,7 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::cancelled::{self, CancelledJson};
 use crate::{
     api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, internal, routes},
     features::records::search::{self, with_index},
@@ -219,6 +220,9 @@ pub struct ContractJson {
     pub before: Option<String>,
     /// The first day of the higher price.
     pub since: Option<String>,
+    /// The cancellation that ends it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cancelled: Option<CancelledJson>,
 }
 
 impl From<&Contract> for ContractJson {
@@ -234,6 +238,7 @@ impl From<&Contract> for ContractJson {
             months: contract.months,
             before,
             since,
+            cancelled: None,
         }
     }
 }
@@ -241,7 +246,7 @@ impl From<&Contract> for ContractJson {
 /// The contracts that the payments show, the next to renew first.
 #[utoipa::path(get, path = "/v1/insights/contracts", responses((status = 200, body = Items<ContractJson>)))]
 async fn insights_contracts(api: Api) -> Reply<Items<ContractJson>> {
-    Ok(Json(Items::all(books(&api).await?.contracts.iter().collect::<Vec<_>>())))
+    Ok(Json(Items::all(cancelled::contracts(&api, &*books(&api).await?).await?.0)))
 }
 
 /// The latest figures.
@@ -254,6 +259,8 @@ pub struct InsightsJson {
     /// Records that are in no sum because there were too many meters, units or currencies.
     pub skipped: u64,
     pub contracts: Vec<ContractJson>,
+    /// All cancellations, also of contracts whose payments have stopped.
+    pub cancelled: Vec<CancelledJson>,
     pub meters: Vec<MeterJson>,
 }
 
@@ -326,11 +333,13 @@ fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
 async fn insights_overview(api: Api) -> Reply<InsightsJson> {
     let books = books(&api).await?;
     let [week, refunded] = last_week(&books);
+    let (contracts, cancelled) = cancelled::contracts(&api, &books).await?;
     Ok(Json(InsightsJson {
         week,
         refunded,
         skipped: books.skipped,
-        contracts: books.contracts.iter().map(Into::into).collect(),
+        contracts,
+        cancelled,
         meters: books.usage.iter().filter_map(compared).collect(),
     }))
 }

@@ -32,7 +32,7 @@ pub struct RightsArgs {
 
 #[derive(Subcommand, Debug)]
 enum Action {
-    Request(RequestArgs),
+    Request(Box<RequestArgs>),
     Show {
         request: String,
         #[arg(long, value_name = "FILE")]
@@ -87,7 +87,7 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
         Some(Action::Letter(action)) => return letters::run(session, action).await,
         Some(Action::Show { request, to: Some(to) }) => return letters::export(session, &request, &to).await,
         Some(Action::Show { request, .. }) => return show(session, &url.part(&request)).await,
-        Some(Action::Request(args)) => return request(session, args).await,
+        Some(Action::Request(args)) => return request(session, *args).await,
         Some(Action::Withdraw { request }) if letters::by_letter(session, &request).await?.is_some() => {
             return letters::note(session, &request, json!({ "what": "withdrawn" })).await;
         }
@@ -131,12 +131,15 @@ fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
 }
 
 /// Sends the request over Allod if the company's node can read it, and otherwise writes a letter.
-async fn request(session: &Session, args: RequestArgs) -> Done {
+async fn request(session: &Session, mut args: RequestArgs) -> Done {
     let screen = &session.screen;
     let mut new =
         NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
     let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&new.who)).await?;
-    if let (Some(peer), Some(relationship)) = (&company.who.peer, &company.who.relationship) {
+    let may_go_direct = args.letter.prepare(session, &new, args.yes).await?;
+    if let (Some(peer), Some(relationship), true) = (&company.who.peer, &company.who.relationship, may_go_direct) {
+        let own_words = std::mem::take(&mut new.text);
+        new.text = args.letter.with_number(&own_words);
         let is_by_id = relationship.starts_with(&new.who) && new.who.starts_with("c-");
         new.who = peer.to_owned();
         if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
@@ -146,11 +149,16 @@ async fn request(session: &Session, args: RequestArgs) -> Done {
         new.who.clone_from(relationship);
         match session.post(&Url::new("/v1/rights"), json!(new)).await {
             Err(CliError::Failed(failure)) if failure.id() == "peer-too-old" => {}
-            answer => return say_sent(screen, &answer?, "rights-requested"),
+            answer => {
+                say_sent(screen, &answer?, "rights-requested")?;
+                return args.letter.remember(session, &company.who.id).await;
+            }
         }
+        new.text = own_words;
         screen.remark("letter-too-old", &Facts::none().text("peer", peer));
     }
-    letters::request(session, &new, &args.letter, args.yes).await
+    letters::request(session, &new, &args.letter, args.yes).await?;
+    args.letter.remember(session, &company.who.id).await
 }
 
 /// Shows the text and its recipient, and asks.
@@ -185,10 +193,10 @@ fn row(screen: &Screen, request: &RequestJson) -> Row {
         ("rights-column-request", forms::short(&request.request)),
         ("column-peer", forms::text(&request.who)),
         ("column-direction", screen.term("rights-direction", &request.direction)),
-        ("column-what", screen.word(&request.right.message("right"))),
+        ("column-what", request.subject(screen.lang())),
         (
             "rights-column-due",
-            if ["draft", "paused"].contains(&request.state.as_str()) {
+            if ["draft", "paused", "cancelled"].contains(&request.state.as_str()) {
                 String::new()
             } else {
                 forms::day(screen, &request.due)

@@ -4,10 +4,13 @@
 
 pub mod answer;
 pub mod calendar;
+pub mod cancelling;
 pub mod commands;
 mod compose;
+pub mod contracts;
 mod deadlines;
 pub mod law;
+pub mod moving;
 pub mod page;
 pub mod proceeding;
 pub mod routes;
@@ -22,8 +25,14 @@ allod_protocol::refusals! {
     NoName { } = "letter-no-name", Usage;
     NoAddress { } = "letter-no-address", Usage;
     /// `sort` is `guess`, `claims` or `none`, and `found` has the addresses. `who` is what to type for the company.
-    Unconfirmed { peer: Text, who: Text, sort: Text, found: Text } = "letter-unconfirmed", Usage;
+    /// `about` is `data`, `contract`, or `paper` for a notice that needs a postal address.
+    Unconfirmed { peer: Text, who: Text, sort: Text, found: Text, about: Text } = "letter-unconfirmed", Usage;
     NeedsText { right: Text } = "letter-needs-text", Usage;
+    NeedsNumber { } = "letter-needs-number", Usage;
+    NeedsDay { peer: Text } = "letter-needs-day", Usage;
+    WhichContract { peer: Text, prices: Text } = "letter-which-contract", Usage;
+    WrongWay { } = "letter-wrong-way", Usage;
+    NoContract { id: Text } = "letter-no-contract", Usage;
     NeedsGround { } = "letter-needs-ground", Usage;
     TooLong { most: Number } = "letter-too-long", Usage;
     BadDay { text: Text } = "letter-bad-day", Usage;

@@ -74,7 +74,7 @@ async fn all(context: PageContext) -> Shown {
                 ul.ledger {
                     @for request in group {
                         @let link = html! {
-                            a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) }
+                            a href=(path(&request.request)) { (request.subject(locale.lang())) }
                         };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }

@@ -5,7 +5,19 @@ use std::time::Duration;
 use allod_formats::time_text::parse_rfc3339;
 
 use super::json::RequestJson;
-use crate::{client::Url, page::Locale};
+use crate::{
+    client::Url,
+    messages::{Lang, Messages},
+    page::Locale,
+};
+
+impl RequestJson {
+    /// What is asked, in a few words.
+    pub fn subject(&self, lang: Lang) -> String {
+        let of_letter = self.letter.as_ref().map(|letter| letter.subject(lang));
+        of_letter.unwrap_or_else(|| Messages::of(lang).word(&self.right.message("right")))
+    }
+}
 
 /// The state of a request in one line.
 pub fn standing(locale: &Locale, request: &RequestJson) -> String {

@@ -5,7 +5,10 @@ use allod_tests::process::{
     browser::{Browser, Habits},
 };
 
-use crate::letters::{RENT, tenant};
+use crate::{
+    letters::{RENT, tenant},
+    notices::household,
+};
 
 #[test]
 fn a_letter_is_written_reminded_and_answered_in_a_browser() {
@@ -46,4 +49,34 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
         .for_each(|(id, text)| browser.fill(id, text));
     browser.look("move");
     step("main button", "in a letter", "move-sent");
+}
+
+#[test]
+fn a_contract_is_cancelled_and_a_move_is_prepared_in_a_browser() {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    browser.audits = true;
+    let ana = household(&world);
+    let link = ana.does("open")["url"].as_str().unwrap().to_owned();
+    let go = |path: &str| browser.go(&format!("http://{}{path}", link.split('/').nth(2).unwrap()));
+    let step = |selector: &str, title: &str, name: &str| {
+        browser.follow(selector);
+        browser.awaits("h1", title);
+        browser.look(name);
+    };
+    browser.go(&link);
+    go("/insights/SFR");
+    step("a[href*=cancel]", "What kind of contract", "cancel-kind");
+    step("main button", "End your contract", "cancel-rule");
+    browser.fill("#number", "77-1");
+    browser.fill("#email", "clients@sfr.example");
+    step("form.part button", "Your letter to SFR", "cancel-letter");
+    step("form.stack button", "ready for you to send", "cancel-send");
+    step("[value=sent]", "You asked SFR", "cancel-sent");
+    go("/insights/renews");
+    browser.awaits(".needs", "You cancelled");
+    browser.look("cancel-renews");
+    go("/move");
+    browser.awaits("legend", "Your bank");
+    browser.look("move-contracts");
 }

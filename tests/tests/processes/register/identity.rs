@@ -175,11 +175,12 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     };
     ana.does(&format!("import {}", put(&world, "one", &mbox(&[real, real], 1))));
     ana.does("companies note Ondelle address");
-    for line in
-        ["rectify address", "rectify contact/me/phone", "cancel --text 'Contract 7'", "access --text 'Born 1990'"]
-    {
+    for line in ["rectify address", "rectify contact/me/phone", "access --text 'Born 1990'"] {
         is_refused(&format!("request Ondelle {line}"), &["contact@ondelle.example"]);
     }
+    let notice = ana.refused("rights request Ondelle cancel --kind other --number 7 --yes");
+    has(&notice.message, &["only has a guess: contact@ondelle.example"]);
+    is_refused("request Ondelle access --return-address", &[]);
     let plain = ana.does(&format!("rights request Ondelle access --to {here} --yes"));
     assert!(!fs::read_to_string(plain["files"][2].as_str().unwrap()).unwrap().contains("Moulin"));
     ana.does("rights sent r- --on 2024-01-31");

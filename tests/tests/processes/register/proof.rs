@@ -109,10 +109,14 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     assert_eq!(names(&ana, "companies").len(), 5);
 
     has(&page.get("/requests/new?who=Sonora&right=access").body, &["privacy@sonora.example"]);
-    assert!(!page.get("/requests/new?who=Sonora&right=cancel").body.contains("privacy@"));
+    assert!(!page.get("/requests/new?who=Sonora&right=cancel&kind=other").body.contains("privacy@"));
     ana.does("set contact/me/name=Ana");
-    let cancel = || ana.types(&format!("rights request Sonora cancel --text 7 --to {} --yes", world.place().display()));
+    let cancel = || {
+        ana.types(&format!("rights request Sonora cancel --kind other --text 7 --to {} --yes", world.place().display()))
+    };
     assert!(cancel().exit == 2 && !cancel().stderr.contains("privacy@"));
     ana.does("companies add Sonora --email privacy@sonora.example");
+    assert_eq!(cancel().exit, 2, "it was confirmed for questions about data");
+    ana.does("companies add Sonora --contract-email privacy@sonora.example");
     has(&cancel().good().stderr, &["may not end a contract"]);
 }

@@ -7,10 +7,13 @@ use super::{read, summary};
 use crate::{
     client::{ClientError, Url},
     features::{
+        companies::directory::ListsJson,
         companies::who::{CompanyJson, Who},
         domain::page::identity,
     },
-    page::{Choice, Field, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, go},
+    page::{
+        Choice, Field, Item, Locale, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company_path, go,
+    },
 };
 
 /// Renders what distinguishes a company from a namesake: its evidence, its domains, and what its peers call themselves.
@@ -119,6 +122,11 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
                 @if who.guessed { b { (locale.word("page-register-guessed")) } }
                 @else if !who.is_reachable() { (locale.word("page-register-nowhere")) }
             } }
+            @let for_contracts = [&who.contract_email, &who.contract_address, &who.number];
+            @let ids = ["companies-contract-email", "companies-contract-address", "companies-number"];
+            @for (id, line) in ids.iter().zip(for_contracts) {
+                @if let Some(line) = line { p { span.soft { (locale.word(id)) } br; (bdi(&line.replace('\n', ", "))) } }
+            }
             @if who.needs_country {
                 form.part method="post" action=(context.to(&format!("{here}/country"))) {
                     p { (locale.word("page-register-country-why")) }
@@ -151,4 +159,12 @@ pub async fn say_country(context: PageContext, id: String, sent: Sent) -> Shown 
         context.post(&Url::new("/v1/set"), items).await?;
     }
     Ok(go(&company_path(&id)))
+}
+
+/// Returns a news item if a public list is gone, and with it the recipients that it suggested.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (lists, locale) = (reader.get::<ListsJson>(&Url::new("/v1/directory/lists")).await?, &reader.locale);
+    let (title, line) = (locale.word("page-directory-lost"), locale.word("page-directory-lost-why"));
+    let item = Item::new(Rank::NewCompany, title, "/companies/search".to_owned(), line);
+    Ok(Vec::from_iter(lists.lost.contains(&true).then_some(item)))
 }

@@ -33,6 +33,14 @@ impl Day {
         Self(self.0.saturating_add(jiff::SignedDuration::from_hours(24 * days)))
     }
 
+    pub const fn date(self) -> Date {
+        self.0
+    }
+
+    pub fn end_of_month(self) -> Self {
+        Self(self.0.last_of_month())
+    }
+
     pub fn since(self, earlier: Self) -> i64 {
         self.0.duration_since(earlier.0).as_hours() / 24
     }
@@ -53,6 +61,12 @@ impl Day {
 
     fn is_weekend(self) -> bool {
         matches!(self.0.weekday(), Weekday::Saturday | Weekday::Sunday)
+    }
+}
+
+impl From<Date> for Day {
+    fn from(date: Date) -> Self {
+        Self(date)
     }
 }
 
@@ -80,12 +94,20 @@ pub enum Period {
 }
 
 impl Period {
+    /// Returns the day on which the period runs out, whether that is a working day or not.
+    pub fn after(self, start: Day) -> Day {
+        match self {
+            Self::Months(months) => Day(start.0.saturating_add(months.months())),
+            Self::Days(days) => start.plus(days.into()),
+            Self::WorkingDays(_) => self.end(&Holidays::default(), start, 0),
+        }
+    }
+
     /// Returns the period's last day, if it begins after `start` and is paused for `paused_days`.
     pub fn end(self, holidays: &Holidays, start: Day, paused_days: i64) -> Day {
         let end = match self {
-            Self::Months(months) => Day(start.0.saturating_add(months.months())),
-            Self::Days(days) => start.plus(days.into()),
             Self::WorkingDays(days) => (0..days).fold(start, |day, _| holidays.working_day_from(day.plus(1))),
+            _ => self.after(start),
         };
         holidays.working_day_from(end.plus(paused_days))
     }

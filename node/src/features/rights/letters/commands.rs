@@ -1,27 +1,35 @@
 //! The parts of the `rights` command that handle letters.
 
+mod notices;
+
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
+use self::notices::NoticeOptions;
 use super::{
     LetterRefusal,
     answer::{self, steps_url},
+    cancelling::NoticeRequest,
+    contracts::Medium,
     deadlines::question,
     law::Law,
-    proceeding::{LetterJson, LetterStepRequest, Medium, What},
+    proceeding::{LetterJson, LetterStepRequest, What},
 };
 use crate::{
     cli::{
         CliError, Consent, Done, Screen, Session, answers, asking, forms,
-        letter_files::{places, write_new},
+        letter_files::{free_stem, is_folder, places, write_new},
         new_file::{Former, NewFile},
     },
     client::Url,
     features::{
         companies::{commands::say_how_to_address, who::CompanyJson},
-        rights::json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
+        rights::{
+            json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest},
+            right::RightWord,
+        },
     },
     messages::{Facts, plain},
 };
@@ -46,6 +54,12 @@ pub enum Action {
     },
     Pause(Dated),
     Resume(Dated),
+    Ends {
+        request: String,
+        #[arg(value_name = "DATE")]
+        day: String,
+    },
+    Moving,
 }
 
 #[derive(Args, Debug)]
@@ -72,6 +86,40 @@ pub struct LetterOptions {
     to: Option<PathBuf>,
     #[arg(long)]
     law: Option<Law>,
+    #[arg(long)]
+    return_address: bool,
+    #[command(flatten)]
+    notice: NoticeOptions,
+    #[arg(skip)]
+    contract: Option<NoticeRequest>,
+}
+
+impl LetterOptions {
+    /// Asks what a cancellation needs. Returns whether the request may go over Allod.
+    pub async fn prepare(&mut self, session: &Session, new: &NewRightRequest, yes: bool) -> Done<bool> {
+        if new.right != RightWord::Cancel {
+            return Ok(true);
+        }
+        let asked = self.notice.ask(session, (&new.who, &new.text), self.law, asking::consent(yes));
+        let (contract, may_go_direct) = asked.await?;
+        self.contract = Some(contract);
+        Ok(may_go_direct)
+    }
+
+    /// The person's own words, after the number of the contract that is cancelled.
+    pub fn with_number(&self, text: &str) -> String {
+        let number = self.notice.number.as_deref().filter(|_| self.contract.is_some());
+        format!("{} {text}", number.unwrap_or_default()).trim().to_owned()
+    }
+
+    /// Notes the number with the company, so that the next letter need not ask for it.
+    pub async fn remember(&self, session: &Session, company: &str) -> Done {
+        let is_lease = self.contract.as_ref().is_some_and(|contract| contract.kind.is_lease());
+        if let Some(number) = self.notice.number.as_ref().filter(|number| !is_lease && !number.is_empty()) {
+            session.post(&Url::new("/v1/companies"), json!({ "name": company, "number": number })).await?;
+        }
+        Ok(())
+    }
 }
 
 #[derive(Args, Debug)]
@@ -87,6 +135,10 @@ pub async fn run(session: &Session, action: Action) -> Done {
     let (what, Dated { request, on }, received, by) = match action {
         Action::Remind(letter) => return follow_up(session, What::Reminder, letter, false).await,
         Action::Complain { letter, named } => return follow_up(session, What::Complaint, letter, named).await,
+        Action::Moving => return notices::moving(session).await,
+        Action::Ends { request, day } => {
+            return note(session, &request, json!({ "what": What::Checked, "ends": day, "lang": lang })).await;
+        }
         Action::Sent { step, received, by } => (What::Sent, step, received, by),
         Action::Pause(step) => (What::Paused, step, None, None),
         Action::Resume(step) => (What::Resumed, step, None, None),
@@ -107,7 +159,15 @@ pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> 
 
 pub async fn request(session: &Session, new: &NewRightRequest, options: &LetterOptions, yes: bool) -> Done {
     let NewRightRequest { who, right, paths, text } = new;
-    let body = json!({ "who": who, "right": right, "paths": paths, "text": text, "law": options.law, "request": null });
+    let [number, on] = [&options.notice.number, &options.notice.on].map(|typed| typed.clone().unwrap_or_default());
+    let body = json!({
+        "who": who, "right": right, "paths": paths, "text": text, "law": options.law, "request": null,
+        "contract": options.contract, "number": number, "on": on, "return_address": options.return_address,
+        "lang": session.screen.lang().as_str(),
+    });
+    if options.contract.as_ref().is_some_and(|contract| contract.by.is_some()) {
+        return tell(&session.screen, &session.post(&Url::new("/v1/letters"), body).await?);
+    }
     write(session, &Url::new("/v1/letters"), body, options.to.as_deref(), yes).await
 }
 
@@ -124,7 +184,8 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
     let place = draft.proceeding.newest();
     let step = &draft.proceeding.steps[place];
     // Check that the files can be created before anything is stored.
-    for (_, path) in places(to, &draft.proceeding.stem(place)) {
+    let (to, stem) = target(&draft, to);
+    for (_, path) in places(to.as_deref(), &stem) {
         NewFile::begin(&path, Former::Kept)?;
     }
     if consent == Consent::Asked || !screen.is_json() {
@@ -132,9 +193,13 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
         screen.note(&letter.text());
         for (by, to) in [("email", &letter.email), ("post", &step.address), ("form", &step.web)] {
             if !to.is_empty() {
+                let by = if draft.proceeding.paper_ways(place).is_some() { "registered" } else { by };
                 screen
                     .note(&screen.text(&format!("letter-by-{by}"), &Facts::none().text("to", to.replace('\n', ", "))));
             }
+        }
+        if step.what != What::Complaint && !step.address.is_empty() && letter.from.len() < 3 && place == 0 {
+            screen.note(&screen.word("letter-how-return"));
         }
         screen.note(&draft.law_note(lang));
         draft.warnings(lang, step).iter().for_each(|line| screen.note(line));
@@ -150,13 +215,13 @@ async fn write(session: &Session, url: &Url, mut body: Value, to: Option<&Path>,
         *request = draft.proceeding.request.as_str().into();
     }
     let mut stored = session.post(url, body).await?;
-    let files = save(screen, &letter_of(&stored)?, to)?;
+    let files = save(screen, &letter_of(&stored)?, to.as_deref())?;
     stored["files"] = files.clone().into();
     screen.json_or_say(&stored, "letter-written", &Facts::none().text("files", files.join(", ")))?;
     if screen.is_json() || draft.over_allod {
         Ok(())
     } else {
-        screen.print(&draft.say(lang, "letter-how-send", step.on))
+        screen.print(&draft.say(lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
     }
 }
 
@@ -164,10 +229,25 @@ fn letter_of(answer: &Value) -> Done<LetterJson> {
     answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| CliError::internal("the answer has no letter"))
 }
 
-fn save(screen: &Screen, LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
+fn how_to_send(view: &LetterJson) -> &'static str {
+    if view.proceeding.paper_ways(view.proceeding.newest()).is_some() { "post" } else { "send" }
+}
+
+/// Where the newest letter is saved, and under which name. One that must be on paper is saved only as a PDF.
+fn target(LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> (Option<PathBuf>, String) {
     let place = proceeding.newest();
-    let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
-    letter.save(screen, to, &proceeding.stem(place), &proceeding.enclosed(place))
+    let stem = free_stem(to, &proceeding.stem(place));
+    if proceeding.paper_ways(place).is_some() && to.is_none_or(is_folder) {
+        return (Some(to.unwrap_or(Path::new("")).join(format!("{stem}.pdf"))), stem);
+    }
+    (to.map(Path::to_owned), stem)
+}
+
+fn save(screen: &Screen, view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
+    let (proceeding, place, (to, stem)) = (&view.proceeding, view.proceeding.newest(), target(view, to));
+    let none = || CliError::usage("letter-none-written", Facts::none().text("id", proceeding.reference()));
+    let letter = proceeding.steps[place].letter.as_ref().ok_or_else(none)?;
+    letter.save(screen, to.as_deref(), &stem, &proceeding.enclosed(place))
 }
 
 fn over_allod(id: &str) -> CliError {
@@ -231,7 +311,7 @@ fn tell(screen: &Screen, answer: &Value) -> Done {
 /// Prints the state of a request, what happened so far, and what to do next.
 pub fn show(screen: &Screen, view: &LetterJson) -> Done {
     let (LetterJson { proceeding, standing, .. }, lang) = (view, screen.lang());
-    let mut lines = vec![format!("{}  {}", proceeding.reference(), screen.word(&proceeding.right.message("right")))];
+    let mut lines = vec![format!("{}  {}", proceeding.reference(), view.subject(lang))];
     for (day, what, place) in view.history(lang) {
         lines.push(format!("  {:>17}  {what}", day.long(lang)));
         let Some(step) = place.map(|place| &proceeding.steps[place]) else { continue };
@@ -251,6 +331,7 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         lines.extend(more.iter().filter(|line| !line.is_empty()).map(|line| format!("{:21}{line}", "")));
     }
     lines.push(format!("{}.", view.title(lang)));
+    lines.extend(view.ending(lang));
     lines.extend(view.clock_notes(lang));
     lines.extend(view.advice(lang));
     let mut hows = Vec::new();
@@ -263,10 +344,12 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         ("", "partly") => hows.push("missing"),
         ("", "refused") => hows.push("complain"),
         ("", _) => {}
-        (next @ ("send" | "resume"), _) => hows.push(next),
+        ("send", _) => hows.push(how_to_send(view)),
+        ("resume", _) => hows.push("resume"),
         (next @ ("remind" | "complain"), _) if view.is_time() => hows.extend([next, "answer"]),
         _ => hows.extend(["calendar", "answer"]),
     }
+    hows.extend(view.ending(lang).filter(|_| standing.state != "draft").map(|_| "ends"));
     lines.extend(hows.iter().map(|how| view.say(lang, &format!("letter-how-{how}"), standing.today)));
     screen.print(&lines.join("\n"))
 }

@@ -2,17 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use allod_protocol::{
-    exchanges::rights::Right,
-    model::{
-        path::{FieldPath, Path},
-        schema::Schema,
-    },
+use allod_protocol::model::{
+    path::{FieldPath, Path},
+    schema::Schema,
 };
 
 use super::{
     calendar::Day,
-    law::{LAWS, Law, family},
+    contracts::Notice,
+    law::{LAWS, Law},
+    moving::Role,
     proceeding::{Proceeding, Step, What},
 };
 use crate::{
@@ -41,7 +40,7 @@ pub struct Composer<'c> {
 
 impl<'c> Composer<'c> {
     pub fn new(proceeding: &'c Proceeding, sender: &'c Sender, company: &'c Who, today: Day) -> Self {
-        let tables = vec![Right::from(proceeding.right).word(), family(proceeding.right)];
+        let tables = vec![proceeding.topic(), proceeding.family()];
         let name = company.legal_name.clone().unwrap_or_else(|| company.company.clone());
         let facts = BTreeMap::from([("reference", proceeding.reference()), ("company", name)]);
         let lang = Lang::of_locale(&proceeding.lang);
@@ -55,15 +54,24 @@ impl<'c> Composer<'c> {
 
     /// Returns the name of the authority that hears a complaint.
     pub fn authority(&self) -> String {
-        let name = &self.proceeding.law.authority(self.proceeding.right, &self.sender.country).name;
+        let name = &self.proceeding.law.authority(self.proceeding.governed_by(), &self.sender.country).name;
         if name.is_empty() { self.text("authority") } else { name.clone() }
     }
 
     /// Composes the first letter. `has_address` means that the company is known to have the person's postal address.
     pub fn request(mut self, corrections: &[Correction], has_address: bool) -> Step {
-        let Proceeding { paths, text, .. } = self.proceeding;
+        let Proceeding { paths, text, notice, moving, .. } = self.proceeding;
         self.facts.insert("scope", self.text(if paths.is_empty() { "everything" } else { "listed" }));
-        self.add("body");
+        match notice.as_ref().filter(|notice| !notice.reason.is_empty()) {
+            Some(notice) => {
+                self.facts.insert("reason", notice.reason.clone());
+                self.add("shorter");
+            }
+            None => self.add("body"),
+        }
+        if let Some(notice) = notice {
+            self.add_with(if notice.kind.is_lease() { "home" } else { "number" }, notice.number.clone());
+        }
         if corrections.len() < paths.len() {
             self.add_with("paths", paths.iter().map(|path| label(path, self.lang)).collect::<Vec<_>>().join(", "));
         }
@@ -75,13 +83,18 @@ impl<'c> Composer<'c> {
                 }
                 Correction::Moved { old } => {
                     self.facts.insert("new", self.sender.address.join(", "));
-                    self.add("moved");
+                    self.facts.extend(moving.as_ref().map(|moving| ("day", moving.day.long(self.lang))));
+                    self.add(if moving.is_some() { "moved_on" } else { "moved" });
                     if let Some(old) = old {
                         self.facts.insert("old", old.clone());
                         self.add("moved_from");
                     }
                 }
             }
+        }
+        if let Some(moving) = self.proceeding.move_notice() {
+            self.add_with("number", moving.number.clone());
+            self.add(&moving.role.word());
         }
         self.add_with("text", text.clone());
         self.add("clock");
@@ -136,7 +149,7 @@ impl<'c> Composer<'c> {
         }
         self.body.extend(paragraphs(text));
         self.add(if is_complaint && !self.text("advice").is_empty() { "advice" } else { "demand" });
-        if family(proceeding.right) == "data" {
+        if proceeding.family() == "data" {
             self.add(if is_named { "named" } else { "unnamed" });
         }
         if !proceeding.enclosed(usize::MAX).is_empty() {
@@ -145,7 +158,7 @@ impl<'c> Composer<'c> {
         if !is_complaint {
             return self.for_company(what, has_address);
         }
-        let authority = proceeding.law.authority(proceeding.right, &self.sender.country);
+        let authority = proceeding.law.authority(proceeding.governed_by(), &self.sender.country);
         let step = Step { what, address: authority.address.clone(), web: authority.web.clone(), ..Step::default() };
         self.finish(step, vec![proceeding.authority.clone()], String::new(), (true, true))
     }
@@ -159,7 +172,11 @@ impl<'c> Composer<'c> {
         let is_by_post = is_confirmed && email.is_none() && address.is_some() && !self.sender.address.is_empty();
         let shows = (is_by_post || (has_address && is_confirmed), !is_by_post);
         let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
-        let to = vec![self.facts["company"].clone(), self.text("desk")];
+        let is_lease = self.proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_lease());
+        let role = self.proceeding.move_notice().map(|moving| moving.role);
+        let has_desk = !is_lease && !matches!(role, Some(Role::Employer | Role::Landlord | Role::Public));
+        let mut to = vec![self.facts["company"].clone()];
+        to.extend(has_desk.then(|| self.text("desk")));
         self.finish(Step { what, address, web, guessed, ..Step::default() }, to, email.unwrap_or_default(), shows)
     }
 
@@ -182,7 +199,9 @@ impl<'c> Composer<'c> {
         to.extend(paragraphs(&step.address));
         let (lang, dated, subject) = (self.lang.as_str().to_owned(), self.today.long(self.lang), self.text("subject"));
         let letter = Letter { lang, from, to, email, dated, subject, body: self.body, name: sender.name.clone() };
-        let foreign = !sender.country.is_empty() && Law::known(&sender.country, &sender.postcode).is_none();
+        let cites_its_law = self.proceeding.notice.is_none() && self.proceeding.move_notice().is_none();
+        let foreign =
+            cites_its_law && !sender.country.is_empty() && Law::known(&sender.country, &sender.postcode).is_none();
         Step { on: self.today, foreign, letter: Some(letter), ..step }
     }
 
@@ -202,7 +221,8 @@ impl<'c> Composer<'c> {
     /// Fills a template with its facts. The result is empty if this letter has no such part. Braces inside a fact are
     /// kept.
     fn text(&self, key: &str) -> String {
-        let template = self.proceeding.law.text(self.lang, &self.tables, key).unwrap_or_default();
+        let of_rule = self.proceeding.notice.as_ref().and_then(Notice::rule).and_then(|rule| rule.text(self.lang, key));
+        let template = of_rule.or_else(|| self.proceeding.law.text(self.lang, &self.tables, key)).unwrap_or_default();
         let filled = template.split('{').map(|piece| match piece.split_once('}') {
             Some((name, rest)) => {
                 self.facts.get(name).map_or_else(|| format!("{{{piece}"), |fact| format!("{fact}{rest}"))

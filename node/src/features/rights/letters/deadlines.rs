@@ -3,22 +3,25 @@
 use std::time::Duration;
 
 use allod_formats::time_text::{now, parse_rfc3339};
-use allod_protocol::exchanges::rights::Right;
 
 use super::{
     calendar::Day,
     compose::label,
-    law::{LAWS, Law, family},
-    proceeding::{LetterJson, Medium, Step, What},
+    contracts::Medium,
+    law::{LAWS, Law},
+    proceeding::{LetterJson, Step, What},
 };
 use crate::{
     client::{ClientError, Url},
     features::{
         companies::recipient::is_privacy_mailbox,
-        rights::{json::RequestJson, shown::path},
+        rights::{json::RequestJson, right::RightWord, shown::path},
     },
     messages::{Facts, Lang, Messages},
-    page::news::{Item, NEAR, Rank, Reader},
+    page::{
+        bdi,
+        news::{Item, NEAR, Rank, Reader},
+    },
 };
 
 impl LetterJson {
@@ -42,12 +45,36 @@ impl LetterJson {
     pub fn title(&self, lang: Lang) -> String {
         let id = match self.standing.state.as_str() {
             "waiting" | "overdue" if !self.standing.by_law => "letter-is-asked".to_owned(),
-            state @ ("draft" | "paused" | "complained" | "answered" | "partly" | "withdrawn") => {
+            state @ ("draft" | "paused" | "complained" | "answered" | "partly" | "withdrawn" | "cancelled") => {
                 format!("letter-is-{state}")
             }
             state => format!("page-request-is-{state}"),
         };
         self.say(lang, &id, self.standing.due)
+    }
+
+    /// What is asked, in a few words.
+    pub fn subject(&self, lang: Lang) -> String {
+        let is_move = self.proceeding.move_notice().is_some();
+        Messages::of(lang).word(&if is_move {
+            "letter-move-subject".to_owned()
+        } else {
+            self.proceeding.right.message("right")
+        })
+    }
+
+    /// When the contract ends, if this is a cancellation that still counts.
+    pub fn ending(&self, lang: Lang) -> Option<String> {
+        let (proceeding, state) = (&self.proceeding, self.standing.state.as_str());
+        if proceeding.right != RightWord::Cancel || ["withdrawn", "refused"].contains(&state) {
+            return None;
+        }
+        Some(match proceeding.last_day(self.standing.today) {
+            None => Messages::of(lang).word("letter-ends-unknown"),
+            Some(day) if state == "draft" => self.say(lang, "letter-ends-if-today", day),
+            Some(day) if proceeding.said_end().is_some() => self.say(lang, "letter-ends-said", day),
+            Some(day) => self.say(lang, "letter-ends-likely", day),
+        })
     }
 
     /// Whether the day of the next step has passed.
@@ -84,6 +111,8 @@ impl LetterJson {
             let id = format!("letter-step-{}", step.what.word());
             if let Some(sent) = posted.iter().find(|posted| posted.place == place).map(|posted| posted.sent) {
                 let facts = self.facts(lang, sent.on).text("by", sent.by.map_or("", Medium::word));
+                let id =
+                    sent.by.filter(|by| by.needs_no_letter()).map_or(id, |by| format!("letter-step-by-{}", by.word()));
                 lines.push((sent.on, Messages::of(lang).text(&id, &facts), Some(place)));
                 lines.extend(sent.received.map(|day| (day, self.say(lang, "letter-step-arrived", day), None)));
             } else if !step.what.is_letter() && !matches!(step.what, What::Sent | What::Checked) {
@@ -97,9 +126,15 @@ impl LetterJson {
     pub fn warnings(&self, lang: Lang, step: &Step) -> Vec<String> {
         let (messages, proceeding) = (Messages::of(lang), &self.proceeding);
         let is_unreachable = step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
-        let is_misplaced = family(proceeding.right) == "contract"
-            && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
-        let consequence = format!("letter-warn-{}", Right::from(proceeding.right).word());
+        let is_misplaced =
+            proceeding.family() == "contract" && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
+        let consequence = match proceeding.move_notice() {
+            Some(moving) => format!("letter-warn-move-{}", moving.role.word()),
+            None if proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_lease()) => {
+                "letter-warn-lease".to_owned()
+            }
+            None => format!("letter-warn-{}", proceeding.topic()),
+        };
         let ids = [
             (step.what == What::Request && messages.has(&consequence), consequence.as_str()),
             (step.what == What::Escalation, "letter-company-first"),
@@ -108,7 +143,7 @@ impl LetterJson {
             (is_misplaced, "letter-privacy-mailbox"),
             (is_unreachable && step.what != What::Complaint, "letter-no-recipient"),
         ];
-        let tables = [Right::from(proceeding.right).word(), family(proceeding.right)];
+        let tables = [proceeding.topic(), proceeding.family()];
         let legal = match step.what {
             What::Request => proceeding.law.text(lang, &tables, "warning"),
             What::Complaint => proceeding.law.text(lang, &tables, "complaint_warning"),
@@ -118,11 +153,17 @@ impl LetterJson {
             .filter(|(applies, _)| *applies)
             .map(|(_, id)| self.say(lang, id, step.on))
             .chain(legal)
+            .chain(self.ending(lang).filter(|_| step.what == What::Request))
             .collect()
     }
 
     /// Which law the letters follow, and how old Allod's knowledge of it is.
     pub fn law_note(&self, lang: Lang) -> String {
+        if let Some(notice) = &self.proceeding.notice {
+            return notice.source_note(lang);
+        } else if self.proceeding.move_notice().is_some() {
+            return Messages::of(lang).word("letter-cites-nothing");
+        }
         let law = Messages::of(lang).word(&format!("letter-law-{}", self.proceeding.law.word()));
         Messages::of(lang).text("letter-law-note", &self.facts(lang, LAWS.as_of).text("law", law))
     }
@@ -159,6 +200,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut requests: Vec<RequestJson> = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
     let (locale, now) = (&reader.locale, now());
+    let is_unsent = |request: &RequestJson| request.next.as_ref().is_some_and(|next| next.what == "send");
+    let unsent: Vec<&RequestJson> = requests.iter().filter(|request| is_unsent(request)).collect();
+    // Several drafts share one line, so that they do not bury the news.
+    let drafts = (unsent.len() > 1).then(|| {
+        let names: Vec<_> = unsent.iter().map(|request| bdi(&request.who)).collect();
+        let title = locale.say("letter-drafts", [("count", unsent.len().into())]);
+        Item::new(Rank::Waits, title, "/requests".to_owned(), maud::html! { (locale.some_of(&names)) "." })
+    });
     let item = |request: &RequestJson| {
         let next = request.next.as_ref()?;
         let (on, letter) = (parse_rfc3339(&next.on)?, request.letter.as_ref());
@@ -183,5 +232,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ => item,
         })
     };
-    Ok(requests.iter().filter_map(item).collect())
+    Ok(requests
+        .iter()
+        .filter(|request| unsent.len() < 2 || !is_unsent(request))
+        .filter_map(item)
+        .chain(drafts)
+        .collect())
 }

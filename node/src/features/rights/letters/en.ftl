@@ -5,19 +5,39 @@ letter-no-name = A letter needs your name, and Allod does not have it yet.
 letter-unconfirmed = This letter holds your details, so Allod writes it only to a recipient that you have confirmed. { $sort ->
     [guess] For { $peer } it only has a guess: { $found }.
     [claims] Several senders write as { $peer }: { $found }.
-   *[other] It has none for { $peer }.
+   *[other] It has none for { $peer } that serves for this letter.
  }
-    .try = check on a bill, then allod companies add { SHELL($who) } --email EMAIL (or --address ADDRESS)
+    .try = check on a bill, then allod companies add { SHELL($who) } { $about ->
+        [paper] --contract-address ADDRESS
+        [contract] --contract-email EMAIL (or --contract-address ADDRESS)
+       *[other] --email EMAIL (or --address ADDRESS)
+    }
 letter-no-address = Allod does not have your street and city yet.
     .try = allod me
 letter-needs-text = { $right ->
     [rectify] Say what is wrong, and what is right.
     [restrict] Say why: your data is wrong or used unlawfully, you need it for a legal claim, or you have objected.
     [review] Say which decision you mean, and when it was made.
-    [cancel] Say which contract, with its number or your customer number.
    *[undo] Say what you bought, the order number, and when you ordered and received it.
  }
     .try = the same with --text TEXT
+letter-needs-kind = Say what kind of contract it is: subscription, phone, energy, insurance (car or home), health, lease, furnished or other.{ $has-guess ->
+    [yes] { " " }From your payments to { $peer }, Allod guesses: { $guess }.
+   *[no] { "" }
+ }
+    .try = the same with --kind KIND
+letter-needs-number = Give the contract's number or your customer number. For a lease, give the address of the home.
+    .try = the same with --number TEXT
+letter-needs-day = { $peer } needs to know the day on which you move.
+    .try = the same with --on DATE
+letter-which-contract = You pay { $peer } for several contracts: { $prices }. Say which one you mean.
+    .try = the same with --price AMOUNT
+letter-wrong-way = That way does not count for this letter. A notice to end a lease must go on paper.
+    .try = the same with --by post, once you have sent it by registered post
+letter-no-contract = This request ends no contract.
+    .try = allod rights show { $id }
+letter-none-written = You cancelled this contract without a letter.
+    .try = allod rights show { $id }
 letter-needs-ground = Write down the reason that the company gave, or that it gave none.
     .try = the same with --ground TEXT
 letter-too-long = Your text is longer than { $most } characters.
@@ -53,7 +73,9 @@ letter-over-allod = This is only for letters, and that request went over Allod.
 
 letter-too-old = { $peer } runs an older Allod that can't read this request, so here it is as a letter.
 letter-warn-erase = Your account with { $peer } may stop working. Your order history, points and what you stored there may be lost for good. If you want a copy, ask for it first. This does not end a contract.
-letter-warn-cancel = What { $peer } provides stops on the contract's last day, and you pay until then. Leaving early may cost a fee. For energy, insurance or a phone number, arrange the next contract first. Some contracts need registered post.
+letter-warn-cancel = What { $peer } provides stops on the contract's last day, and you pay until then. Leaving early may cost a fee. For energy, insurance or a phone number, arrange the next contract first.
+letter-warn-lease = You must have left the home by the last day, and you pay rent until then. If others signed the lease too, this notice may not be enough to end it.
+letter-warn-move-energy = This letter ends the supply at your old address. Read the meters on that day, and arrange a contract for the new home.
 letter-warn-restrict = Services of { $peer } that need your data may stop working meanwhile.
 letter-company-first = In the United Kingdom you complain to the company first. After that: { $authority }.
 letter-foreign = Allod does not know the law of your country. The law in this letter may not apply to you or to { $peer }.
@@ -65,7 +87,7 @@ letter-law-fr = France
 letter-law-uk = United Kingdom
 letter-law-california = California
 letter-by-email = By email, to { $to }
-letter-by-email-hint = You open the draft in your mail program, and press Send there.
+letter-by-email-hint = You open it in your mail program or copy it into your webmail, and press Send there.
 letter-by-post = By post, to { $to }
 letter-by-post-hint = You print it and sign it. Registered post proves the day it came.
 letter-by-form = { $has-to ->
@@ -73,6 +95,74 @@ letter-by-form = { $has-to ->
    *[no] In the form on its web site
  }
 letter-by-form-hint = You copy the text and paste it into the form.
+letter-by-registered = By registered post with a return receipt, to { $to }
+letter-by-registered-hint = You print it and sign it by hand. Keep the receipt, since the notice counts from the day it arrives.
+letter-by-hand = By hand, against a signature
+letter-by-hand-hint = You print it twice and sign it. Have your copy dated and signed when you hand it over.
+
+## Cancelling a contract.
+
+letter-cancel-title = End your contract with { $peer }
+letter-which-kind = What kind of contract do you have with { $peer }?
+letter-ask-kind = Which kind is it?{ $has-guess ->
+    [yes] { " " }[Allod guesses: { $guess }]
+   *[no] { "" }
+ }
+letter-kind-subscription = A subscription or a membership
+letter-kind-phone = Phone or internet
+letter-kind-energy = Electricity or gas
+letter-kind-insurance = Car or home insurance
+letter-kind-health = Top-up health insurance
+letter-kind-lease = The lease of an unfurnished home
+letter-kind-furnished = The lease of a furnished home
+letter-kind-other = Something else
+letter-kind-guessed = Allod guessed this from your payments.
+letter-other-kind = Another kind of contract
+letter-which-price = You pay { $peer } for several contracts. Which one is it?
+letter-country = The country where you live
+letter-country-hint = Its law decides how a contract is ended.
+letter-rule = The rule
+letter-rule-source = Source: { $cite }, in its version of { $version }. It may have changed since. This is not legal advice.
+letter-rule-read = Read the law
+letter-unchecked = Allod has not checked the law for this kind of contract where you live. Your contract says how long the notice is, and how to send it.
+letter-unchecked-lease = Allod has not checked the law for a lease where you live. Your lease says how long the notice is. To be safe, send it on paper, signed, with proof that it arrived.
+letter-cites-nothing = The letter cites no law. This is not legal advice.
+letter-instead-title-button = The quickest way is its cancel button
+letter-instead-button = If { $peer } lets people sign up online, the law makes it offer a button to cancel there. Look on its web site or in its app, and keep the confirmation.
+letter-instead-title-insurer = A new insurer cancels for you
+letter-instead-insurer = If your contract with { $peer } is more than a year old, give its number to your new insurer. It gives notice, and sees to it that you stay covered.
+letter-done-button = I cancelled it online today
+letter-done-insurer = My new insurer gave notice today
+letter-write = Give notice
+letter-or-write = Or give notice in writing
+letter-number = Your contract or customer number
+letter-number-hint = It is on a bill. Allod remembers it.
+letter-home = The address of the home that you leave
+letter-home-hint = Add the floor or the number of the flat, if there is one.
+letter-reason = Your reason for one month of notice, if you have one
+letter-reason-hint = Such as "zone tendue". Enclose its proof. Without a reason it is three months.
+letter-direct-notice = { $peer } runs Allod. It gets your notice and this number, and nothing else.
+letter-goes-to = It goes to { $to }
+letter-contract-email = Its email address for customers
+letter-contract-email-hint = Look on a bill. An address for questions about data may not do.
+letter-contract-address = Or its postal address
+letter-contract-address-hint = Your contract may name one for this.
+letter-paper-address = The postal address of your landlord
+letter-paper-address-hint = It is in your lease.
+letter-ends-if-today = If your notice arrives today, the last day is likely { $day }.
+letter-ends-likely = The last day is likely { $day }.
+letter-ends-said = The last day is { $day }.
+letter-ends-unknown = Allod cannot tell the last day. It is in your contract, or in the answer.
+letter-ends-watched = Allod tells you if a payment follows.
+letter-ends-correct = I know the last day
+letter-ends = The last day of the contract
+letter-ends-hint = The company confirms it in its answer.
+letter-goes-on = The contract goes on after all
+letter-goes-on-hint = Allod counts it as running again. { $peer } is not told, and may still end it.
+letter-is-cancelled = You cancelled your contract with { $peer }
+rights-state-cancelled = contract cancelled
+letter-step-by-button = You cancelled it online
+letter-step-by-insurer = Your new insurer gave notice
 
 ## Where a request stands.
 
@@ -104,6 +194,7 @@ letter-step-by = { $by ->
     [email] { " " }by email
     [post] { " " }by post
     [form] { " " }in a web form
+    [hand] { " " }by hand
    *[other] { "" }
  }
 letter-step-request = You sent the letter{ letter-step-by }
@@ -140,6 +231,12 @@ letter-ask = Save this letter, for you to send?
 letter-written = Saved: { $files }
 letter-not-found = Allod found nothing on these points. It only looks for words and reads no PDF or picture, so check for yourself:
 letter-how-send = Allod sends nothing. Once you have sent it: allod rights sent { $id } --by email (or post, or form)
+letter-how-post = Allod sends nothing. Once you have sent it by registered post: allod rights sent { $id } --by post
+letter-how-instead = Once that is done: allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
+letter-how-country = To get the rule of your country: allod set contact/me/country=COUNTRY
+letter-how-return = The letter does not give your postal address. To send it on paper, add --return-address.
+letter-how-ends = If you know the last day: allod rights ends { $id } DATE
+letter-how-moving = Change your address with allod me. Then, for each company: allod rights request COMPANY rectify address --on DAY --number NUMBER
 letter-how-resume = Then: allod rights resume { $id }
 letter-how-remind = To read it: allod rights remind { $id }
 letter-how-complain = To read the complaint: allod rights complain { $id }
@@ -149,19 +246,29 @@ letter-how-calendar = For your calendar: allod rights show { $id } --to { $id }.
 letter-how-move = { $sure ->
     [1] { $peer } has your old address.
    *[0] { $peer } may have your old address.
- } To tell it: allod rights request { SHELL($who) } rectify address
+ } To tell it: allod rights request { SHELL($who) } rectify address --on DAY
 
 ## Help.
 
 help-rights-request-to = Where a letter goes: a folder, or one .pdf, .eml or .txt file [else all three, here]
 help-rights-request-law = The law of a letter: eu, fr, uk or california [else that of your country]
+help-rights-request-return-address = Puts your postal address on the letter
+help-rights-request-kind = What you cancel: subscription, phone, energy, insurance (car or home), health, lease, furnished or other [else Allod asks]
+help-rights-request-number = Your contract or customer number, which Allod remembers; for a lease, the address of the home
+help-rights-request-reason = Why a shorter notice applies to your lease
+help-rights-request-price = What one payment is, if you have several contracts there
+help-rights-request-by = You cancelled without a letter: button (online), or insurer (your new one did)
+help-rights-request-on = The day of your move, or on which you cancelled without a letter
+help-rights-ends = Notes the last day of a contract that you cancelled
+help-rights-ends-day = That day
+help-rights-moving = Lists whom to tell when you move house, and what each needs
 help-rights-show-to = Saves the newest letter (.pdf, .eml, .txt) or the deadline (.ics)
 help-rights-answer-file = A file that came in answer to your letter; it is kept and brought in
 help-rights-answer-on = The day on which the answer to your letter came [else today]
 help-rights-sent = Notes that you sent the newest letter, which starts its clock
 help-rights-sent-on = The day on which you sent it [else today]
 help-rights-sent-received = The day on which it arrived, if you know
-help-rights-sent-by = email, post or form (on a web site)
+help-rights-sent-by = email, post, form (on a web site) or hand; for a contract also button or insurer
 help-rights-remind = Writes a reminder when an answer is late or incomplete
 help-rights-remind-text = What is missing, in your own words
 help-rights-remind-to = { help-rights-request-to }
@@ -185,7 +292,6 @@ letter-hint-object = For ads you need no reason. For another use, say below whic
 letter-hint-restrict = While you two sort out who is right. Say below why.
 letter-hint-port = As a file that another company can read.
 letter-hint-review = Such as a loan that a computer refused. Say below which decision.
-letter-hint-cancel = The service stops on the contract's last day, and you pay until then. Give the contract's number below.
 letter-hint-undo = In Europe you have 14 days for most online purchases. Say below what you bought, and when.
 letter-or-contract = Or is it about a contract?
 letter-own-words = In your own words
@@ -227,6 +333,18 @@ letter-as-eml = Get the email draft
 letter-as-txt = Get the plain text
 letter-send-now = Your letter is ready for you to send
 letter-copy = The text to copy
+letter-copy-to = The address to copy
+letter-copy-subject = The subject to copy
+letter-do-copy = Copy
+letter-copied = Copied
+letter-open-mail = Open it in my mail program
+letter-open-mail-hint = Check that the whole text is there, since some programs cut a long one.
+letter-open-mail-enclosed = That leaves out the enclosed papers. The email draft below has them.
+letter-webmail = I write my mail in the browser
+letter-return = Put my postal address on the letter
+letter-return-hint = A letter on paper needs it for the answer. The company then has it.
+letter-no-return = This letter has no return address.
+letter-drafts = { $count } letters wait for you to send them
 letter-when = When did your letter go out?
 letter-when-why = Allod counts the days from its arrival, and tells you when the answer is due.
 letter-sent-on = You sent it on
@@ -278,8 +396,34 @@ letter-if-withdrawn = I no longer need this
 letter-if-withdrawn-hint = Allod stops counting the days. { $peer } is not told, and may still do what your letter asks.
 letter-close = Close the request
 letter-list-closed = Answered or closed
-letter-move-who = These don't get the new address by themselves. Write to them?
-letter-move-how = You get a letter for each, to read and then print or send by email.
+letter-move-who = Whom to tell
+letter-move-how = You get a letter for each company that you tick, to read and then send yourself. Allod guessed from your payments what each one is.
+letter-move-day = The day of your move
+letter-move-day-hint = The letters name this day. Your address in Allod changes now.
+letter-move-which-day = Say on which day you move, since the letters name it.
+letter-move-subject = Note my new address
+letter-move-tell = Tell { $peer } of your move
+letter-move-number = Your number at { $peer }
+letter-move-nobody = Your payments show none. If you have one, tell it yourself.
+letter-move-yourself = Public bodies to tell yourself
+letter-move-role-bank = Your bank
+letter-move-needs-bank = It needs the day, and often a proof of your new address.
+letter-move-role-employer = Your employer
+letter-move-needs-employer = It needs the day, for your payslips.
+letter-move-role-insurer = Your insurers
+letter-move-needs-insurer = They need the day and the contract's number. Have the new home insured before you get its keys, and ask whether they want registered post.
+letter-move-role-energy = Energy and water
+letter-move-needs-energy = They need the day, your customer number and the meter readings of that day. The letter ends the supply at the old address.
+letter-move-role-public = Public bodies
+letter-move-needs-public = Most take the change in your account with them.
+letter-move-role-landlord = Your landlord
+letter-move-needs-landlord = It needs the new address to return your deposit. This does not end your lease, which takes a notice of its own.
+letter-move-role-phone = Phone and internet
+letter-move-needs-phone = They need the day and your customer number. Moving a line can take weeks.
+letter-move-role-supplier = Other contracts
+letter-move-needs-supplier = They need the day and your customer number.
+letter-move-role-other = Others that may have your address
+letter-move-needs-other = Each gets a request to correct it. One that you no longer use need not learn the new address.
 letter-move-has = It has your address.
 letter-move-may-have = It may have your address.
 letter-privacy-mailbox = This mailbox seems to be for questions about data, and may not end a contract. Look in your contract for where to give notice.

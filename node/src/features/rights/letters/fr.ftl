@@ -5,19 +5,39 @@ letter-no-name = Une lettre doit porter votre nom, et Allod ne le connaît pas e
 letter-unconfirmed = Cette lettre contient vos informations : Allod ne l’écrit qu’à un destinataire que vous avez confirmé. { $sort ->
     [guess] Pour { $peer }, il n’a qu’une supposition : { $found }.
     [claims] Plusieurs expéditeurs signent { $peer } : { $found }.
-   *[other] Il n’en a aucun pour { $peer }.
+   *[other] Il n’en a aucun pour { $peer } qui convienne à cette lettre.
  }
-    .try = vérifiez sur une facture, puis allod companies add { SHELL($who) } --email EMAIL (ou --address ADRESSE)
+    .try = vérifiez sur une facture, puis allod companies add { SHELL($who) } { $about ->
+        [paper] --contract-address ADRESSE
+        [contract] --contract-email EMAIL (ou --contract-address ADRESSE)
+       *[other] --email EMAIL (ou --address ADRESSE)
+    }
 letter-no-address = Allod ne connaît pas encore votre rue et votre ville.
     .try = allod me
 letter-needs-text = { $right ->
     [rectify] Dites ce qui est faux, et ce qui est exact.
     [restrict] Dites pourquoi : vos données sont fausses ou utilisées illégalement, elles vous servent en justice, ou vous avez fait opposition.
     [review] Dites de quelle décision il s’agit, et sa date.
-    [cancel] Dites de quel contrat il s’agit, avec son numéro ou votre numéro de client.
    *[undo] Indiquez l’achat, le numéro de commande, et les dates de commande et de réception.
  }
     .try = la même commande avec --text TEXTE
+letter-needs-kind = Indiquez le type de contrat : subscription (abonnement), phone (téléphone, internet), energy, insurance (auto, habitation), health (mutuelle), lease (location vide), furnished (meublé) ou other.{ $has-guess ->
+    [yes] { " " }D’après vos paiements à { $peer }, Allod suppose : { $guess }.
+   *[no] { "" }
+ }
+    .try = la même commande avec --kind TYPE
+letter-needs-number = Indiquez le numéro du contrat ou votre numéro de client. Pour un bail, indiquez l’adresse du logement.
+    .try = la même commande avec --number TEXTE
+letter-needs-day = { $peer } a besoin de la date de votre déménagement.
+    .try = la même commande avec --on DATE
+letter-which-contract = Vous payez plusieurs contrats à { $peer } : { $prices }. Dites duquel il s’agit.
+    .try = la même commande avec --price MONTANT
+letter-wrong-way = Ce mode d’envoi ne vaut pas pour cette lettre. Un congé de location doit partir sur papier.
+    .try = la même commande avec --by post, une fois le recommandé envoyé
+letter-no-contract = Cette demande ne résilie aucun contrat.
+    .try = allod rights show { $id }
+letter-none-written = Vous avez résilié ce contrat sans lettre.
+    .try = allod rights show { $id }
 letter-needs-ground = Notez le motif que l’entreprise a donné, ou qu’elle n’en a donné aucun.
     .try = la même commande avec --ground TEXTE
 letter-too-long = Votre texte dépasse { $most } caractères.
@@ -53,7 +73,9 @@ letter-over-allod = Cela ne vaut que pour les lettres, et cette demande est pass
 
 letter-too-old = { $peer } utilise une ancienne version d’Allod qui ne lit pas cette demande. La voici sous forme de lettre.
 letter-warn-erase = Votre compte chez { $peer } peut cesser de fonctionner. Votre historique, vos points et ce que vous y gardez peuvent être perdus pour de bon. Si vous voulez une copie, demandez-la d’abord. Cela ne résilie aucun contrat.
-letter-warn-cancel = Le service de { $peer } s’arrête au dernier jour du contrat, et vous payez jusque-là. Partir avant terme peut entraîner des frais. Pour l’énergie, une assurance ou un numéro de téléphone, souscrivez d’abord ailleurs. Certains contrats exigent un recommandé.
+letter-warn-cancel = Le service de { $peer } s’arrête au dernier jour du contrat, et vous payez jusque-là. Partir avant terme peut entraîner des frais. Pour l’énergie, une assurance ou un numéro de téléphone, souscrivez d’abord ailleurs.
+letter-warn-lease = Le logement doit être libéré au dernier jour, et le loyer est dû jusque-là. Si le bail a d’autres signataires, ce congé ne suffit peut-être pas à y mettre fin.
+letter-warn-move-energy = Cette lettre met fin à la fourniture à votre ancienne adresse. Relevez les compteurs ce jour-là, et souscrivez un contrat pour le nouveau logement.
 letter-warn-restrict = Les services de { $peer } qui ont besoin de vos données peuvent s’interrompre entre-temps.
 letter-company-first = Au Royaume-Uni, la plainte s’adresse d’abord à l’entreprise. Ensuite : { $authority }.
 letter-foreign = Allod ne connaît pas le droit de votre pays. Celui que cite cette lettre ne s’applique peut-être ni à vous ni à { $peer }.
@@ -65,7 +87,7 @@ letter-law-fr = France
 letter-law-uk = Royaume-Uni
 letter-law-california = Californie
 letter-by-email = Par e-mail, à { $to }
-letter-by-email-hint = Vous ouvrez le brouillon dans votre messagerie, et vous l’envoyez de là.
+letter-by-email-hint = Vous l’ouvrez ou la copiez dans votre messagerie, et vous l’envoyez de là.
 letter-by-post = Par la poste : { $to }
 letter-by-post-hint = Vous imprimez la lettre et la signez. Un recommandé prouve la date de réception.
 letter-by-form = { $has-to ->
@@ -73,6 +95,74 @@ letter-by-form = { $has-to ->
    *[no] Dans le formulaire de son site
  }
 letter-by-form-hint = Vous copiez le texte et le collez dans le formulaire.
+letter-by-registered = En recommandé avec avis de réception : { $to }
+letter-by-registered-hint = Vous imprimez la lettre et la signez à la main. Gardez l’avis, car le préavis court à partir de la réception.
+letter-by-hand = En main propre, contre signature
+letter-by-hand-hint = Vous l’imprimez en deux exemplaires et la signez. Faites dater et signer le vôtre à la remise.
+
+## Résilier un contrat.
+
+letter-cancel-title = Résilier votre contrat avec { $peer }
+letter-which-kind = Quel type de contrat avez-vous avec { $peer } ?
+letter-ask-kind = De quel type s’agit-il ?{ $has-guess ->
+    [yes] { " " }[Allod suppose : { $guess }]
+   *[no] { "" }
+ }
+letter-kind-subscription = Un abonnement ou une adhésion
+letter-kind-phone = Téléphone ou internet
+letter-kind-energy = Électricité ou gaz
+letter-kind-insurance = Assurance auto ou habitation
+letter-kind-health = Complémentaire santé
+letter-kind-lease = La location d’un logement vide
+letter-kind-furnished = La location d’un logement meublé
+letter-kind-other = Autre chose
+letter-kind-guessed = Allod l’a deviné d’après vos paiements.
+letter-other-kind = Un autre type de contrat
+letter-which-price = Vous payez plusieurs contrats à { $peer }. Duquel s’agit-il ?
+letter-country = Le pays où vous vivez
+letter-country-hint = Son droit décide de la façon de résilier.
+letter-rule = La règle
+letter-rule-source = Source : { $cite } (version lue : { $version }). Le texte a pu changer depuis. Ceci n’est pas un conseil juridique.
+letter-rule-read = Lire le texte
+letter-unchecked = Allod n’a pas vérifié le droit de ce type de contrat là où vous vivez. Votre contrat indique le préavis et le mode d’envoi.
+letter-unchecked-lease = Allod n’a pas vérifié le droit de la location là où vous vivez. Votre bail indique le préavis. Par prudence, envoyez une lettre signée, avec une preuve de réception.
+letter-cites-nothing = La lettre ne cite aucun texte. Ceci n’est pas un conseil juridique.
+letter-instead-title-button = Le plus rapide : son bouton de résiliation
+letter-instead-button = Si { $peer } permet de souscrire en ligne, la loi lui impose d’y proposer un bouton de résiliation. Cherchez sur son site ou dans son application, et gardez la confirmation.
+letter-instead-title-insurer = Un nouvel assureur résilie pour vous
+letter-instead-insurer = Si votre contrat avec { $peer } a plus d’un an, donnez son numéro à votre nouvel assureur. Il le résilie et veille à ce que votre couverture ne s’interrompe pas.
+letter-done-button = J’ai résilié en ligne aujourd’hui
+letter-done-insurer = Mon nouvel assureur a résilié aujourd’hui
+letter-write = Résilier par écrit
+letter-or-write = Ou résilier par écrit
+letter-number = Votre numéro de contrat ou de client
+letter-number-hint = Il figure sur une facture. Allod le retient.
+letter-home = L’adresse du logement que vous quittez
+letter-home-hint = Ajoutez l’étage ou le numéro d’appartement, s’il y en a un.
+letter-reason = Votre motif pour un préavis d’un mois, si vous en avez un
+letter-reason-hint = Par exemple « zone tendue ». Joignez un justificatif. Sans motif, le préavis est de trois mois.
+letter-direct-notice = { $peer } utilise Allod et recevra votre résiliation et ce numéro, rien d’autre.
+letter-goes-to = Destinataire : { $to }
+letter-contract-email = L’adresse e-mail de son service clients
+letter-contract-email-hint = Regardez sur une facture. Une adresse réservée aux données personnelles peut ne pas suffire.
+letter-contract-address = Ou son adresse postale
+letter-contract-address-hint = Votre contrat en indique peut-être une pour cela.
+letter-paper-address = L’adresse postale de votre bailleur
+letter-paper-address-hint = Elle figure dans votre bail.
+letter-ends-if-today = Si votre résiliation arrive aujourd’hui, le dernier jour sera sans doute le { $day }.
+letter-ends-likely = Le dernier jour est sans doute le { $day }.
+letter-ends-said = Le dernier jour est le { $day }.
+letter-ends-unknown = Allod ne peut pas calculer le dernier jour. Il figure dans votre contrat ou dans la réponse.
+letter-ends-watched = Allod vous prévient si un paiement suit.
+letter-ends-correct = Je connais le dernier jour
+letter-ends = Le dernier jour du contrat
+letter-ends-hint = L’entreprise le confirme dans sa réponse.
+letter-goes-on = Finalement, le contrat continue
+letter-goes-on-hint = Allod le compte de nouveau comme en cours. { $peer } n’en saura rien, et peut encore y mettre fin.
+letter-is-cancelled = Vous avez résilié votre contrat avec { $peer }
+rights-state-cancelled = contrat résilié
+letter-step-by-button = Vous avez résilié en ligne
+letter-step-by-insurer = Votre nouvel assureur a résilié
 
 ## Où en est une demande.
 
@@ -104,6 +194,7 @@ letter-step-by = { $by ->
     [email] { " " }par e-mail
     [post] { " " }par la poste
     [form] { " " }par un formulaire en ligne
+    [hand] { " " }en main propre
    *[other] { "" }
  }
 letter-step-request = Vous avez envoyé la lettre{ letter-step-by }
@@ -140,6 +231,12 @@ letter-ask = Enregistrer cette lettre, pour l’envoyer vous-même ?
 letter-written = Enregistré : { $files }
 letter-not-found = Allod n’a rien trouvé sur ces points. Il ne cherche que des mots et ne lit ni PDF ni image, vérifiez donc vous-même :
 letter-how-send = Allod n’envoie rien. Une fois la lettre partie : allod rights sent { $id } --by email (ou post, ou form)
+letter-how-post = Allod n’envoie rien. Une fois le recommandé parti : allod rights sent { $id } --by post
+letter-how-instead = Une fois que c’est fait : allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
+letter-how-country = Pour avoir la règle de votre pays : allod set contact/me/country=PAYS
+letter-how-return = La lettre ne donne pas votre adresse postale. Pour un envoi sur papier, ajoutez --return-address.
+letter-how-ends = Si vous connaissez le dernier jour : allod rights ends { $id } DATE
+letter-how-moving = Changez votre adresse avec allod me. Puis, pour chaque entreprise : allod rights request ENTREPRISE rectify address --on DATE --number NUMÉRO
 letter-how-resume = Ensuite : allod rights resume { $id }
 letter-how-remind = Pour la lire : allod rights remind { $id }
 letter-how-complain = Pour lire la plainte : allod rights complain { $id }
@@ -149,19 +246,29 @@ letter-how-calendar = Pour votre agenda : allod rights show { $id } --to { $id }
 letter-how-move = { $sure ->
     [1] { $peer } a votre ancienne adresse.
    *[0] { $peer } a peut-être votre ancienne adresse.
- } Pour l’en informer : allod rights request { SHELL($who) } rectify address
+ } Pour l’en informer : allod rights request { SHELL($who) } rectify address --on DATE
 
 ## Aide.
 
 help-rights-request-to = Où écrire la lettre : un dossier, ou un fichier .pdf, .eml ou .txt [sinon les trois, ici]
 help-rights-request-law = Le droit de la lettre : eu, fr, uk ou california [sinon celui de votre pays]
+help-rights-request-return-address = Met votre adresse postale sur la lettre
+help-rights-request-kind = Ce que vous résiliez : subscription (abonnement), phone, energy, insurance (auto, habitation), health (mutuelle), lease (location vide), furnished (meublé) ou other [sinon Allod le demande]
+help-rights-request-number = Votre numéro de contrat ou de client, qu’Allod retient ; pour un bail, l’adresse du logement
+help-rights-request-reason = Le motif d’un préavis réduit pour votre bail
+help-rights-request-price = Le montant d’un paiement, si vous y avez plusieurs contrats
+help-rights-request-by = Vous avez résilié sans lettre : button (en ligne) ou insurer (par votre nouvel assureur)
+help-rights-request-on = Le jour de votre déménagement, ou de la résiliation sans lettre
+help-rights-ends = Note le dernier jour d’un contrat que vous avez résilié
+help-rights-ends-day = Ce jour
+help-rights-moving = Liste qui prévenir quand vous déménagez, et ce qu’il faut à chacun
 help-rights-show-to = Enregistre la dernière lettre (.pdf, .eml, .txt) ou la date limite (.ics)
 help-rights-answer-file = Un fichier reçu en réponse à votre lettre ; il est conservé et ajouté à vos données
 help-rights-answer-on = Le jour où la réponse à votre lettre est arrivée [sinon aujourd’hui]
 help-rights-sent = Note que la dernière lettre est partie, ce qui fait courir son délai
 help-rights-sent-on = Le jour de l’envoi [sinon aujourd’hui]
 help-rights-sent-received = Le jour de la réception, si vous le connaissez
-help-rights-sent-by = email, post (la poste) ou form (un formulaire en ligne)
+help-rights-sent-by = email, post, form (sur un site) ou hand (en main propre) ; pour un contrat, aussi button ou insurer
 help-rights-remind = Écrit une relance quand la réponse tarde ou est incomplète
 help-rights-remind-text = Ce qui manque, avec vos mots
 help-rights-remind-to = { help-rights-request-to }
@@ -185,7 +292,6 @@ letter-hint-object = Pour la publicité, aucun motif n’est nécessaire. Pour u
 letter-hint-restrict = Le temps de régler un désaccord. Dites plus bas lequel.
 letter-hint-port = Dans un fichier qu’une autre entreprise peut lire.
 letter-hint-review = Un crédit refusé par un ordinateur, par exemple. Dites plus bas de quelle décision il s’agit.
-letter-hint-cancel = Le service s’arrête au dernier jour du contrat, et vous payez jusque-là. Indiquez plus bas le numéro du contrat.
 letter-hint-undo = En Europe, vous avez 14 jours pour la plupart des achats en ligne. Dites plus bas ce que vous avez acheté, et quand.
 letter-or-contract = Ou s’agit-il d’un contrat ?
 letter-own-words = Avec vos mots
@@ -227,6 +333,18 @@ letter-as-eml = Télécharger le brouillon d’e-mail
 letter-as-txt = Télécharger le texte brut
 letter-send-now = Votre lettre est prête, à vous de l’envoyer
 letter-copy = Le texte à copier
+letter-copy-to = L’adresse à copier
+letter-copy-subject = L’objet à copier
+letter-do-copy = Copier
+letter-copied = Copié
+letter-open-mail = L’ouvrir dans ma messagerie
+letter-open-mail-hint = Vérifiez que le texte est entier, car certaines messageries coupent les textes longs.
+letter-open-mail-enclosed = Les pièces jointes n’y seront pas. Le brouillon d’e-mail ci-dessous les contient.
+letter-webmail = J’écris mes e-mails dans le navigateur
+letter-return = Mettre mon adresse postale sur la lettre
+letter-return-hint = Une lettre sur papier en a besoin pour la réponse. L’entreprise l’aura alors.
+letter-no-return = Cette lettre n’a pas d’adresse d’expéditeur.
+letter-drafts = { $count } lettres attendent que vous les envoyiez
 letter-when = Quand votre lettre est-elle partie ?
 letter-when-why = Allod compte les jours depuis sa réception et vous prévient à l’approche de la date limite.
 letter-sent-on = Envoyée le
@@ -278,8 +396,34 @@ letter-if-withdrawn = Je n’en ai plus besoin
 letter-if-withdrawn-hint = Allod cesse de compter les jours. { $peer } n’en saura rien et peut encore faire ce que votre lettre demande.
 letter-close = Clore la demande
 letter-list-closed = Traitées ou closes
-letter-move-who = Celles-ci ne reçoivent pas automatiquement la nouvelle adresse. Leur écrire ?
-letter-move-how = Vous aurez une lettre pour chacune, à relire puis à imprimer ou à envoyer par e-mail.
+letter-move-who = Qui prévenir
+letter-move-how = Vous aurez une lettre pour chaque entreprise cochée, à relire puis à envoyer vous-même. Allod a deviné leur rôle d’après vos paiements.
+letter-move-day = La date de votre déménagement
+letter-move-day-hint = Les lettres indiquent cette date. Votre adresse dans Allod change dès maintenant.
+letter-move-which-day = Indiquez la date du déménagement, car elle figure dans les lettres.
+letter-move-subject = Notez ma nouvelle adresse
+letter-move-tell = Annoncer votre déménagement à { $peer }
+letter-move-number = Votre numéro chez { $peer }
+letter-move-nobody = Vos paiements n’en montrent pas. Le cas échéant, faites la démarche vous-même.
+letter-move-yourself = Les organismes publics à prévenir vous-même
+letter-move-role-bank = Votre banque
+letter-move-needs-bank = Il lui faut la date, et souvent un justificatif de domicile.
+letter-move-role-employer = Votre employeur
+letter-move-needs-employer = Il lui faut la date, pour vos bulletins de paie.
+letter-move-role-insurer = Vos assureurs
+letter-move-needs-insurer = Il leur faut la date et le numéro du contrat. Assurez le nouveau logement avant d’en recevoir les clés, et demandez s’ils exigent un recommandé.
+letter-move-role-energy = Énergie et eau
+letter-move-needs-energy = Il leur faut la date, votre numéro de client et les relevés de compteur de ce jour. La lettre met fin à la fourniture à l’ancienne adresse.
+letter-move-role-public = Les organismes publics
+letter-move-needs-public = La plupart prennent le changement dans votre compte en ligne.
+letter-move-role-landlord = Votre bailleur
+letter-move-needs-landlord = Il lui faut la nouvelle adresse pour rendre le dépôt de garantie. Cela ne met pas fin au bail, qui demande un congé à part.
+letter-move-role-phone = Téléphone et internet
+letter-move-needs-phone = Il leur faut la date et votre numéro de client. Transférer une ligne peut prendre des semaines.
+letter-move-role-supplier = Les autres contrats
+letter-move-needs-supplier = Il leur faut la date et votre numéro de client.
+letter-move-role-other = Les autres qui ont peut-être votre adresse
+letter-move-needs-other = Chacune reçoit une demande de correction. Inutile de donner la nouvelle adresse à celles dont vous ne vous servez plus.
 letter-move-has = Elle a votre adresse.
 letter-move-may-have = Elle a peut-être votre adresse.
 letter-privacy-mailbox = Cette adresse semble réservée aux questions sur les données, et ne suffit peut-être pas pour résilier. Votre contrat indique où écrire.

@@ -2,6 +2,7 @@
 
 pub mod choosing;
 pub mod moving;
+mod notice;
 mod writing;
 
 use axum::{
@@ -33,6 +34,7 @@ const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 
 pub fn routes() -> Router<Page> {
     writing::routes()
+        .route(notice::PATH, post(notice::send))
         .route("/requests/{id}/step", post(step))
         .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
         .route("/requests/{id}/calendar", get(calendar))
@@ -46,7 +48,8 @@ async fn load(context: &PageContext, id: &str) -> Result<LetterJson, Trouble> {
 
 /// The step that a form describes.
 fn step_of(context: &PageContext, sent: &Sent) -> LetterStepRequest {
-    let [on, received, ground, text] = ["on", "received", "ground", "text"].map(|name| sent.one(name).to_owned());
+    let [on, received, ends, ground, text] =
+        ["on", "received", "ends", "ground", "text"].map(|name| sent.one(name).to_owned());
     LetterStepRequest {
         what: What::deserialize(json!(sent.one("what"))).unwrap_or_default(),
         by: Deserialize::deserialize(json!(sent.one("by"))).ok(),
@@ -55,6 +58,7 @@ fn step_of(context: &PageContext, sent: &Sent) -> LetterStepRequest {
         lang: context.locale.lang().as_str().to_owned(),
         on,
         received,
+        ends,
         ground,
         text,
         ..LetterStepRequest::default()
@@ -125,7 +129,8 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     };
     let content = html! {
         (back("/requests", locale.word("page-requests")))
-        div.top { h1 { (title) } p.lead { (locale.word(&proceeding.right.message("right"))) } }
+        div.top { h1 { (title) } p.lead { (view.subject(lang)) } }
+        (ending(context, view))
         @if is_compared { (compared(context, view)) }
         ol.way {
             @for (day, what, place) in view.history(lang) {
@@ -162,15 +167,43 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             section.part { h2 { (say("letter-did-it-answer")) } (answer_form(context, view)) }
             @if state == "paused" {
                 (drawer(context, view, What::Resumed))
-            } @else if standing.next == "remind" && proceeding.law.clock(proceeding.right).pauses {
+            } @else if standing.next == "remind" && proceeding.clock().pauses {
                 (drawer(context, view, What::Paused))
             }
-            (drawer(context, view, What::Withdrawn))
+            @if view.ending(lang).is_none() { (drawer(context, view, What::Withdrawn)) }
         } @else if state != "withdrawn" {
             details { summary { (say("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
         }
     };
     context.screen(Tab::Companies, &title, &content)
+}
+
+/// The last day of a cancelled contract, with the forms that correct it.
+fn ending(context: &PageContext, view: &LetterJson) -> Markup {
+    let (locale, proceeding) = (&context.locale, &view.proceeding);
+    let Some(ending) = view.ending(locale.lang()) else { return html! {} };
+    let action = context.to(&format!("{}/step", path(&proceeding.request)));
+    let day = proceeding.last_day(view.standing.today).map(String::from).unwrap_or_default();
+    html! {
+        section.part {
+            p { b { (ending) } " " (locale.word("letter-ends-watched")) }
+            details {
+                summary { (locale.word("letter-ends-correct")) }
+                form.opened method="post" action=(action) {
+                    @let label = hinted(context, "letter-ends");
+                    (Field { name: "ends", label, kind: "date", complete: "off", value: &day })
+                    div.actions { button.second name="what" value="checked" { (locale.word("letter-note-it")) } }
+                }
+            }
+            details {
+                summary { (locale.word("letter-goes-on")) }
+                form.opened method="post" action=(action) {
+                    p { (locale.about("letter-goes-on-hint", &proceeding.who)) }
+                    div.actions { button.second name="what" value="withdrawn" { (locale.word("letter-close")) } }
+                }
+            }
+        }
+    }
 }
 
 /// The letter of a step, or the company's words and files.

@@ -3,15 +3,17 @@
 //! Steps are only ever added. The state and all deadlines are computed from them, the law and the day.
 
 use allod_core::failure::Failure;
-use allod_protocol::model::refusal::Refusal;
-use clap::ValueEnum;
+use allod_formats::import::record_name;
+use allod_protocol::{exchanges::rights::Right, model::refusal::Refusal};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
     LetterRefusal,
     calendar::{Day, Period},
-    law::{LAWS, Law, family},
+    contracts::{Medium, Notice},
+    law::{Clock, LAWS, Law, family},
+    moving::{Move, Role},
 };
 use crate::{
     features::{companies::who::addressee, rights::right::RightWord},
@@ -39,6 +41,12 @@ pub struct Proceeding {
     pub paths: Vec<String>,
     #[serde(default)]
     pub text: String,
+    /// The contract that a cancellation ends. Older letters have none.
+    #[serde(default)]
+    pub notice: Option<Notice>,
+    /// The move that a rectification tells of.
+    #[serde(default)]
+    pub moving: Option<Move>,
     pub steps: Vec<Step>,
 }
 
@@ -59,7 +67,7 @@ pub enum What {
     Answered,
     Partly,
     Refused,
-    /// The person said which questions the answers cover.
+    /// The person said which questions the answers cover, or when a cancelled contract ends.
     Checked,
     Withdrawn,
 }
@@ -75,22 +83,6 @@ impl What {
 
     pub fn is_answer(self) -> bool {
         matches!(self, Self::Answered | Self::Partly | Self::Refused)
-    }
-}
-
-/// How a letter went out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
-#[serde(rename_all = "lowercase")]
-#[schema(as = LetterMedium)]
-pub enum Medium {
-    Email,
-    Post,
-    Form,
-}
-
-impl Medium {
-    pub fn word(self) -> &'static str {
-        ["email", "post", "form"][self as usize]
     }
 }
 
@@ -111,6 +103,8 @@ pub struct Step {
     pub foreign: bool,
     pub by: Option<Medium>,
     pub received: Option<Day>,
+    /// The last day of a cancelled contract, as the person said it.
+    pub ends: Option<Day>,
     pub ground: String,
     pub text: String,
     pub told: Vec<String>,
@@ -210,6 +204,46 @@ impl Proceeding {
         addressee(&self.company, &self.who)
     }
 
+    /// The move, if the letter is a notice to a supplier and not a correction of data.
+    pub fn move_notice(&self) -> Option<&Move> {
+        self.moving.as_ref().filter(|moving| moving.role != Role::Other)
+    }
+
+    /// The right whose clock and authority apply. A notice of a move is about a contract, as a cancellation is.
+    pub fn governed_by(&self) -> RightWord {
+        if self.move_notice().is_some() { RightWord::Cancel } else { self.right }
+    }
+
+    pub fn clock(&self) -> &'static Clock {
+        self.law.clock(self.governed_by())
+    }
+
+    /// Whether it is about `data` or about a `contract`.
+    pub fn family(&self) -> &'static str {
+        family(self.governed_by())
+    }
+
+    /// The table of its texts.
+    pub fn topic(&self) -> &'static str {
+        if self.move_notice().is_some() { "move" } else { Right::from(self.right).word() }
+    }
+
+    /// The only valid ways to send the letter at this index, if it must be on paper.
+    pub fn paper_ways(&self, place: usize) -> Option<&'static [Medium]> {
+        self.notice.as_ref().filter(|_| place == 0)?.paper_ways()
+    }
+
+    pub fn said_end(&self) -> Option<Day> {
+        self.steps.iter().rev().find_map(|step| step.ends)
+    }
+
+    /// The last day of the cancelled contract. For a draft it is counted as if the letter arrived today.
+    pub fn last_day(&self, today: Day) -> Option<Day> {
+        let posted = self.last_posted(What::Request);
+        let (arrival, by) = posted.map_or((today, None), |posted| (posted.arrival().0, posted.sent.by));
+        self.said_end().or_else(|| self.notice.as_ref()?.last_day(arrival, by))
+    }
+
     /// Whether a letter to the company reveals more than the person's name and email address. Later letters quote and
     /// enclose the earlier ones, and the company's answers.
     pub fn has_values(&self) -> bool {
@@ -217,7 +251,10 @@ impl Proceeding {
             let has_address = step.what != What::Complaint && step.letter.iter().any(|letter| letter.from.len() > 2);
             has_address || !step.text.is_empty() || !step.ground.is_empty()
         };
-        self.right == RightWord::Rectify || !self.text.is_empty() || self.steps.iter().any(is_told)
+        self.right == RightWord::Rectify
+            || self.notice.is_some()
+            || !self.text.is_empty()
+            || self.steps.iter().any(is_told)
     }
 
     /// The letters that went out. A second `Sent` for the same letter corrects the first.
@@ -245,10 +282,11 @@ impl Proceeding {
         self.steps.iter().rposition(|step| step.what.is_letter()).unwrap_or_default()
     }
 
-    /// The name of a letter's files, without the extension.
+    /// The name of a letter's files, without the extension: the company, the day, and what it is.
     pub fn stem(&self, place: usize) -> String {
-        let number = self.steps[..=place].iter().filter(|step| step.what.is_letter()).count();
-        format!("{}-{number}", self.reference())
+        let step = &self.steps[place];
+        let what = if step.what == What::Request { self.topic().to_owned() } else { step.what.word() };
+        format!("{}-{}-{what}", record_name(&self.who), String::from(step.on))
     }
 
     pub fn last(&self, what: What) -> Option<&Step> {
@@ -267,7 +305,7 @@ impl Proceeding {
 
     /// Whether the next complaint goes to the company itself.
     pub fn escalates(&self) -> bool {
-        self.law.clock(self.right).escalation.is_some() && self.last_posted(What::Escalation).is_none()
+        self.clock().escalation.is_some() && self.last_posted(What::Escalation).is_none()
     }
 
     /// Returns for how many days the clock was paused, and the start of the current pause, if any.
@@ -284,7 +322,7 @@ impl Proceeding {
     }
 
     pub fn standing(&self, today: Day) -> Standing {
-        let (clock, posted) = (self.law.clock(self.right), self.posted());
+        let (clock, posted) = (self.clock(), self.posted());
         let (start, counted_from) = posted.first().map_or((today, "sent"), |first| first.arrival());
         let (paused_days, paused_since) = self.pauses(today);
         let end = |period: Period| period.end(self.law.holidays(), start, paused_days);
@@ -294,6 +332,7 @@ impl Proceeding {
         let mut state = match self.answer() {
             Some(answer) => answer.what.word(),
             None if posted.is_empty() => "draft".to_owned(),
+            None if posted[0].sent.by.is_some_and(Medium::needs_no_letter) => "cancelled".to_owned(),
             None if paused_since.is_some() => "paused".to_owned(),
             None if today > due => "overdue".to_owned(),
             None if is_extended => "extended".to_owned(),
@@ -303,6 +342,7 @@ impl Proceeding {
         // An answer settles the letters before it.
         let mut next = match posted.last().filter(|last| Some(last.place) > answered) {
             None => None,
+            Some(_) if state == "cancelled" => None,
             Some(_) if state == "paused" => Some(("resume", &self.who, today)),
             Some(_) if state == "waiting" || state == "extended" => Some(("remind", &self.who, due)),
             Some(last) => {
@@ -356,6 +396,15 @@ impl Proceeding {
         }
     }
 
+    /// Whether this is a valid way for the newest letter. A notice that must be on paper needs its way to be named.
+    fn goes_by(&self, by: Option<Medium>) -> bool {
+        match (self.notice.as_ref().filter(|_| self.newest() == 0), by) {
+            (Some(notice), Some(by)) => notice.allows(by),
+            (Some(notice), None) => notice.paper_ways().is_none(),
+            (None, _) => !by.is_some_and(Medium::needs_no_letter),
+        }
+    }
+
     /// Checks that a step can come next.
     pub fn allows(&self, step: &Step, today: Day) -> Result<(), Failure> {
         let (id, standing) = (self.reference(), self.standing(today));
@@ -373,15 +422,17 @@ impl Proceeding {
             _ if Some(step.on) < earliest || step.received.is_some_and(|day| day < step.on) => {
                 LetterRefusal::OutOfOrder { id }
             }
+            _ if step.ends.is_some() && self.right != RightWord::Cancel => LetterRefusal::NoContract { id },
+            (What::Sent, _) if !self.goes_by(step.by) => LetterRefusal::WrongWay {},
             (What::Sent | What::Withdrawn, _) => return Ok(()),
             (_, "draft") => LetterRefusal::NotSent { id },
             (what, "waiting" | "extended" | "paused") if what.is_letter() => {
                 LetterRefusal::NotLate { id, peer: self.who.clone() }
             }
-            (What::Complaint, _) if family(self.right) == "contract" && self.last_posted(What::Reminder).is_none() => {
+            (What::Complaint, _) if self.family() == "contract" && self.last_posted(What::Reminder).is_none() => {
                 LetterRefusal::RemindFirst { id }
             }
-            (What::Paused, _) if !self.law.clock(self.right).pauses => LetterRefusal::NoPause { id },
+            (What::Paused, _) if !self.clock().pauses => LetterRefusal::NoPause { id },
             (What::Paused, _) if paused_since.is_some() || self.answer().is_some() || step.on > standing.due => {
                 LetterRefusal::NotRunning { id }
             }
@@ -405,6 +456,8 @@ pub struct LetterStepRequest {
     /// A day; today if empty.
     pub on: String,
     pub received: String,
+    /// The last day of a cancelled contract.
+    pub ends: String,
     pub by: Option<Medium>,
     pub ground: String,
     pub text: String,

@@ -16,15 +16,18 @@ use utoipa::ToSchema;
 use super::{
     LetterRefusal, answer,
     calendar::Day,
+    cancelling::{self, NoticeRequest, country_of},
     compose::{Composer, Correction},
-    law::{Law, family},
+    contracts::{Medium, Notice},
+    law::Law,
+    moving::{Move, Role},
     proceeding::{Found, LetterJson, LetterStepRequest, Proceeding, Step, What},
     store,
 };
 use crate::{
     api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, internal, known_time, routes},
     features::{
-        companies::who::{self, Who},
+        companies::who::{self, CompanyJson, Who},
         records::sender::{self, ADDRESS, Sender},
         rights::{
             json::{ExplanationJson, NextStepJson, RequestJson, RightOutcomeJson, SentRequestJson},
@@ -39,7 +42,7 @@ use crate::{
 const TEXT_MAX: usize = 8_000;
 
 pub fn routes() -> Routes {
-    routes!("rights", [write_letter, add_letter_step])
+    routes!("rights", [write_letter, add_letter_step]).merge(cancelling::routes())
 }
 
 /// What `POST /v1/letters` takes.
@@ -54,6 +57,18 @@ pub struct NewLetterRequest {
     paths: Vec<String>,
     #[serde(default)]
     text: String,
+    /// For `cancel`: which contract. Without it, the kind is `other`.
+    contract: Option<NoticeRequest>,
+    /// For `cancel` and a move: the contract's or customer's number; else the one that is noted for the company. For a
+    /// lease it is the address of the home.
+    #[serde(default)]
+    number: String,
+    /// The day of a move, or of a cancellation without a letter.
+    #[serde(default)]
+    on: String,
+    /// The letter gives the person's postal address even to a company that is not known to have it.
+    #[serde(default)]
+    return_address: bool,
     /// Without it, the person's country decides.
     law: Option<Law>,
     /// `en` or `fr`.
@@ -166,7 +181,7 @@ fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), Lett
 }
 
 /// Returns the sender, the recipient, and whether that company is known to have the current postal address.
-async fn parties(api: &Api, name: &str, right: RightWord) -> Result<(Sender, Who, bool), Failure> {
+async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), Failure> {
     let (company, sender) = (who::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
@@ -174,12 +189,21 @@ async fn parties(api: &Api, name: &str, right: RightWord) -> Result<(Sender, Who
     // After a move the register can't tell which address a company has, and a letter must not give the new one away.
     let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS)
         && store::former_address(api).await?.is_none();
-    Ok((sender, if family(right) == "contract" { company.who.for_a_contract() } else { company.who }, has_address))
+    Ok((sender, company, has_address))
+}
+
+/// The company with the addresses that serve for the letter at this index.
+fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
+    match (proceeding.family(), proceeding.paper_ways(place)) {
+        ("data", _) => company,
+        (_, None) => company.for_a_contract(),
+        (_, Some(_)) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
+    }
 }
 
 /// Checks that the person confirmed the recipient, as a letter with values requires. Approving the letter does not
 /// confirm a guess.
-fn confirmed(company: &Who) -> Result<(), LetterRefusal> {
+fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
     let (sort, found) = match company.email.as_ref().or(company.address.as_ref()).or(company.web.as_ref()) {
         Some(_) if !company.guessed => return Ok(()),
         Some(guess) => ("guess", guess.replace('\n', ", ")),
@@ -187,27 +211,34 @@ fn confirmed(company: &Who) -> Result<(), LetterRefusal> {
         None => ("claims", company.claimed_by()),
     };
     let (peer, who) = (company.company.clone(), company.letter_handle().to_owned());
-    Err(LetterRefusal::Unconfirmed { peer, who, sort: sort.to_owned(), found })
+    Err(LetterRefusal::Unconfirmed { peer, who, sort: sort.to_owned(), found, about: about.to_owned() })
 }
 
 /// Writes a request as a letter. It stays a draft until the person says that they sent it.
 #[utoipa::path(post, path = "/v1/letters", request_body = NewLetterRequest,
     responses((status = 200, body = SentRequestJson)))]
 async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<SentRequestJson> {
-    let NewLetterRequest { who, right, paths, text, law, lang, dry_run, request } = new;
-    within_limits(paths.iter().chain([&text]))?;
-    let ((sender, company, has_address), lang) = (parties(&api, &who, right).await?, Lang::of_locale(&lang));
+    let reason = new.contract.as_ref().map(|contract| &contract.reason);
+    within_limits(new.paths.iter().chain([&new.text, &new.number]).chain(reason))?;
+    let (sender, company, has_address) = parties(&api, &new.who).await?;
+    let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
+    let (on, by) = (typed_day(&new.on, lang)?, new.contract.as_ref().and_then(|contract| contract.by));
+    let (notice, moving) = (new.notice(&api, &sender, &company).await?, new.moving(&company, on)?);
+    let NewLetterRequest { right, paths, text, law, dry_run, request, return_address, .. } = new;
     let law = law.unwrap_or_else(|| Law::of(&sender.country, &sender.postcode, lang));
     let corrections = if right == RightWord::Rectify { corrections(&api, &sender, &paths).await? } else { Vec::new() };
     if law.needs_text(right) && text.trim().is_empty() && corrections.is_empty() {
         return Err(LetterRefusal::NeedsText { right: Right::from(right).word().to_owned() }.into());
     }
+    if return_address && sender.address.is_empty() {
+        return Err(LetterRefusal::NoAddress {}.into());
+    }
     let writing = api.kept::<Writing>();
     let _turn = writing.0.lock().await;
     let mut proceeding = Proceeding {
         request: new_id(&api, request).await?,
-        who: company.company.clone(),
-        company: company.id.clone(),
+        who: company.who.company.clone(),
+        company: company.who.id.clone(),
         right,
         law,
         lang: lang.as_str().to_owned(),
@@ -215,18 +246,70 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
         written: known_time(api.node().clock().now().wall),
         paths,
         text: text.trim().to_owned(),
+        notice,
+        moving,
         steps: Vec::new(),
     };
-    if proceeding.has_values() {
-        confirmed(&company)?;
+    let company = recipient(company.who, &proceeding, 0);
+    if by.is_none() && (proceeding.has_values() || return_address) {
+        confirmed(&company, proceeding.paper_ways(0).map_or(proceeding.family(), |_| "paper"))?;
     }
-    let composer = Composer::new(&proceeding, &sender, &company, today(&api));
+    let composer = Composer::new(&proceeding, &sender, &company, today);
     (proceeding.authority, proceeding.steps) =
-        (composer.authority(), vec![composer.request(&corrections, has_address)]);
-    if !dry_run {
-        store::append(&api, &proceeding).await?;
+        (composer.authority(), vec![composer.request(&corrections, has_address || return_address)]);
+    if let Some(by) = by {
+        without_a_letter(&mut proceeding, by, on.unwrap_or(today), today)?;
     }
-    reply(described(proceeding, today(&api), false))
+    if !dry_run {
+        store::add(&api, &proceeding).await?;
+    }
+    reply(described(proceeding, today, false))
+}
+
+impl NewLetterRequest {
+    fn number_at(&self, company: &CompanyJson) -> String {
+        let typed = Some(self.number.trim()).filter(|number| !number.is_empty());
+        typed.or(company.who.number.as_deref()).unwrap_or_default().to_owned()
+    }
+
+    async fn notice(&self, api: &Api, sender: &Sender, company: &CompanyJson) -> Result<Option<Notice>, Failure> {
+        let other = NoticeRequest::default();
+        let asked = match (self.right, &self.contract) {
+            (RightWord::Cancel, asked) => asked.as_ref().unwrap_or(&other),
+            (_, None) => return Ok(None),
+            (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
+        };
+        let number = if asked.kind.is_lease() { self.number.trim().to_owned() } else { self.number_at(company) };
+        if number.is_empty() && self.text.trim().is_empty() && asked.by.is_none() {
+            return Err(LetterRefusal::NeedsNumber {}.into());
+        }
+        Ok(Some(Notice { number, ..asked.notice(api, company, country_of(&sender.country, self.law)).await? }))
+    }
+
+    /// A company with a contract gets a notice, which must name the day.
+    fn moving(&self, company: &CompanyJson, day: Option<Day>) -> Result<Option<Move>, LetterRefusal> {
+        if self.right != RightWord::Rectify || self.paths != [ADDRESS] {
+            return Ok(None);
+        }
+        let number = self.number_at(company);
+        match (Role::of(company), day) {
+            (Role::Other, None) => Ok(None),
+            (_, None) => Err(LetterRefusal::NeedsDay { peer: company.who.company.clone() }),
+            (role, Some(day)) => Ok(Some(Move { day, role, number })),
+        }
+    }
+}
+
+/// Replaces the letter with a note that the contract was cancelled in another way.
+fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day) -> Result<(), Failure> {
+    if !by.needs_no_letter() {
+        return Err(bad_parameter("by", "is not button or insurer"));
+    }
+    proceeding.steps = vec![Step { on, ..Step::default() }];
+    let sent = Step { what: What::Sent, on, by: Some(by), ..Step::default() };
+    proceeding.allows(&sent, today)?;
+    proceeding.steps.push(sent);
+    Ok(())
 }
 
 async fn new_id(api: &Api, wanted: Option<String>) -> Result<String, Failure> {
@@ -262,7 +345,7 @@ async fn add_letter_step(
     PathPart(id): PathPart,
     Body(new): Body<LetterStepRequest>,
 ) -> Reply<SentRequestJson> {
-    let LetterStepRequest { what, on, received, by, ground, text, told, mut found, named, lang, dry_run } = new;
+    let LetterStepRequest { what, on, received, ends, by, ground, text, told, mut found, named, lang, dry_run } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
     if matches!(what, What::Request | What::Escalation) {
         return Err(bad_parameter("what", "is not a step that can be added").into());
@@ -285,7 +368,8 @@ async fn add_letter_step(
         found.covers.extend(answer::covered(&proceeding, &text));
     }
     let on = on.or(received).unwrap_or(today);
-    let mut step = Step { what, on, received, by, ground, text, told, found, ..Step::default() };
+    let ends = typed_day(&ends, lang)?;
+    let mut step = Step { what, on, received, ends, by, ground, text, told, found, ..Step::default() };
     match proceeding.allows(&step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
         Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
@@ -293,14 +377,18 @@ async fn add_letter_step(
     }
     if what.is_letter() {
         // An older letter has only a name, which may have been a peer's.
-        let (sender, company, has_address) = match parties(&api, &proceeding.addressee(), proceeding.right).await {
-            Err(_) if proceeding.company.is_empty() => parties(&api, &proceeding.who, proceeding.right).await?,
+        let (sender, company, has_address) = match parties(&api, &proceeding.addressee()).await {
+            Err(_) if proceeding.company.is_empty() => parties(&api, &proceeding.who).await?,
             found => found?,
         };
+        let company = recipient(company.who, &proceeding, proceeding.steps.len());
+        // A return address that the first letter gave is no news to the company.
+        let first = proceeding.steps[0].letter.as_ref().zip(sender.address.first());
+        let has_address = has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
         let what = if what == What::Complaint && proceeding.escalates() { What::Escalation } else { what };
         // A complaint goes to the authority, whose address is no guess.
         if what != What::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
-            confirmed(&company)?;
+            confirmed(&company, proceeding.family())?;
         }
         step = Composer::new(&proceeding, &sender, &company, today).follow_up(what, &step.text, named, has_address);
     }
@@ -323,7 +411,7 @@ fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
 async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceeding, Failure> {
     let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
     let (peer, _) = api.run(command::Peer { name: who.clone() }).await?;
-    let (sender, company, _) = parties(api, &peer.id.long(), right).await?;
+    let (sender, company, _) = parties(api, &peer.id.long()).await?;
     let day = |at: &str| parse_rfc3339(at).map(Day::of).unwrap_or_default();
     let step = |what, at: &str| Step { what, on: day(at), ..Step::default() };
     let sent = Step { received: received.as_deref().map(day), ..step(What::Sent, &asked) };
@@ -348,8 +436,10 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceedi
         written: asked,
         paths,
         text,
+        notice: None,
+        moving: None,
         steps,
     };
-    proceeding.authority = Composer::new(&proceeding, &sender, &company, today(api)).authority();
+    proceeding.authority = Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
     Ok(proceeding)
 }

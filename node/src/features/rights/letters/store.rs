@@ -74,13 +74,20 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Fai
     Ok(found.pop())
 }
 
-/// Stores the newest step durably. The first step is stored together with the request itself.
+/// Stores a new request durably.
+pub async fn add(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+    write(api, proceeding, "", &serde_json::json!(proceeding)).await
+}
+
+/// Stores the newest step durably.
 pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+    let last = proceeding.steps.len() - 1;
+    write(api, proceeding, &format!("steps.{last}."), &serde_json::json!(proceeding.steps[last])).await
+}
+
+async fn write(api: &Api, proceeding: &Proceeding, prefix: &str, part: &Json) -> Result<(), Failure> {
     let (record, mut leaves) = (format!("request/{}", proceeding.request), Vec::new());
-    match proceeding.steps.len() - 1 {
-        0 => flatten("", &serde_json::json!(proceeding), &mut leaves),
-        last => flatten(&format!("steps.{last}."), &serde_json::json!(proceeding.steps[last]), &mut leaves),
-    }
+    flatten(prefix, part, &mut leaves);
     let mut items = Vec::new();
     for (name, leaf) in leaves {
         let at = format!("{record}/{name}");

@@ -7,12 +7,14 @@ use clap::ValueEnum;
 use super::{
     answer::covered,
     calendar::Day,
-    compose::Composer,
+    compose::{Composer, Correction},
+    contracts::{Kind, Medium, Notice},
     law::{
         LAWS,
         Law::{self, California, Eu, Fr, Uk},
     },
-    proceeding::{Medium, Proceeding, Step, What},
+    moving::{Group, Move, Role},
+    proceeding::{Proceeding, Step, What},
 };
 use crate::{
     features::{
@@ -123,7 +125,9 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
         let composer = || Composer::new(&request, &sender, &company, day("2027-06-01"));
         let first = composer().request(&[], false).letter.unwrap();
         assert!(first.body.len() >= 6 && first.text().contains("MINE") && !composer().authority().is_empty());
-        assert!(seen.insert(first.body[1..first.body.len() - 1].to_vec()), "{law:?} {right:?} has another's text");
+        // A cancellation of no known kind cites no law, so laws may share it.
+        let is_new = seen.insert(first.body[1..first.body.len() - 1].to_vec());
+        assert!(is_new || right == Cancel, "{law:?} {right:?} has another's text");
         let later = [What::Reminder, What::Escalation, What::Complaint];
         let later = later.map(|what| composer().follow_up(what, "", true, false).letter.unwrap());
         for letter in later.into_iter().chain([first]) {
@@ -157,6 +161,49 @@ fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answe
         let step = Composer::new(&request, &sender, &company, day("2027-01-04")).request(&[], has_address);
         assert_eq!((&*step.letter.unwrap().from.join(" "), step.guessed), (from, guessed));
     }
+}
+
+#[test]
+fn a_cancellation_cites_its_own_rule_and_no_law_where_none_was_checked() {
+    let places = [(Fr, "fr"), (Eu, "de"), (Eu, "it"), (Uk, "gb"), (California, "us")];
+    for ((law, country), lang) in
+        places.into_iter().flat_map(|place| [Lang::English, Lang::French].map(|lang| (place, lang)))
+    {
+        for kind in Kind::value_variants() {
+            let notice = Notice { kind: *kind, country: country.into(), number: "N-7".into(), ..Notice::default() };
+            let cite = notice.rule().and_then(|rule| rule.text(lang, "cite"));
+            let request =
+                Proceeding { notice: Some(notice), lang: lang.as_str().into(), ..sent(law, Cancel, "2027-01-04") };
+            let text = first_letter(&request, &[]);
+            assert!(text.contains("N-7") && !text.contains('{'), "{text}");
+            match cite {
+                Some(cite) => assert!(text.contains(&cite), "{text}"),
+                None => assert!(["rticle", "§", "Code"].iter().all(|word| !text.contains(word)), "{text}"),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_supplier_gets_a_notice_of_the_move_and_any_other_company_a_correction() {
+    for (law, lang) in [(Fr, "fr"), (Eu, "en"), (Uk, "en"), (California, "en")] {
+        for role in [Role::Bank, Role::Employer, Role::Insurer, Role::Energy, Role::Phone, Role::Other] {
+            let moving = Some(Move { day: day("2027-03-15"), role, number: "N-7".to_owned() });
+            let request = Proceeding { moving, lang: lang.into(), ..sent(law, RightWord::Rectify, "2027-01-04") };
+            let text = first_letter(&request, &[Correction::Moved { old: None }]);
+            let cites = ["rticle", "§"].iter().any(|word| text.contains(word));
+            assert_eq!((cites, text.contains("N-7")), (role == Role::Other, role != Role::Other), "{text}");
+            assert!(text.contains("15 ") && !text.contains('{'), "{text}");
+        }
+    }
+    for country in ["France", "Deutschland", "UK", "USA", ""] {
+        assert!(Group::all(Vec::new(), country, Lang::French).iter().any(|group| !group.bodies.is_empty()));
+    }
+}
+
+fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {
+    let (sender, company) = (Sender::default(), Who::default());
+    Composer::new(request, &sender, &company, day("2027-01-04")).request(corrections, false).letter.unwrap().text()
 }
 
 #[test]
@@ -199,6 +246,8 @@ fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
         written,
         paths: Vec::new(),
         text,
+        notice: None,
+        moving: None,
         steps,
     }
 }

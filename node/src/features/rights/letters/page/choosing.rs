@@ -7,7 +7,7 @@ use clap::ValueEnum;
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::{hinted, load};
+use super::{hinted, load, notice};
 use crate::{
     api::json::{FieldJson, Text},
     client::{ClientError, Url},
@@ -15,7 +15,6 @@ use crate::{
         companies::{
             page as register,
             page::choices::{self, confirm},
-            routes::CompanyRequest,
             who::Who,
         },
         domain::page::identity,
@@ -28,16 +27,33 @@ use crate::{
     page::{Choice, Field, PageContext, Sent, Shown, Tab, back, bdi, company_path, go, late, own_details, texts},
 };
 
-/// Requests that are not about data, so that the GDPR's month does not apply.
-const ABOUT_CONTRACT: [&str; 2] = ["cancel", "undo"];
-
 pub async fn new(context: PageContext, chosen: Sent) -> Shown {
-    if !chosen.one("draft").is_empty() {
+    if !chosen.one("draft").is_empty() && chosen.one("who").is_empty() {
         let draft = load(&context, chosen.one("draft")).await?.proceeding;
-        let (right, law) = (("right", Right::from(draft.right).word()), ("law", draft.law.word()));
-        let who = draft.addressee();
-        let pairs =
-            [right, law, ("draft", &draft.request), ("who", &who), ("text", &draft.text), ("lang", &draft.lang)];
+        let (who, contract) = (draft.addressee(), draft.notice.clone().unwrap_or_default());
+        let kind = draft.notice.as_ref().map(|notice| notice.kind.word()).unwrap_or_default();
+        let on = draft.moving.as_ref().map(|moving| String::from(moving.day)).unwrap_or_default();
+        let number = match draft.move_notice() {
+            Some(moving) => &moving.number,
+            // An older cancellation has its number in the person's own words.
+            None if contract.number.is_empty() => &draft.text,
+            None => &contract.number,
+        };
+        let pairs = [
+            ("right", Right::from(draft.right).word()),
+            ("law", draft.law.word()),
+            ("draft", &draft.request),
+            ("who", &who),
+            ("text", &draft.text),
+            ("lang", &draft.lang),
+            ("kind", &kind),
+            ("number", number),
+            ("reason", &contract.reason),
+            ("price", &contract.price),
+            ("on", &on),
+            ("notice", if draft.move_notice().is_some() { "yes" } else { "" }),
+            ("return", chosen.one("return")),
+        ];
         return form(&context, &Sent::of(&pairs)).await;
     }
     if !chosen.one("who").is_empty() {
@@ -71,6 +87,9 @@ fn goes_over_allod(company: &Who, chosen: &Sent) -> bool {
 }
 
 async fn form(context: &PageContext, chosen: &Sent) -> Shown {
+    if chosen.one("right") == "cancel" || chosen.some("notice").is_some() {
+        return notice::form(context, chosen).await;
+    }
     let (locale, card) = (&context.locale, own_details(context).await?);
     let company: Option<Who> = match context.try_get_or_none(&Url::new("/v1/companies").part(chosen.one("who"))).await {
         Ok(company) => company,
@@ -101,13 +120,21 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
         (back("/requests", locale.word("page-requests")))
         form.stack method="post" action=(context.to("/requests")) data-still {
             input type="hidden" name="who" value=(addressee);
-            @for name in ["draft", "path"] { input type="hidden" name=(name) value=(chosen.one(name)); }
+            @for name in ["draft", "path", "on"] { input type="hidden" name=(name) value=(chosen.one(name)); }
             fieldset.part {
                 legend { h1 { (locale.about("page-request-what", who)) } }
-                @if !ABOUT_CONTRACT.contains(&chosen.one("right")) { p { (locale.word("page-request-law")) } }
+                @if chosen.one("right") != "undo" { p { (locale.word("page-request-law")) } }
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
-            fieldset.part { legend { (locale.word("letter-or-contract")) } (choices(&ABOUT_CONTRACT)) }
+            fieldset.part {
+                legend { (locale.word("letter-or-contract")) }
+                p {
+                    a href=(Url::new("/requests/new").with("who", addressee).with("right", "cancel").as_str()) {
+                        (locale.word("right-cancel"))
+                    }
+                }
+                (choices(&["undo"]))
+            }
             div.field {
                 label for="text" { (hinted(context, "letter-own-words")) }
                 textarea #text name="text" maxlength="1000" { (chosen.one("text")) }
@@ -134,7 +161,7 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
     let own = |name| field(name).map_or("", |field| field.value.as_text());
     let law = chosen.some("law").unwrap_or(Law::of(own("country"), own("postcode"), locale.lang()).word());
     let known = company.clone();
-    let known = if ABOUT_CONTRACT.contains(&chosen.one("right")) { known.for_a_contract() } else { known };
+    let known = if chosen.one("right") == "undo" { known.for_a_contract() } else { known };
     // A guess is not filled in, because submitting the form would confirm it.
     let typed = |name, noted| chosen.some(name).or(Option::as_deref(noted).filter(|_| known.is_confirmed()));
     let email = typed("email", &company.email).unwrap_or_default();
@@ -160,6 +187,7 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
                 label for="address" { (locale.word("letter-their-address")) }
                 textarea #address name="address" { (address) }
             }
+            (return_address(context, chosen, card))
             @if own("name").is_empty() {
                 (Field {
                     name: "name",
@@ -179,20 +207,53 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
                     }
                 }
             }
-            div.field {
-                label for="lang" { (locale.word("letter-language")) }
-                select #lang name="lang" {
-                    @for (tag, name) in [("en", "English"), ("fr", "Français")] {
-                        option value=(tag) lang=(tag)
-                            selected[tag == chosen.some("lang").unwrap_or(locale.lang().as_str())]
-                        {
-                            (name)
-                        }
+            (language(context, chosen))
+        }
+    }
+}
+
+pub fn language(context: &PageContext, chosen: &Sent) -> Markup {
+    let locale = &context.locale;
+    html! {
+        div.field {
+            label for="lang" { (locale.word("letter-language")) }
+            select #lang name="lang" {
+                @for (tag, name) in [("en", "English"), ("fr", "Français")] {
+                    option value=(tag) lang=(tag)
+                        selected[tag == chosen.some("lang").unwrap_or(locale.lang().as_str())]
+                    {
+                        (name)
                     }
                 }
             }
         }
     }
+}
+
+/// Offers to put the person's postal address on the letter.
+pub fn return_address(context: &PageContext, chosen: &Sent, card: &[FieldJson]) -> Markup {
+    let (locale, is_wanted) = (&context.locale, chosen.some("return").is_some());
+    html! {
+        @if card.iter().any(|field| field.path == "contact/me/street") {
+            (Choice::new("checkbox", "return", "return", "yes")
+                .checked(is_wanted)
+                .label(hinted(context, "letter-return")))
+        } @else if is_wanted {
+            p { (locale.word("letter-no-address")) " " a href="/data/contact/me" { (locale.word("page-place-data")) } }
+        }
+    }
+}
+
+/// Closes the draft that a new letter replaces. A letter that went out meanwhile stays.
+pub async fn drop_draft(context: &PageContext, draft: &str) -> Result<(), ClientError> {
+    if former(context, draft).await?.is_some_and(|former| former.state == "draft") {
+        context.try_post(&steps_url(draft), json!({ "what": "withdrawn" })).await?;
+    }
+    Ok(())
+}
+
+async fn former(context: &PageContext, draft: &str) -> Result<Option<RequestJson>, ClientError> {
+    if draft.is_empty() { Ok(None) } else { context.try_get_or_none(&Url::new("/v1/rights").part(draft)).await }
 }
 
 pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
@@ -234,26 +295,24 @@ async fn request(context: &PageContext, sent: &Sent) -> Result<RequestJson, Clie
         addressee.to_owned()
     } else {
         let name = company.as_ref().map_or(who, |known| &known.id).to_owned();
-        let entry = json!(CompanyRequest { name, email, address, web: None });
+        let entry = json!({ "name": name, "email": email, "address": address });
         context.try_post_for::<Who>(&Url::new("/v1/companies"), entry).await?.id
     };
     if !sent.one("name").is_empty() {
         let items = json!({ "items": [{ "path": "contact/me/name", "value": sent.one("name") }] });
         context.try_post(&Url::new("/v1/set"), items).await?;
     }
-    let former: Option<RequestJson> = match sent.one("draft") {
-        "" => None,
-        draft => context.try_get_or_none(&Url::new("/v1/rights").part(draft)).await?,
-    };
+    let former = former(context, sent.one("draft")).await?;
     let paths = match &former {
         Some(former) if Right::from(former.right).word() == right => texts(&former.paths),
         _ => Vec::from_iter(sent.some("path").filter(|_| right == "rectify")),
     };
     let (lang, law) = (sent.some("lang").unwrap_or(context.locale.lang().as_str()), sent.some("law"));
-    let new = json!({ "who": addressee, "right": right, "text": text, "paths": paths, "lang": lang, "law": law });
+    let new = json!({
+        "who": addressee, "right": right, "text": text, "paths": paths, "lang": lang, "law": law,
+        "on": sent.one("on"), "return_address": sent.some("return").is_some(),
+    });
     let made = context.try_post_for(&Url::new("/v1/letters"), new).await?;
-    if former.is_some_and(|former| former.state == "draft") {
-        context.try_post(&steps_url(sent.one("draft")), json!({ "what": "withdrawn" })).await?;
-    }
+    drop_draft(context, sent.one("draft")).await?;
     Ok(made)
 }

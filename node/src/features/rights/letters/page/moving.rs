@@ -5,6 +5,7 @@ use std::sync::Mutex;
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::hinted;
 use crate::{
     api::json::Text,
     client::{ClientError, Url},
@@ -12,62 +13,143 @@ use crate::{
         companies::{
             page as register,
             page::told_apart,
-            who::{CompanyJson, Who, addressee},
+            who::{CompanyJson, addressee},
         },
         records::sender::ADDRESS,
-        rights::{json::RequestJson, right::RightWord, shown::path},
+        rights::{
+            json::RequestJson,
+            letters::{
+                calendar::Day,
+                moving::{Group, Role},
+            },
+            right::RightWord,
+            shown::path,
+        },
     },
-    page::{Choice, PageContext, Trouble, bdi, company_path, locked},
+    page::{Choice, Field, PageContext, Sent, Trouble, bdi, company_path, locked},
 };
 
 const LISTED_MAX: usize = 10_000;
 
-/// The ids of the companies that the person ticked, and whose letter waits for a confirmed recipient.
+/// The day of the move, and the ids of the companies whose letter waits for a confirmed recipient.
 #[derive(Default)]
-struct Unaddressed(Mutex<Vec<String>>);
+struct Unaddressed(Mutex<(String, Vec<String>)>);
 
-/// Renders a checkbox for each company that has the address, except those in `following`, which need no letter.
-pub async fn choices(context: &PageContext, following: &[&str]) -> Result<Markup, Trouble> {
+/// Renders the field for the day of the move.
+pub fn day(context: &PageContext, sent: &Sent) -> Markup {
+    let label = hinted(context, "letter-move-day");
+    let field = Field { name: "on", label, kind: "date", complete: "off", value: sent.one("on") };
+    field.checked(sent.some("letter").is_some() && sent.some("on").is_none())
+}
+
+/// Renders whom to tell, the most urgent first. Those in `following` get the address over Allod and need no letter.
+/// `sent` is the form, if it came back.
+pub async fn choices(context: &PageContext, following: &[&str], country: &str, sent: &Sent) -> Result<Markup, Trouble> {
     let mut companies: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", ADDRESS)).await?;
     companies.retain(|company| !following.contains(&company.who.peer.as_text()));
     let locale = &context.locale;
     Ok(html! {
-        @if !companies.is_empty() {
-            fieldset.part {
-                legend { (locale.word("letter-move-who")) }
-                p { (locale.word("letter-move-how")) }
-                div.choices {
-                    @for (place, CompanyJson { who, holds, .. }) in companies.iter().enumerate() {
-                        @let is_sure = holds.iter().any(|hold| hold.sure);
-                        @let hint = html! {
-                            (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
-                            @if !who.is_confirmed() { " " (locale.word("letter-move-ask-where")) }
-                        };
-                        // A connected company that does not follow the address was left out by the person's own choice.
-                        (Choice::new("checkbox", "letter", &format!("letter{place}"), &who.handle)
-                            .checked(is_sure && who.peer.is_none())
-                            .titled(bdi(&told_apart(locale, who)), hint))
-                    }
+        div.part { h2 { (locale.word("letter-move-who")) } p { (locale.word("letter-move-how")) } }
+        @for group in Group::all(companies, country, locale.lang()) {
+            @let [title, needs] = group.texts(locale.lang());
+            @let boxes = html! {
+                @for (place, company) in group.companies.iter().enumerate() {
+                    (choice(context, company, group.role, &format!("{}{place}", group.role.word()), sent))
+                }
+            };
+            @let has_ticks = group.companies.iter().any(|company| is_ticked(company, group.role, sent));
+            @if group.role == Role::Other && !has_ticks {
+                details {
+                    summary { (title) " (" (group.companies.len()) ")" }
+                    div.opened { p { (needs) } div.choices { (boxes) } }
+                }
+            } @else {
+                fieldset.part {
+                    legend { (title) }
+                    p { (needs) }
+                    @if !group.companies.is_empty() { div.choices { (boxes) } }
+                    @else if group.bodies.is_empty() { p.soft { (locale.word("letter-move-nobody")) } }
+                    (bodies(&group))
                 }
             }
         }
     })
 }
 
-/// Writes a draft for each company. The person reads and sends them one by one.
-pub async fn write(context: &PageContext, companies: &[&str]) -> Result<(), Trouble> {
-    let mut unaddressed = Vec::new();
-    for who in companies {
-        let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "lang": context.locale.lang().as_str() });
-        match context.try_post(&Url::new("/v1/letters"), new).await {
-            Err(ClientError::Answered(error)) if error.id == "letter-unconfirmed" => {
-                unaddressed.push(register::read(context, who).await?.who.id);
+fn bodies(group: &Group) -> Markup {
+    html! {
+        @if !group.bodies.is_empty() {
+            ul.ledger { @for [name, needs] in &group.bodies { li { b { (name) } span.soft { (needs) } } } }
+        }
+    }
+}
+
+fn is_ticked(company: &CompanyJson, role: Role, sent: &Sent) -> bool {
+    if ["street", "postcode", "city"].iter().any(|name| sent.some(name).is_some()) {
+        return sent.all("letter").contains(&company.who.handle.as_str());
+    }
+    // A connected company that does not follow the address was left out by the person's own choice.
+    company.who.peer.is_none() && (role < Role::Public || company.holds.iter().any(|hold| hold.sure))
+}
+
+fn choice(context: &PageContext, company: &CompanyJson, role: Role, id: &str, sent: &Sent) -> Markup {
+    let (locale, who) = (&context.locale, &company.who);
+    let is_confirmed =
+        if role == Role::Other { who.is_confirmed() } else { who.clone().for_a_contract().is_confirmed() };
+    let is_sure = company.holds.iter().any(|hold| hold.sure);
+    let hint = html! {
+        (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
+        @if !is_confirmed { " " (locale.word("letter-move-ask-where")) }
+    };
+    let (name, number) = (format!("number-{}", who.handle), format!("{id}-number"));
+    html! {
+        (Choice::new("checkbox", "letter", id, &who.handle)
+            .checked(is_ticked(company, role, sent))
+            .titled(bdi(&told_apart(locale, who)), hint))
+        @if role != Role::Other {
+            div.field.if-ticked {
+                label for=(number) { (locale.about("letter-move-number", &who.company)) }
+                input type="text" id=(number) name=(name) autocomplete="off" maxlength="200"
+                    value=(sent.some(&name).or(who.number.as_deref()).unwrap_or_default());
             }
+        }
+    }
+}
+
+/// Whether the form lacks the day although a notice must name it, or has something else in its place.
+pub async fn lacks_day(context: &PageContext, sent: &Sent) -> Result<bool, Trouble> {
+    if let Some(day) = sent.some("on") {
+        return Ok(Day::parse(day).is_none());
+    }
+    let (ticked, companies) = (sent.all("letter"), Url::new("/v1/companies").with("has", ADDRESS));
+    let needs_it = |one: &CompanyJson| Role::of(one) != Role::Other && ticked.contains(&one.who.handle.as_str());
+    Ok(!ticked.is_empty() && context.items(&companies).await?.iter().any(needs_it))
+}
+
+/// Writes a draft for each ticked company. The person reads and sends them one by one.
+pub async fn write(context: &PageContext, sent: &Sent) -> Result<(), Trouble> {
+    let (mut unaddressed, on, lang) = (Vec::new(), sent.one("on"), context.locale.lang().as_str());
+    for who in sent.all("letter") {
+        let id = register::read(context, who).await?.who.id;
+        if let Some(number) = sent.some(&format!("number-{who}")) {
+            context.post(&Url::new("/v1/companies"), json!({ "name": id, "number": number })).await?;
+        }
+        let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "on": on, "lang": lang });
+        match context.try_post(&Url::new("/v1/letters"), new).await {
+            Err(ClientError::Answered(error)) if error.id == "letter-unconfirmed" => unaddressed.push(id),
             written => drop(written.map_err(|error| context.refused("/move/sent", &error))?),
         }
     }
-    *locked(&context.page.kept::<Unaddressed>().0) = unaddressed;
+    *locked(&context.page.kept::<Unaddressed>().0) = (on.to_owned(), unaddressed);
     Ok(())
+}
+
+/// Renders the public bodies, which the person tells without Allod.
+pub fn public_bodies(context: &PageContext, country: &str) -> Markup {
+    let groups = Group::all(Vec::new(), country, context.locale.lang());
+    html! {
+        section.part { h2 { (context.locale.word("letter-move-yourself")) } @for group in &groups { (bodies(group)) } }
+    }
 }
 
 /// Returns the rows for letters written since the address changed, and the rows for those that lack a recipient.
@@ -79,12 +161,14 @@ pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, 
     letters.retain(|one| one.letter.as_ref().map_or("", |letter| &letter.proceeding.written) >= changed);
     let id =
         |one: &RequestJson| addressee(one.letter.as_ref().map_or("", |letter| &letter.proceeding.company), &one.who);
-    let (mut unaddressed, mut waiting) = (locked(&context.page.kept::<Unaddressed>().0).clone(), Vec::new());
+    let ((on, mut unaddressed), mut waiting) = (locked(&context.page.kept::<Unaddressed>().0).clone(), Vec::new());
     unaddressed.retain(|company| letters.iter().all(|letter| id(letter) != *company));
     for id in unaddressed {
-        let company = context.get_or_none(&Url::new("/v1/companies").part(&id)).await?;
-        let Some(Who { company: name, .. }) = &company else { continue };
+        let company: Option<CompanyJson> = context.get_or_none(&Url::new("/v1/companies").part(&id)).await?;
+        let Some(company) = company else { continue };
+        let (name, is_notice) = (&company.who.company, Role::of(&company) != Role::Other);
         let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS);
+        let form = form.with("on", &on).with_some("notice", is_notice.then_some("yes"));
         waiting.push(html! {
             li {
                 div.row {

@@ -10,12 +10,12 @@ use crate::{
         json::RequestJson,
         letters::{
             answer::steps_url,
-            law::family,
-            proceeding::{LetterJson, LetterStepRequest, Medium, Proceeding, Step, What},
+            contracts::Medium,
+            proceeding::{LetterJson, LetterStepRequest, Proceeding, Step, What},
         },
         shown::path,
     },
-    letter::FORMATS,
+    letter::{FORMATS, Letter},
     page::{Choice, Field, Page, PageContext, Sent, Shown, Tab, back, bdi, get, get_post, nothing_there},
 };
 
@@ -97,7 +97,7 @@ async fn preview(context: PageContext, id: String, sent: Sent) -> Shown {
                     label for="text" { (locale.word("letter-own-words")) }
                     textarea #text name="text" maxlength="4000" { (asked.text) }
                 }
-                @if step.what == What::Complaint && family(view.proceeding.right) == "data" {
+                @if step.what == What::Complaint && view.proceeding.family() == "data" {
                     div.choice {
                         input #named type="checkbox" name="named" checked[asked.named];
                         label for="named" { (hinted(&context, "letter-named")) }
@@ -169,16 +169,58 @@ fn ways(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
     if step.what == What::Complaint {
         ways.reverse();
     }
+    let paper = view.proceeding.paper_ways(view.proceeding.newest());
+    if let Some(paper) = paper {
+        ways = paper.iter().map(|by| (by.word(), step.address.as_str())).collect();
+    }
+    let notice = view.proceeding.notice.as_ref().filter(|_| step.what == What::Request);
     html! {
+        @if let Some(notice) = notice { p { (notice.rule_note(locale.lang())) } }
         @for warning in view.warnings(locale.lang(), step) { p.note { (warning) } }
         fieldset.part {
             legend { (locale.word("letter-how-out")) }
             div.choices {
                 @for (place, (by, to)) in ways.iter().enumerate() {
-                    @let title = locale.text(&format!("letter-by-{by}"), [("to", to.replace('\n', ", ").into())]);
+                    @let id = way_id(by, paper.is_some());
+                    @let title = locale.text(&id, [("to", to.replace('\n', ", ").into())]);
                     (Choice::new("radio", "by", by, by)
                         .checked(place == 0)
-                        .titled(title.render(), locale.word(&format!("letter-by-{by}-hint"))))
+                        .titled(title.render(), locale.word(&format!("{id}-hint"))))
+                }
+            }
+        }
+    }
+}
+
+/// The id of the sentence about a way. A notice that must be on paper goes by registered post.
+fn way_id(by: &str, is_paper: bool) -> String {
+    format!("letter-by-{}", if is_paper && by == "post" { "registered" } else { by })
+}
+
+/// A text to select, which the script gives a button that copies it.
+fn to_copy(context: &PageContext, id: &str, text: &str, lang: &str) -> Markup {
+    let locale = &context.locale;
+    html! {
+        div.field data-copy=(locale.text("letter-do-copy", [])) data-copied=(locale.text("letter-copied", [])) {
+            label for=(id) { (locale.word(&format!("letter-{id}"))) }
+            textarea id=(id) readonly rows=(if text.contains('\n') { 12 } else { 2 }) lang=(lang) { (text) }
+        }
+    }
+}
+
+/// Opens the letter in the mail program, or has it copied into webmail.
+fn by_email(context: &PageContext, letter: &Letter, has_enclosures: bool) -> Markup {
+    let locale = &context.locale;
+    html! {
+        div.part {
+            div.actions { a.button href=(letter.mailto()) { (locale.word("letter-open-mail")) } }
+            p.soft { (locale.word(if has_enclosures { "letter-open-mail-enclosed" } else { "letter-open-mail-hint" })) }
+            details {
+                summary { (locale.word("letter-webmail")) }
+                div.opened {
+                    (to_copy(context, "copy-to", &letter.email, &letter.lang))
+                    (to_copy(context, "copy-subject", &letter.subject, &letter.lang))
+                    (to_copy(context, "copy", &letter.text(), &letter.lang))
                 }
             }
         }
@@ -186,7 +228,8 @@ fn ways(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
 }
 
 fn downloads(context: &PageContext, proceeding: &Proceeding, place: usize, best: &str) -> Markup {
-    let mut formats = FORMATS;
+    let mut formats = FORMATS.to_vec();
+    formats.retain(|format| *format == "pdf" || proceeding.paper_ways(place).is_none());
     formats.sort_by_key(|format| *format != best);
     html! {
         div.actions {
@@ -207,27 +250,35 @@ async fn sending(context: PageContext, id: String, sent: Sent) -> Shown {
     let (step, before) =
         (&proceeding.steps[place], proceeding.steps[place..].iter().rfind(|step| step.what == What::Sent));
     let by = step_of(&context, &sent).by.or(before.and_then(|step| step.by)).unwrap_or(Medium::Email);
+    let (paper, letter) = (proceeding.paper_ways(place), step.letter.clone().unwrap_or_default());
+    let by = paper.filter(|ways| !ways.contains(&by)).map_or(by, |ways| ways[0]);
+    let is_printed = matches!(by, Medium::Post | Medium::Hand);
     let on = String::from(before.map_or(view.standing.today, |step| step.on));
     let received = before.and_then(|step| step.received).map(String::from).unwrap_or_default();
     let title = locale.text(if before.is_some() { "letter-when" } else { "letter-send-now" }, []);
     let content = html! {
         (back(&format!("{home}/letter/{place}"), locale.word("letter-read")))
         div.top data-still {
-            h1 { (title) } @if before.is_none() { p.lead { (locale.word(&format!("letter-by-{}-hint", by.word()))) } }
+            h1 { (title) }
+            @if before.is_none() && !by.needs_no_letter() {
+                p.lead { (locale.word(&format!("{}-hint", way_id(by.word(), paper.is_some())))) }
+            }
         }
         @if before.is_none() {
             @if by == Medium::Form {
-                div.field {
-                    label for="copy" { (locale.word("letter-copy")) }
-                    textarea #copy readonly rows="12" lang=(proceeding.lang) {
-                        (step.letter.clone().unwrap_or_default().text())
-                    }
-                }
+                (to_copy(&context, "copy", &letter.text(), &letter.lang))
                 @if step.web.starts_with("https://") {
                     p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
                 }
             }
-            (downloads(&context, proceeding, place, ["eml", "pdf", ""][by as usize]))
+            @if by == Medium::Email { (by_email(&context, &letter, !proceeding.enclosed(place).is_empty())) }
+            @if is_printed && place == 0 && letter.from.len() < 3 {
+                p.note {
+                    (locale.word("letter-no-return")) " "
+                    a href={ "/requests/new?return=yes&draft=" (proceeding.request) } { (locale.word("letter-return")) }
+                }
+            }
+            (downloads(&context, proceeding, place, if is_printed { "pdf" } else { "" }))
         }
         form.part method="post" action=(context.to(&format!("{home}/step"))) {
             @if before.is_none() { h2 { (locale.word("letter-when")) } }
