@@ -731,6 +731,7 @@ page-first-try = See what you pay regularly
 page-first-try-how = Allod finds your contracts in a statement, with what they cost and what became dearer. The file stays on this computer.
 page-first-try-file = A statement from your bank
 page-first-try-where = On your bank’s website, look for “Export” or “Download”, and choose CSV or OFX. Take as many months as it offers.
+page-first-try-see = Show what is in it
 page-first-try-skip = Go on without a file
 page-first-try-none = Allod can’t read any payments in this file. It reads CSV, OFX, QIF and CAMT, but no PDF.
 page-first-try-read = It read { $count ->

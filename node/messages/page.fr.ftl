@@ -727,6 +727,7 @@ page-first-try = Voyez ce que vous payez régulièrement
 page-first-try-how = Dans un relevé, Allod trouve vos contrats, ce qu’ils coûtent et ce qui a augmenté. Le fichier reste sur cet ordinateur.
 page-first-try-file = Un relevé de votre banque
 page-first-try-where = Sur le site de votre banque, cherchez « Exporter » ou « Télécharger », puis choisissez CSV ou OFX. Prenez autant de mois que possible.
+page-first-try-see = Voir ce qu’il contient
 page-first-try-skip = Continuer sans fichier
 page-first-try-none = Allod ne peut lire aucun paiement dans ce fichier. Il lit les formats CSV, OFX, QIF et CAMT, mais pas les PDF.
 page-first-try-read = Il a lu { $count ->

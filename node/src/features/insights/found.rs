@@ -13,9 +13,12 @@ use crate::{
     api::Items,
     cli::{Done, Screen, Session, Table},
     client::Url,
-    features::imports::{self, batch::ImportArgs},
+    features::{
+        corrections::not_a_contract_button,
+        imports::{self, batch::ImportArgs},
+    },
     messages::plain,
-    page::{Locale, bdi},
+    page::{Locale, PageContext, bdi},
 };
 
 /// The dearest contracts that are named.
@@ -66,12 +69,15 @@ impl<'c> Found<'c> {
         Some(self.locale.text("insights-found-others", [("count", count.into())]))
     }
 
-    /// Renders all but the title. Before a home exists, there are no screens to link to.
-    pub fn sections(&self, is_linked: bool) -> Markup {
+    /// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to or to correct.
+    pub fn sections(&self, context: Option<&PageContext>) -> Markup {
+        let is_linked = context.is_some();
         let (locale, risen) = (self.locale, self.risen());
         let name = |contract: &ContractJson| {
             let name = bdi(&contract.group);
-            html! { span.yours { @if is_linked { a href=(charges_path(&contract.group)) { (name) } } @else { (name) } } }
+            html! {
+                span.yours { @if is_linked { a href=(charges_path(&contract.group)) { (name) } } @else { (name) } }
+            }
         };
         html! {
             @if !risen.is_empty() {
@@ -84,7 +90,13 @@ impl<'c> Found<'c> {
                 h2 { (locale.word("insights-found-dearest")) }
                 ul.ledger.short {
                     @for contract in self.contracts.iter().take(NAMED) {
-                        li { div.row { (name(contract)) span.end { (contract.price(locale)) } } }
+                        li {
+                            div.row { (name(contract)) span.end { (contract.price(locale)) } }
+                            @if let Some(context) = context {
+                                @let here = context.here.to_string();
+                                div.meta { (not_a_contract_button(context, &contract.group, &contract.value, &here)) }
+                            }
+                        }
                     }
                 }
                 p.soft {

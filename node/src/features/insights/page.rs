@@ -148,7 +148,10 @@ async fn renews(context: PageContext) -> Shown {
     let (title, here) = (renews_title(locale, &contracts), context.here.to_string());
     let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
     let actions = |contract: &ContractJson| {
-        html! { (news::end_it(locale, contract)) (not_a_contract_button(&context, &contract.group, &contract.value, &here)) }
+        html! {
+            (news::end_it(locale, contract))
+            (not_a_contract_button(&context, &contract.group, &contract.value, &here))
+        }
     };
     let content = html! {
         (back("/insights", locale.word("insights-place")))

@@ -23,7 +23,7 @@ pub(super) async fn top(context: &PageContext, counted: &Markup) -> Markup {
     html! {
         @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(locale, contracts)) {
             div.top { h1 { (found.title()) } p.lead { (counted) ". " (here) } }
-            (found.sections(true))
+            (found.sections(Some(context)))
         } @else {
             div.top {
                 h1 { (counted) }

@@ -63,7 +63,7 @@ fn form(context: &PageContext) -> Markup {
                 }
                 input #file type="file" name="file" required;
             }
-            div.actions { button { (locale.word("page-import-read")) } }
+            div.actions { button { (locale.word("page-first-try-see")) } }
         }
     }
 }
@@ -73,7 +73,7 @@ fn result(context: &PageContext, seen: &Seen) -> Markup {
     html! {
         @if let Some(found) = Found::of(locale, &seen.contracts) {
             div.top { h1 { (found.title()) } p.lead { (locale.say("page-first-try-read", [count])) } }
-            (found.sections(false))
+            (found.sections(None))
         } @else if seen.payments > 0 {
             div.top {
                 h1 { (locale.say("page-first-try-no-contract", [count])) }

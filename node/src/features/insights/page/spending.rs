@@ -138,9 +138,9 @@ impl Spending {
             nav.periods aria-label=(locale.text("insights-choose", [])) {
                 div.local {
                     @for year in years {
-                        a href=(Period::year(year).insights().as_str()) aria-current=[(year.year() == first.year()).then_some("true")] {
-                            (year.year())
-                        }
+                        a href=(Period::year(year).insights().as_str())
+                            aria-current=[(year.year() == first.year()).then_some("true")]
+                        { (year.year()) }
                     }
                 }
                 div.months {
