@@ -46,13 +46,27 @@ pub(super) struct Movement {
     pub(super) ledger: usize,
     /// The company that listed it, if it comes from a gift or an answer.
     pub(super) company: Option<Arc<str>>,
-    /// The counterparty's account as a [`number`].
-    pub(super) other_account: String,
-    /// The description as a [`number`], if it may hold the IBAN that a transfer went to.
-    numbers: String,
+    /// Few movements have any, and all of them are in memory at once.
+    numbers: Option<Box<Numbers>>,
+}
+
+/// The accounts that a movement may name, each as a [`number`].
+struct Numbers {
+    other_account: String,
+    /// The description, if it may hold the IBAN that a transfer went to.
+    in_label: String,
 }
 
 impl Movement {
+    /// The counterparty's account as a [`number`], or an empty text.
+    pub(super) fn other_account(&self) -> &str {
+        self.numbers.as_ref().map_or("", |numbers| &numbers.other_account)
+    }
+
+    fn number_in_label(&self) -> &str {
+        self.numbers.as_ref().map_or("", |numbers| &numbers.in_label)
+    }
+
     /// Whether this company listed it, or its payee has a word of the company's name.
     pub(super) fn is_from(&self, company: &str) -> bool {
         let name = payee::key(company);
@@ -113,6 +127,9 @@ impl Movements {
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
         let ledger = self.ledger(row, company.is_none().then_some(owner));
         let typed = typed_category(row);
+        let other_account = number(row.label("counterparty_account"));
+        let in_label = if may_name_account && has_digits { number(description) } else { String::new() };
+        let has_numbers = !other_account.is_empty() || !in_label.is_empty();
         self.all.push(Movement {
             payment: Payment {
                 record: row.id.as_str().into(),
@@ -130,8 +147,7 @@ impl Movements {
             paid_by,
             ledger,
             company: company.map(Into::into),
-            other_account: number(row.label("counterparty_account")),
-            numbers: if may_name_account && has_digits { number(description) } else { String::new() },
+            numbers: has_numbers.then(|| Box::new(Numbers { other_account, in_label })),
         });
         Some(())
     }
@@ -176,9 +192,10 @@ impl Movements {
         for one in self.all.iter_mut().filter(|one| matches!(one.role, Role::Spent | Role::Income)) {
             let here = &self.ledgers[one.ledger].account;
             // A label may hold the IBAN of the account that paid, so it decides only if it names nobody else.
-            let is_in_label = !matches!(one.label.party, Party::Other(_)) && owner.has_iban_in(&one.numbers, here);
+            let is_in_label =
+                !matches!(one.label.party, Party::Other(_)) && owner.has_iban_in(one.number_in_label(), here);
             let is_charge = matches!(one.payment.category, "cash" | "bank") || one.label.means == Means::Card;
-            if is_in_label || (!is_charge && one.other_account != *here && owner.has_account(&one.other_account)) {
+            if is_in_label || (!is_charge && one.other_account() != here && owner.has_account(one.other_account())) {
                 one.role = Role::Own;
             }
         }

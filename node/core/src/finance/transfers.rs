@@ -100,7 +100,7 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
     if is_sent && is_household(back) && (is_household(out) || out.party == Party::Nobody) && !back.is_refund {
         return true;
     }
-    if !credit.other_account.is_empty() && credit.other_account == ledgers[debit.ledger].account {
+    if !credit.other_account().is_empty() && credit.other_account() == ledgers[debit.ledger].account {
         return debit.role != Role::Spent || (out.means != Means::Card && is_plain(debit));
     }
     let is_from_elsewhere = back.is_refund || (back.is_income && !matches!(out.party, Party::Bank | Party::Owner));

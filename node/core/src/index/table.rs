@@ -18,6 +18,8 @@ use crate::finance::row::{Cell, Row};
 
 /// A record is found by walking its page, and removed by moving the rest of it. Both take about a microsecond.
 const PAGE_BYTES: usize = 16 << 10;
+/// Half a megabyte of visited records.
+const SHRINK_EVERY: usize = 1 << 14;
 
 #[derive(Default)]
 struct Page(Zeroizing<Vec<u8>>);
@@ -81,14 +83,18 @@ impl Pages {
         let beginning = |id: &[u8]| u128::from_be_bytes(std::array::from_fn(|at| id.get(at).copied().unwrap_or(0)));
         let mut records = Vec::with_capacity(self.records().count());
         records.extend(self.records().map(|record| (beginning(record.id()), record)));
-        records.sort_unstable_by(|one, other| one.0.cmp(&other.0).then_with(|| one.1.id().cmp(other.1.id())));
+        records.sort_unstable_by(|other, one| one.0.cmp(&other.0).then_with(|| one.1.id().cmp(other.1.id())));
         // One row is filled again and again, so that no cell costs an allocation.
         let (mut row, mut spare) = (Row::default(), Vec::new());
         let fill = |text: &mut String, bytes| {
             text.clear();
             text.push_str(as_str(bytes));
         };
-        for (_, record) in records {
+        // The list shrinks from its end while the visitor's own grows.
+        while let Some((_, record)) = records.pop() {
+            if records.len().is_multiple_of(SHRINK_EVERY) {
+                records.shrink_to_fit();
+            }
             spare.extend(row.cells.drain(..).rev());
             fill(&mut row.id, record.id());
             for field in record.own_fields() {
@@ -208,7 +214,7 @@ impl Table {
     /// A record with its page and its offset there.
     fn find(&self, id: &str) -> Option<(usize, usize, Record<'_>)> {
         let hash = self.hash(id.as_bytes());
-        self.places.range((hash, 0)..=(hash, u32::MAX)).find_map(|((_, number), _)| {
+        self.places.range((hash, 0)..).take_while(|((its, _), _)| *its == hash).find_map(|((_, number), _)| {
             let mut records = self.pages.0[*number as usize].records();
             let (start, record) = records.find(|(_, record)| record.id() == id.as_bytes())?;
             Some((*number as usize, start, record))

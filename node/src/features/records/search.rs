@@ -105,7 +105,11 @@ pub async fn books(api: &Api) -> Result<Arc<Books>, Failure> {
         if let Some(books) = lazy.made() {
             return Ok(books);
         }
-        let made = tokio::task::spawn_blocking(move || lazy.get().inspect(|_| process::give_back_memory()));
+        let made = tokio::task::spawn_blocking(move || {
+            // Making the books is the peak of the node's memory, so what reading has freed is given back first.
+            process::give_back_memory();
+            lazy.get().inspect(|_| process::give_back_memory())
+        });
         made.await.map_err(|_| internal("books"))?.map_err(failed)
     });
     made.await
