@@ -51,7 +51,7 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     let (ana, here) = (tenant(&world), world.place().display());
     let cancel = |more: &str| format!("rights request Perrin cancel --number 'Flat 7' --to {here} --yes {more}");
     has(&ana.refused(&cancel("")).message, &["what kind of contract"]);
-    let written = ana.does(&cancel("--kind lease --reason 'zone tendue'"));
+    let written = ana.does(&cancel("--kind tenancy --reason 'zone tendue'"));
     has(&letter(&written), &["Article 15", "one month", "zone tendue", "Flat 7", "23 rue du Moulin"]);
     assert!(!letter(&written).contains("privacy@"));
     let [file] = &written["files"].as_array().unwrap()[..] else { panic!("{written}") };
@@ -67,7 +67,7 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     has(&String::from_utf8_lossy(&ana.types(&format!("rights show {id}")).stdout), &["likely 28 February 2025"]);
 
     ana.does("set contact/me/country=Italy");
-    let unchecked = ana.types(&cancel("--kind lease")).good().stderr;
+    let unchecked = ana.types(&cancel("--kind tenancy")).good().stderr;
     assert!(unchecked.contains("has not checked the law") && !unchecked.contains("Article"), "{unchecked}");
 }
 

@@ -114,8 +114,8 @@ impl LetterOptions {
 
     /// Notes the number with the company, so that the next letter need not ask for it.
     pub async fn remember(&self, session: &Session, company: &str) -> Done {
-        let is_lease = self.contract.as_ref().is_some_and(|contract| contract.kind.is_lease());
-        if let Some(number) = self.notice.number.as_ref().filter(|number| !is_lease && !number.is_empty()) {
+        let is_tenancy = self.contract.as_ref().is_some_and(|contract| contract.kind.is_tenancy());
+        if let Some(number) = self.notice.number.as_ref().filter(|number| !is_tenancy && !number.is_empty()) {
             session.post(&Url::new("/v1/companies"), json!({ "name": company, "number": number })).await?;
         }
         Ok(())

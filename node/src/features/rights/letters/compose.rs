@@ -70,7 +70,7 @@ impl<'c> Composer<'c> {
             None => self.add("body"),
         }
         if let Some(notice) = notice {
-            self.add_with(if notice.kind.is_lease() { "home" } else { "number" }, notice.number.clone());
+            self.add_with(if notice.kind.is_tenancy() { "home" } else { "number" }, notice.number.clone());
         }
         if corrections.len() < paths.len() {
             self.add_with("paths", paths.iter().map(|path| label(path, self.lang)).collect::<Vec<_>>().join(", "));
@@ -172,9 +172,9 @@ impl<'c> Composer<'c> {
         let is_by_post = is_confirmed && email.is_none() && address.is_some() && !self.sender.address.is_empty();
         let shows = (is_by_post || (has_address && is_confirmed), !is_by_post);
         let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
-        let is_lease = self.proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_lease());
+        let is_tenancy = self.proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_tenancy());
         let role = self.proceeding.move_notice().map(|moving| moving.role);
-        let has_desk = !is_lease && !matches!(role, Some(Role::Employer | Role::Landlord | Role::Public));
+        let has_desk = !is_tenancy && !matches!(role, Some(Role::Employer | Role::Landlord | Role::Public));
         let mut to = vec![self.facts["company"].clone()];
         to.extend(has_desk.then(|| self.text("desk")));
         self.finish(Step { what, address, web, guessed, ..Step::default() }, to, email.unwrap_or_default(), shows)

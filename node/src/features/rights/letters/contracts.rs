@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use super::calendar::{Day, Period};
 use crate::messages::{Facts, Lang, Messages, french_spaces};
 
-/// A letter for a German lease that arrives by this day of a month is in time, whichever days are working days.
+/// A letter for a German tenancy that arrives by this day of a month is in time, whichever days are working days.
 const IN_TIME_FOR_THE_MONTH: i8 = 3;
 
 /// The kind of a contract, which decides how it is ended.
@@ -22,7 +22,7 @@ pub enum Kind {
     Energy,
     Insurance,
     Health,
-    Lease,
+    Tenancy,
     Furnished,
     #[default]
     Other,
@@ -37,7 +37,7 @@ impl Kind {
             "energy" => Some(Self::Energy),
             "insurance" => Some(Self::Insurance),
             "health" => Some(Self::Health),
-            "home" => Some(Self::Lease),
+            "home" => Some(Self::Tenancy),
             _ => None,
         }
     }
@@ -46,8 +46,8 @@ impl Kind {
         format!("{self:?}").to_lowercase()
     }
 
-    pub fn is_lease(self) -> bool {
-        matches!(self, Self::Lease | Self::Furnished)
+    pub fn is_tenancy(self) -> bool {
+        matches!(self, Self::Tenancy | Self::Furnished)
     }
 }
 
@@ -125,7 +125,7 @@ pub struct Notice {
     pub kind: Kind,
     /// The code of the country whose rule applies.
     pub country: String,
-    /// The contract's or the customer's number. For a lease, the address of the home.
+    /// The contract's or the customer's number. For a tenancy, the address of the home.
     pub number: String,
     /// Why a shorter period applies.
     pub reason: String,
@@ -141,11 +141,11 @@ impl Notice {
         RULES.rules.iter().find(|rule| rule.country == self.country && rule.kinds.contains(&self.kind))
     }
 
-    /// The only valid ways to send the letter, if it must be on paper. Where the law is not known, a lease must too.
+    /// The only valid ways to send the letter, if it must be on paper. Where the law is not known, a tenancy must too.
     pub fn paper_ways(&self) -> Option<&'static [Medium]> {
         match self.rule() {
             Some(rule) => rule.ways.as_deref(),
-            None => self.kind.is_lease().then_some(&[Medium::Post, Medium::Hand][..]),
+            None => self.kind.is_tenancy().then_some(&[Medium::Post, Medium::Hand][..]),
         }
     }
 
@@ -182,7 +182,7 @@ impl Notice {
     /// The rule in plain words, or that Allod has not checked it.
     pub fn rule_note(&self, lang: Lang) -> String {
         self.rule().and_then(|rule| rule.text(lang, "rule")).unwrap_or_else(|| {
-            let id = if self.kind.is_lease() { "letter-unchecked-lease" } else { "letter-unchecked" };
+            let id = if self.kind.is_tenancy() { "letter-unchecked-tenancy" } else { "letter-unchecked" };
             Messages::of(lang).word(id)
         })
     }
@@ -203,22 +203,22 @@ mod tests {
     #[test]
     fn the_last_day_follows_the_rule_of_the_kind_and_the_country() {
         for (country, kind, arrival, by, reason, expected) in [
-            ("fr", Lease, "2026-11-30", Medium::Post, "", "2027-02-28"),
-            ("fr", Lease, "2026-11-30", Medium::Hand, "zone tendue", "2026-12-30"),
+            ("fr", Tenancy, "2026-11-30", Medium::Post, "", "2027-02-28"),
+            ("fr", Tenancy, "2026-11-30", Medium::Hand, "zone tendue", "2026-12-30"),
             ("fr", Furnished, "2026-12-01", Medium::Post, "", "2027-01-01"),
             ("fr", Phone, "2026-12-01", Medium::Email, "no reason counts here", "2026-12-11"),
             ("fr", Insurance, "2026-12-01", Medium::Email, "", "2027-01-31"),
             ("fr", Insurance, "2026-12-02", Medium::Email, "", "2028-01-31"),
             ("fr", Insurance, "2026-12-02", Medium::Insurer, "", "2027-01-03"),
-            ("de", Lease, "2026-12-03", Medium::Post, "", "2027-02-28"),
-            ("de", Lease, "2026-12-07", Medium::Post, "", "2027-03-31"),
-            ("gb", Lease, "2026-12-01", Medium::Post, "", ""),
+            ("de", Tenancy, "2026-12-03", Medium::Post, "", "2027-02-28"),
+            ("de", Tenancy, "2026-12-07", Medium::Post, "", "2027-03-31"),
+            ("gb", Tenancy, "2026-12-01", Medium::Post, "", ""),
             ("fr", Other, "2026-12-01", Medium::Email, "", ""),
         ] {
             let (country, reason, renews) = (country.to_owned(), reason.to_owned(), Day::parse("2027-02-01"));
             let notice = Notice { kind, country, reason, renews, ..Notice::default() };
             assert_eq!(notice.last_day(Day::parse(arrival).unwrap(), Some(by)), Day::parse(expected), "{notice:?}");
-            assert_eq!(notice.allows(Medium::Email), !kind.is_lease());
+            assert_eq!(notice.allows(Medium::Email), !kind.is_tenancy());
         }
     }
 

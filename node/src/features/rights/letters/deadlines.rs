@@ -130,8 +130,8 @@ impl LetterJson {
             proceeding.family() == "contract" && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
         let consequence = match proceeding.move_notice() {
             Some(moving) => format!("letter-warn-move-{}", moving.role.word()),
-            None if proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_lease()) => {
-                "letter-warn-lease".to_owned()
+            None if proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_tenancy()) => {
+                "letter-warn-tenancy".to_owned()
             }
             None => format!("letter-warn-{}", proceeding.topic()),
         };

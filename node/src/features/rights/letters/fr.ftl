@@ -21,7 +21,7 @@ letter-needs-text = { $right ->
    *[undo] Indiquez l’achat, le numéro de commande, et les dates de commande et de réception.
  }
     .try = la même commande avec --text TEXTE
-letter-needs-kind = Indiquez le type de contrat : subscription (abonnement), phone (téléphone, internet), energy, insurance (auto, habitation), health (mutuelle), lease (location vide), furnished (meublé) ou other.{ $has-guess ->
+letter-needs-kind = Indiquez le type de contrat : subscription (abonnement), phone (téléphone, internet), energy, insurance (auto, habitation), health (mutuelle), tenancy (location vide), furnished (meublé) ou other.{ $has-guess ->
     [yes] { " " }D’après vos paiements à { $peer }, Allod suppose : { $guess }.
    *[no] { "" }
  }
@@ -74,7 +74,7 @@ letter-over-allod = Cela ne vaut que pour les lettres, et cette demande est pass
 letter-too-old = { $peer } utilise une ancienne version d’Allod qui ne lit pas cette demande. La voici sous forme de lettre.
 letter-warn-erase = Votre compte chez { $peer } peut cesser de fonctionner. Votre historique, vos points et ce que vous y gardez peuvent être perdus pour de bon. Si vous voulez une copie, demandez-la d’abord. Cela ne résilie aucun contrat.
 letter-warn-cancel = Le service de { $peer } s’arrête au dernier jour du contrat, et vous payez jusque-là. Partir avant terme peut entraîner des frais. Pour l’énergie, une assurance ou un numéro de téléphone, souscrivez d’abord ailleurs.
-letter-warn-lease = Le logement doit être libéré au dernier jour, et le loyer est dû jusque-là. Si le bail a d’autres signataires, ce congé ne suffit peut-être pas à y mettre fin.
+letter-warn-tenancy = Le logement doit être libéré au dernier jour, et le loyer est dû jusque-là. Si le bail a d’autres signataires, ce congé ne suffit peut-être pas à y mettre fin.
 letter-warn-move-energy = Cette lettre met fin à la fourniture à votre ancienne adresse. Relevez les compteurs ce jour-là, et souscrivez un contrat pour le nouveau logement.
 letter-warn-restrict = Les services de { $peer } qui ont besoin de vos données peuvent s’interrompre entre-temps.
 letter-company-first = Au Royaume-Uni, la plainte s’adresse d’abord à l’entreprise. Ensuite : { $authority }.
@@ -113,7 +113,7 @@ letter-kind-phone = Téléphone ou internet
 letter-kind-energy = Électricité ou gaz
 letter-kind-insurance = Assurance auto ou habitation
 letter-kind-health = Complémentaire santé
-letter-kind-lease = La location d’un logement vide
+letter-kind-tenancy = La location d’un logement vide
 letter-kind-furnished = La location d’un logement meublé
 letter-kind-other = Autre chose
 letter-kind-guessed = Allod l’a deviné d’après vos paiements.
@@ -125,7 +125,7 @@ letter-rule = La règle
 letter-rule-source = Source : { $cite } (version lue : { $version }). Le texte a pu changer depuis. Ceci n’est pas un conseil juridique.
 letter-rule-read = Lire le texte
 letter-unchecked = Allod n’a pas vérifié le droit de ce type de contrat là où vous vivez. Votre contrat indique le préavis et le mode d’envoi.
-letter-unchecked-lease = Allod n’a pas vérifié le droit de la location là où vous vivez. Votre bail indique le préavis. Par prudence, envoyez une lettre signée, avec une preuve de réception.
+letter-unchecked-tenancy = Allod n’a pas vérifié le droit de la location là où vous vivez. Votre bail indique le préavis. Par prudence, envoyez une lettre signée, avec une preuve de réception.
 letter-cites-nothing = La lettre ne cite aucun texte. Ceci n’est pas un conseil juridique.
 letter-instead-title-button = Le plus rapide : son bouton de résiliation
 letter-instead-button = Si { $peer } permet de souscrire en ligne, la loi lui impose d’y proposer un bouton de résiliation. Cherchez sur son site ou dans son application, et gardez la confirmation.
@@ -253,7 +253,7 @@ letter-how-move = { $sure ->
 help-rights-request-to = Où écrire la lettre : un dossier, ou un fichier .pdf, .eml ou .txt [sinon les trois, ici]
 help-rights-request-law = Le droit de la lettre : eu, fr, uk ou california [sinon celui de votre pays]
 help-rights-request-return-address = Met votre adresse postale sur la lettre
-help-rights-request-kind = Ce que vous résiliez : subscription (abonnement), phone, energy, insurance (auto, habitation), health (mutuelle), lease (location vide), furnished (meublé) ou other [sinon Allod le demande]
+help-rights-request-kind = Ce que vous résiliez : subscription (abonnement), phone, energy, insurance (auto, habitation), health (mutuelle), tenancy (location vide), furnished (meublé) ou other [sinon Allod le demande]
 help-rights-request-number = Votre numéro de contrat ou de client, qu’Allod retient ; pour un bail, l’adresse du logement
 help-rights-request-reason = Le motif d’un préavis réduit pour votre bail
 help-rights-request-price = Le montant d’un paiement, si vous y avez plusieurs contrats

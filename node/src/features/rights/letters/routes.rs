@@ -60,7 +60,7 @@ pub struct NewLetterRequest {
     /// For `cancel`: which contract. Without it, the kind is `other`.
     contract: Option<NoticeRequest>,
     /// For `cancel` and a move: the contract's or customer's number; else the one that is noted for the company. For a
-    /// lease it is the address of the home.
+    /// tenancy it is the address of the home.
     #[serde(default)]
     number: String,
     /// The day of a move, or of a cancellation without a letter.
@@ -279,7 +279,7 @@ impl NewLetterRequest {
             (_, None) => return Ok(None),
             (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
         };
-        let number = if asked.kind.is_lease() { self.number.trim().to_owned() } else { self.number_at(company) };
+        let number = if asked.kind.is_tenancy() { self.number.trim().to_owned() } else { self.number_at(company) };
         if number.is_empty() && self.text.trim().is_empty() && asked.by.is_none() {
             return Err(LetterRefusal::NeedsNumber {}.into());
         }

@@ -63,9 +63,9 @@ impl NoticeOptions {
                 screen.note(&screen.word("letter-how-country"));
             }
         }
-        self.number = self.number.take().or(known.company.number.filter(|_| !kind.is_lease()));
+        self.number = self.number.take().or(known.company.number.filter(|_| !kind.is_tenancy()));
         if self.number.is_none() && text.is_empty() && self.by.is_none() && consent == Consent::Asked {
-            let question = screen.word(if kind.is_lease() { "letter-home" } else { "letter-number" });
+            let question = screen.word(if kind.is_tenancy() { "letter-home" } else { "letter-number" });
             self.number = Some(asking::line(format!("{question}{}", screen.word("label-colon"))).await?);
         }
         let [reason, price] = [&self.reason, &self.price].map(|typed| typed.clone().unwrap_or_default());

@@ -133,7 +133,7 @@ async fn cancel(context: &PageContext, chosen: &Sent, kind: Kind, known: &Cancel
         }
     };
     let home = format!("{}, {} {}", own(card, "street"), own(card, "postcode"), own(card, "city"));
-    let (label, number) = match kind.is_lease() {
+    let (label, number) = match kind.is_tenancy() {
         true => ("letter-home", Some(home.as_str()).filter(|_| !own(card, "street").is_empty())),
         false => ("letter-number", company.number.as_deref()),
     };
@@ -268,10 +268,10 @@ async fn write(context: &PageContext, sent: &Sent) -> Result<RequestJson, Client
     let mut noted = json!({ "name": known.as_ref().map_or(who, |known| &known.id) });
     if !email.is_empty() || !address.is_empty() {
         noted["contract_address"] = address.into();
-        // The form for a lease has no field for it.
-        noted["contract_email"] = json!((!email.is_empty() || !kind.is_lease()).then_some(email));
+        // The form for a tenancy has no field for it.
+        noted["contract_email"] = json!((!email.is_empty() || !kind.is_tenancy()).then_some(email));
     }
-    noted["number"] = json!(sent.some("number").filter(|_| !kind.is_lease()));
+    noted["number"] = json!(sent.some("number").filter(|_| !kind.is_tenancy()));
     let company: Who = context.try_post_for(&Url::new("/v1/companies"), noted).await?;
     if let Some(peer) = known.and_then(|known| known.relationship).filter(|_| sent.one("do") == "send") {
         let request = json!({ "who": peer, "right": "cancel", "text": number });
