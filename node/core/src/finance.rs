@@ -26,7 +26,10 @@ use std::{
 };
 
 use allod_formats::offer::HourRange;
-use allod_formats::payee::{self, Payee, category, means::Dealings};
+use allod_formats::payee::{
+    self, Payee, category,
+    means::{Dealings, Means},
+};
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
@@ -74,6 +77,8 @@ pub struct Payment {
     /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where the person's
     /// statements end.
     pub is_foreign: bool,
+    /// How it was paid. A credit has none, unless it is a salary.
+    pub means: Option<Means>,
 }
 
 /// The person's spending and consumption.
@@ -133,7 +138,7 @@ impl Books {
         each("company", &mut |row| corrections.extend(Correction::read(row)))?;
         books.corrections = Corrections::of(corrections);
         books.enter(movements, today);
-        books.contracts = contracts::find(&books.payments);
+        books.contracts = contracts::find(&books.payments, |key| books.corrections.is_contract(key));
         books.corrections.drop_denied(&mut books.contracts);
         books.sums = Sums::of(&books);
         Ok(books)
@@ -161,8 +166,8 @@ impl Books {
         // Matching the two ends of a transfer is a guess too.
         corrections::settle_roles(&mut all);
         refunds::settle(&mut all);
-        let spent = all.into_iter().filter_map(|Movement { payment, role, is_credit, label, paid_by, .. }| {
-            if let (Some(payee), Some(means)) = (&payment.payee, paid_by)
+        let spent = all.into_iter().filter_map(|Movement { payment, role, is_credit, label, .. }| {
+            if let (Some(payee), Some(means)) = (&payment.payee, payment.means)
                 && !payment.is_foreign
                 && matches!(role, Role::Spent | Role::Income | Role::Repayment)
             {

@@ -40,8 +40,6 @@ pub(super) struct Movement {
     pub(super) is_credit: bool,
     pub(super) role: Role,
     pub(super) label: Arc<Label>,
-    /// The means of payment, which shows what the payee knows about the owner.
-    pub(super) paid_by: Option<means::Means>,
     /// The index of its account or file in [`Movements::ledgers`].
     pub(super) ledger: usize,
     /// The company that listed it, if it comes from a gift or an answer.
@@ -140,11 +138,11 @@ impl Movements {
                 category: typed.unwrap_or(category),
                 is_guessed: typed.is_none(),
                 is_foreign: company.is_some(),
+                means: paid_by,
             },
             is_credit,
             role,
             label,
-            paid_by,
             ledger,
             company: company.map(Into::into),
             numbers: has_numbers.then(|| Box::new(Numbers { other_account, in_label })),

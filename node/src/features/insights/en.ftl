@@ -132,6 +132,11 @@ insights-price = { $amount } { $months ->
         [12] a year
        *[other] every { $months } months
     }
+insights-price-weeks = { $amount } { $weeks ->
+        [1] a week
+       *[other] every { $weeks } weeks
+    }
+insights-price-paused = { $amount } a month, { $count } times a year
 insights-end-it = Write to end it
 insights-cancelled = You cancelled { $name }
 insights-cancelled-short = cancelled

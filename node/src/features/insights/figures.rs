@@ -121,13 +121,18 @@ impl<'s> Series<'s> {
 impl ContractJson {
     /// Converts an amount per billing period into an amount per year.
     pub fn yearly(&self, amount: &str) -> Decimal {
-        number(amount) * Decimal::from(12 / self.months.max(1))
+        number(amount) * Decimal::from(self.per_year)
     }
 
     /// Formats the price, such as `€26.99 a month`.
     pub fn price(&self, locale: &Locale) -> String {
         let amount = money(locale, number(&self.value), &self.unit);
-        locale.text("insights-price", [("amount", amount.into()), ("months", u64::from(self.months).into())])
+        let (id, count) = match self.months {
+            0 => ("insights-price-weeks", ("weeks", self.weeks)),
+            1 if self.per_year < 12 => ("insights-price-paused", ("count", self.per_year)),
+            months => ("insights-price", ("months", months)),
+        };
+        locale.text(id, [("amount", amount.into()), (count.0, u64::from(count.1).into())])
     }
 
     /// Whether it runs for a quarter or longer, and renews within `days`.

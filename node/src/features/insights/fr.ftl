@@ -132,6 +132,11 @@ insights-price = { $amount } { $months ->
         [12] par an
        *[other] tous les { $months } mois
     }
+insights-price-weeks = { $amount } { $weeks ->
+        [1] par semaine
+       *[other] toutes les { $weeks } semaines
+    }
+insights-price-paused = { $amount } par mois, { $count } fois par an
 insights-end-it = Écrire pour résilier
 insights-cancelled = Vous avez résilié { $name }
 insights-cancelled-short = résilié

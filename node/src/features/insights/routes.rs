@@ -8,7 +8,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
         Books,
-        contracts::Contract,
+        contracts::{Contract, Rhythm},
         readings::Usage,
         sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total},
     },
@@ -214,8 +214,12 @@ pub struct ContractJson {
     pub group: String,
     /// Such as `energy` or `other`, guessed from the payments' labels.
     pub category: String,
-    /// Months between two payments.
+    /// Months between two payments, or 0 if it is paid by the week.
     pub months: u8,
+    /// Weeks between two payments, or 0 if it is paid by the month.
+    pub weeks: u8,
+    /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
+    pub per_year: u8,
     /// The price before, if it went up when it last changed.
     pub before: Option<String>,
     /// The first day of the higher price.
@@ -228,6 +232,10 @@ pub struct ContractJson {
 impl From<&Contract> for ContractJson {
     fn from(contract: &Contract) -> Self {
         let (before, since) = contract.rise.map(|(before, since)| (written(before), since.to_string())).unzip();
+        let (months, weeks) = match contract.rhythm {
+            Rhythm::Months(months) => (months, 0),
+            Rhythm::Weeks(weeks) => (0, weeks),
+        };
         Self {
             from: contract.last.to_string(),
             to: contract.next.to_string(),
@@ -235,7 +243,9 @@ impl From<&Contract> for ContractJson {
             unit: contract.currency.clone(),
             group: contract.name.clone(),
             category: contract.category.to_owned(),
-            months: contract.months,
+            months,
+            weeks,
+            per_year: contract.per_year,
             before,
             since,
             cancelled: None,

@@ -176,7 +176,6 @@ impl Corrections {
 
     /// Drops each regular payment that the person said is no contract. Its price may have changed a little since.
     pub(in crate::finance) fn drop_denied(&self, contracts: &mut Vec<Contract>) {
-        contracts.retain(|one| self.is_contract(&one.name) != Some(false));
         for said in &self.companies {
             for price in &said.no_contracts {
                 let distance = |one: &Contract| {
