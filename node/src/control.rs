@@ -53,6 +53,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let router = document::enforced(router, document);
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
+    tokio::spawn(features::backups::schedule::keep_saving(api.clone()));
     tokio::spawn(features::collect::watcher::watch(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
     tokio::spawn(features::wishes::errands::keep_running(api.clone()));
@@ -198,6 +199,9 @@ mod contract {
             "post /v1/directory",
             "get /v1/directory/lists",
             "get /v1/backup",
+            "get /v1/backups",
+            "post /v1/backups",
+            "post /v1/backups/stop",
             "post /v1/reachable",
             "post /v1/invitations",
             "get /v1/invitations",

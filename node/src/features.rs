@@ -9,6 +9,7 @@ pub mod agents;
 pub mod answers;
 pub mod asks;
 pub mod backup;
+pub mod backups;
 pub mod codes;
 pub mod collect;
 pub mod companies;
@@ -137,4 +138,5 @@ features! {
     log,
     events,
     backup,
+    backups + page,
 }

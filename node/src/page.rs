@@ -109,7 +109,7 @@ pub(crate) struct Place {
     name: String,
     port: u16,
     lang: String,
-    /// When the last backup was saved, in RFC 3339.
+    /// When an earlier version last saved a backup, in RFC 3339.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) copied: Option<String>,
     /// Whether the person chose to unlock Allod with the keyring.
@@ -292,11 +292,6 @@ impl Page {
         if self.0.home.join(FILE).exists() {
             self.settle();
         }
-    }
-
-    pub(crate) fn copied(&self) {
-        self.place().copied = Some(allod_formats::time_text::rfc3339(allod_formats::time_text::now()));
-        self.settle();
     }
 
     /// Whether the keyring opens this home.

@@ -3,7 +3,7 @@
 //! The program's `run` module puts them together.
 
 pub mod background;
-pub(crate) mod backup;
+pub mod backup;
 pub mod bridge;
 pub(crate) mod changes;
 pub mod clock;

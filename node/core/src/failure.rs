@@ -260,6 +260,7 @@ allod_protocol::refusals! {
     // Backups.
     BackupUnderWay { } = "node-backup-under-way", Conflict;
     BackupNoRoom { home: Text } = "node-backup-no-room", Failed;
+    BackupFolder { folder: Text, why: Text } = "node-backup-folder", Failed;
     NoBackup { path: Text } = "node-no-backup", Invalid;
     BackupNewer { path: Text, version: Number } = "node-backup-newer", Failed;
     BackupDamaged { path: Text } = "node-backup-damaged", Damaged;

@@ -66,6 +66,12 @@ async function look() {
   looking = false;
 }
 
+// A download neither leaves the page nor sends news, so the page looks by itself what it changed.
+document.addEventListener("submit", (event) => {
+  if (!event.target.matches("[data-download]")) return;
+  for (const seconds of [1, 3, 10, 30]) setTimeout(() => ((leaving = false), look()), seconds * 1000);
+});
+
 // A browser has six connections for all tabs, so only a page that is in sight listens.
 let live;
 function listen() {

@@ -181,11 +181,13 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
     let record = format!("{kind}/{id}/");
     let holders = lent.having(|selector| covers(selector, &path) || (name.is_empty() && selector.starts_with(&record)));
     let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
+    let holding = crate::features::backups::page::holding(&context).await;
     let content = html! {
         (back(&record_path(&path), locale.word("page-place-data")))
         div.top { h1 { (locale.say("page-remove-title", [("thing", (&what).into())])) } }
         ul.terms {
             li { span { (locale.word("page-remove-gone")) } }
+            @if let Some(holding) = &holding { li { span { (holding) } } }
             @if context.is_company() { li { span { (locale.word("page-remove-customers")) } } }
             @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
         }

@@ -15,6 +15,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         return vec![
             features::customers::news::news(reader).boxed(),
             features::collect::page::news(reader).boxed(),
+            features::backups::page::news(reader).boxed(),
             features::offers::page::news::news(reader).boxed(),
         ];
     }
@@ -30,6 +31,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::wishes::page::news::news(reader).boxed(),
         features::terms::page::news(reader).boxed(),
         features::collect::page::news(reader).boxed(),
+        features::backups::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),
         features::corrections::news(reader).boxed(),
         features::companies::page::choices::news(reader).boxed(),

@@ -19,6 +19,7 @@ use serde_json::json;
 use crate::{
     client::{ClientError, Url},
     features::{
+        backups::{self, routes::BackupsJson},
         node::routes::{DoctorJson, StatusJson},
         records::routes::ExportPageJson,
     },
@@ -46,7 +47,9 @@ async fn settings(context: PageContext) -> Shown {
     let brief = context.is_company().then_some("true");
     let status: StatusJson = context.get(&Url::new("/v1/status").with_some("brief", brief)).await?;
     let locale = &context.locale;
-    let copied = context.page.place().copied.clone().and_then(|at| time_text::parse_rfc3339(&at));
+    let backups: BackupsJson = context.get(&Url::new("/v1/backups")).await?;
+    let copied = backups.last.clone().or_else(|| context.page.place().copied.clone());
+    let copied = copied.and_then(|at| time_text::parse_rfc3339(&at));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old = days.is_none_or(|days| days >= COPY_OLD_DAYS);
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
@@ -73,7 +76,7 @@ async fn settings(context: PageContext) -> Shown {
                         None => (locale.word("page-copy-never")),
                     }
                 }
-                form.actions method="post" action=(context.to("/settings/copy")) {
+                form.actions method="post" action=(context.to("/settings/copy")) data-download {
                     button { (locale.word("page-copy-do")) }
                 }
             }
@@ -164,10 +167,13 @@ async fn settings(context: PageContext) -> Shown {
             }
             div.actions { button.second { (locale.word("page-language-use")) } }
         }
-        section.part {
+        section.part #copies {
             h2 { (locale.word("page-copy-title")) }
             p { (locale.word("page-copy-what")) }
-            form method="post" action=(context.to("/settings/copy")) { button.plain { (locale.word("page-copy-do")) } }
+            form method="post" action=(context.to("/settings/copy")) data-download {
+                button.plain { (locale.word("page-copy-do")) }
+            }
+            (backups::page::setting(&context, &backups))
         }
         section.part {
             h2 { (locale.word("page-leaving")) }
@@ -277,12 +283,9 @@ fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 async fn copy(context: PageContext) -> Shown {
     let download =
         context.page.client().download(&Url::new("/v1/backup")).await.map_err(|error| context.trouble(&error))?;
-    let pieces = stream::unfold((download, context.page), |(mut download, page)| async move {
-        let Some(piece) = download.next().await.transpose() else {
-            page.copied();
-            return None;
-        };
-        Some((piece.map_err(|_| std::io::Error::from(std::io::ErrorKind::UnexpectedEof)), (download, page)))
+    let pieces = stream::unfold(download, |mut download| async move {
+        let piece = download.next().await.transpose()?;
+        Some((piece.map_err(|_| std::io::Error::from(std::io::ErrorKind::UnexpectedEof)), download))
     });
     Ok(attached("backup", "application/octet-stream", Body::from_stream(pieces)))
 }

@@ -25,9 +25,12 @@ pub async fn today(context: PageContext) -> Shown {
     let waiting = futures::try_join!(
         news::items(&reader, &known),
         collect::page::news(&reader),
+        crate::features::backups::page::news(&reader),
         offers::page::news::today(&reader)
     );
-    let (mut items, of_folders, (wishes, selling)) = waiting.map_err(|error| context.trouble(&error))?;
+    let (mut items, mut of_folders, of_backups, (wishes, selling)) =
+        waiting.map_err(|error| context.trouble(&error))?;
+    of_folders.extend(of_backups);
     let (mut asks, mut doubted) = (Vec::<AskJson>::new(), Vec::new());
     for id in &known.asks {
         asks.push(context.get(&Url::new("/v1/asks").part(id)).await?);

@@ -25,6 +25,16 @@ impl Space {
         disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self { free_bytes, whole_bytes })
     }
 
+    /// Whether a file fits into a directory. On the home's own disk the reserve must stay free, because a node stops
+    /// when its disk is full. Many network file systems report no size, and there only the write can fail.
+    #[must_use]
+    pub fn fits(directory: &Path, size_bytes: u64, home: &Path) -> bool {
+        Self::under(directory).filter(|space| space.whole_bytes > 0).is_none_or(|space| {
+            let kept = if disk::is_same(directory, home) { space.kept_bytes() } else { 0 };
+            size_bytes.saturating_add(kept) <= space.free_bytes
+        })
+    }
+
     /// The free space that peers must leave to the owner, or 0 if the file system reports no size.
     #[must_use]
     pub fn kept_bytes(self) -> u64 {

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{self, Payee, Texts, means};
+use allod_formats::payee::{self, Payee, Texts};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 

@@ -7,7 +7,6 @@ use std::{
 
 use allod_core::daemon::disk_space::Space;
 use allod_formats::time_text;
-use allod_platform::disk;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use hyper::header::CONTENT_LENGTH;
@@ -41,7 +40,8 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     let records: u64 = download.header(RECORDS).and_then(|text| text.parse().ok()).unwrap_or_default();
     let at = download.header(AT).unwrap_or_default().to_owned();
     let announced = download.header(CONTENT_LENGTH.as_str()).and_then(|text| text.parse().ok()).unwrap_or_default();
-    if !has_room(to, announced, &session.home) {
+    let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    if !Space::fits(directory, announced, &session.home) {
         return Err(CliError::failed(
             Code::Failed,
             "cli-backup-no-room",
@@ -65,14 +65,4 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     };
     screen.say("backup-done", &facts)?;
     screen.say("backup-words", &Facts::none())
-}
-
-/// Whether the backup fits. On the home's own disk the reserve must stay free, because a node stops when its disk is
-/// full. Many network file systems report no size, and there only the write can fail.
-fn has_room(to: &Path, size_bytes: u64, home: &Path) -> bool {
-    let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    Space::under(directory).filter(|space| space.whole_bytes > 0).is_none_or(|space| {
-        let kept = if disk::is_same(directory, home) { space.kept_bytes() } else { 0 };
-        size_bytes.saturating_add(kept) <= space.free_bytes
-    })
 }

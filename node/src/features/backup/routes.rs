@@ -11,7 +11,10 @@ use axum::{
 use futures::stream;
 use tokio::{fs::File, io::AsyncReadExt};
 
-use crate::api::{Api, Routes, known_time, routes};
+use crate::{
+    api::{Api, Routes, known_time, routes},
+    features::backups::schedule,
+};
 
 /// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
@@ -39,9 +42,15 @@ async fn backup(api: Api) -> Result<Response, crate::api::ApiError> {
         (AT, known_time(made.about.at)),
     ];
     // After an error the connection breaks off, so the caller sees that something is missing.
-    let pieces = stream::try_unfold((File::from_std(made.file), place), |(mut file, place)| async move {
+    let (at, state) = (made.about.at, (File::from_std(made.file), made.size_bytes, api, place));
+    let pieces = stream::try_unfold(state, move |(mut file, left_bytes, api, place)| async move {
         let mut piece = Vec::with_capacity(PIECE_BYTES);
-        file.read_buf(&mut piece).await.map(|count| (count > 0).then_some((piece, (file, place))))
+        let count = file.read_buf(&mut piece).await? as u64;
+        if count > 0 && count == left_bytes {
+            // The backup is good even if its time can't be noted.
+            let _ = schedule::note(&api, at).await;
+        }
+        std::io::Result::Ok((count > 0).then_some((piece, (file, left_bytes.saturating_sub(count), api, place))))
     });
     Ok((headers, Body::from_stream(pieces)).into_response())
 }

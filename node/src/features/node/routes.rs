@@ -269,6 +269,7 @@ async fn unlock(api: Api, Body(request): Body<UnlockRequest>) -> Reply<VaultJson
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     crate::features::collect::watcher::wake(&api);
+    crate::features::backups::schedule::wake(&api);
     tokio::spawn(crate::features::customers::roster::prepare(api.clone()));
     tokio::spawn(crate::features::records::search::prepare(api));
     Ok(Json(VaultJson { vault: "open" }))

@@ -40,5 +40,8 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
     let answer = session.post(&Url::new("/v1/remove"), json!({ "path": args.path })).await?;
     let Some(answer) = screen.json_or::<RemovedJson>(&answer)? else { return Ok(()) };
     screen.say("remove-done", &Facts::none().number("count", answer.removed))?;
+    if let Some(until) = &answer.backup_until {
+        screen.say("backups-hold", &Facts::none().text("day", screen.time(until)))?;
+    }
     forms::say_told(screen, &answer.told)
 }

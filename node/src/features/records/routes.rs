@@ -176,6 +176,9 @@ pub struct RemoveRequest {
 pub struct RemovedJson {
     pub removed: u64,
     pub told: Vec<ToldJson>,
+    /// Until when a daily backup may still hold it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub backup_until: Option<String>,
 }
 
 /// Writes fields, all or none.
@@ -348,7 +351,8 @@ async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
 async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
     let (removed, who) = api.run(command::Remove { path }).await?;
-    Ok(Json(RemovedJson { removed, told: told(who) }))
+    let backup_until = crate::features::backups::schedule::holds_until(&api).await.map(known_time);
+    Ok(Json(RemovedJson { removed, told: told(who), backup_until }))
 }
 
 /// Whole records with their values.

@@ -1,0 +1,43 @@
+## Errors.
+
+node-backup-folder = { $why ->
+        [missing] No copy can be saved: the folder { $folder } is not there.
+        [full] No copy can be saved: there is not enough space in { $folder }.
+        [forbidden] No copy can be saved: Allod may not write in { $folder }.
+        [inside] { $folder } is inside Allod’s own folder, and would be lost with it.
+       *[failed] The last copy could not be saved in { $folder }.
+    }
+    .try = a folder that exists, best on another disk
+
+## Output.
+
+backups-none = No copies are saved by themselves. To begin, type: allod backups set FOLDER
+backups-daily = Allod saves a copy to { $folder } each day that it is open, and keeps each for { $days ->
+        [one] one day
+       *[other] { $days } days
+    }. The newest always stays.
+backups-same-disk = That folder is on the same disk as your data. If the disk breaks, the copies are lost too.
+backups-stopped = No more copies are saved by themselves. Those in the folder stay until you remove them.
+backups-hold = Your daily copies may still hold it until { $day }. They are removed once Allod is open and finds their folder after that.
+backups-column-file = File
+backups-column-at = Saved
+backups-column-until = Kept until
+
+## The page.
+
+backups-page-offer = Allod can save a copy each day by itself, and keep the last { $days }.
+backups-page-choose = Choose a folder
+backups-page-change = Choose another folder
+backups-page-which = Which folder? <span class="hint">Best on another disk or a USB stick. Copies in a former folder stay there.</span>
+backups-page-do = Save there each day
+backups-page-stop = Stop saving each day
+backups-page-saved = The first copy is saved.
+backups-page-failing = Your daily copies are not being saved
+
+## Help.
+
+help-backups = Saves a copy of your data to a folder each day
+help-backups-set = Saves a copy to this folder now, and each day while Allod is open
+help-backups-set-folder = A folder that exists, best on another disk
+help-backups-set-keep = How many days a copy is kept, from 1 to 90 [default: 7]
+help-backups-stop = Saves no more copies; those in the folder stay

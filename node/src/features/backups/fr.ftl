@@ -1,0 +1,43 @@
+## Errors.
+
+node-backup-folder = { $why ->
+        [missing] Aucune copie ne peut être enregistrée : le dossier { $folder } est introuvable.
+        [full] Aucune copie ne peut être enregistrée : la place manque dans { $folder }.
+        [forbidden] Aucune copie ne peut être enregistrée : Allod n’a pas le droit d’écrire dans { $folder }.
+        [inside] { $folder } est dans le dossier d’Allod, et serait perdu avec lui.
+       *[failed] La dernière copie n’a pas pu être enregistrée dans { $folder }.
+    }
+    .try = un dossier qui existe, de préférence sur un autre disque
+
+## Output.
+
+backups-none = Aucune copie ne s’enregistre toute seule. Pour commencer, tapez : allod backups set DOSSIER
+backups-daily = Allod enregistre une copie dans { $folder } chaque jour où il est ouvert, et la garde { $days ->
+        [one] un jour
+       *[other] { $days } jours
+    }. La plus récente reste toujours.
+backups-same-disk = Ce dossier est sur le même disque que vos données. Si le disque tombe en panne, les copies sont perdues aussi.
+backups-stopped = Plus aucune copie ne s’enregistre toute seule. Celles du dossier restent jusqu’à ce que vous les retiriez.
+backups-hold = Vos copies quotidiennes peuvent encore contenir cela jusqu’au { $day }. Allod les retire ensuite, dès qu’il est ouvert et trouve leur dossier.
+backups-column-file = Fichier
+backups-column-at = Enregistrée
+backups-column-until = Gardée jusqu’au
+
+## The page.
+
+backups-page-offer = Allod peut enregistrer tout seul une copie par jour, et garder les { $days } dernières.
+backups-page-choose = Choisir un dossier
+backups-page-change = Choisir un autre dossier
+backups-page-which = Quel dossier ? <span class="hint">De préférence sur un autre disque ou une clé USB. Les copies d’un ancien dossier y restent.</span>
+backups-page-do = Y enregistrer chaque jour
+backups-page-stop = Ne plus enregistrer chaque jour
+backups-page-saved = La première copie est enregistrée.
+backups-page-failing = Vos copies quotidiennes ne s’enregistrent plus
+
+## Help.
+
+help-backups = Enregistre chaque jour une copie de vos données dans un dossier
+help-backups-set = Enregistre une copie dans ce dossier maintenant, puis chaque jour où Allod est ouvert
+help-backups-set-folder = Un dossier qui existe, de préférence sur un autre disque
+help-backups-set-keep = Combien de jours une copie est gardée, de 1 à 90 [par défaut : 7]
+help-backups-stop = N’enregistre plus de copie ; celles du dossier restent

@@ -1,0 +1,83 @@
+//! The section of Settings for daily backups, and their news.
+
+use allod_formats::time_text;
+use axum::Router;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{
+    folder::DAY,
+    routes::{BackupsJson, KEEP_DAYS},
+};
+use crate::{
+    client::{ClientError, Url},
+    page::{Field, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, go, post, time},
+};
+
+const HERE: &str = "/settings#copies";
+/// A disk that is only sometimes plugged in is no news for this many days.
+const QUIET_DAYS: u32 = 3;
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/settings/copies", post(set)).route("/settings/copies/stop", post(stop))
+}
+
+fn problem(locale: &Locale, backups: &BackupsJson) -> Option<Markup> {
+    let (folder, why) = (backups.folder.as_ref()?, backups.problem.as_ref()?);
+    Some(locale.say("node-backup-folder", [("folder", folder.into()), ("why", why.clone().into())]))
+}
+
+pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
+    let locale = &context.locale;
+    let choose = html! {
+        form.opened method="post" action=(context.to("/settings/copies")) {
+            (Field::text("folder", locale.word("backups-page-which"), backups.folder.as_deref().unwrap_or_default()))
+            div.actions { button { (locale.word("backups-page-do")) } }
+        }
+    };
+    let days = ("days", u64::from(backups.keep.unwrap_or(KEEP_DAYS)).into());
+    html! {
+        @if let Some(folder) = &backups.folder {
+            p { (locale.say("backups-daily", [("folder", folder.into()), days])) }
+            @if let Some(problem) = problem(locale, backups) { p.late { (problem) } }
+            @if backups.same_disk { p.soft { (locale.word("backups-same-disk")) } }
+            details { summary { (locale.word("backups-page-change")) } (choose) }
+            form method="post" action=(context.to("/settings/copies/stop")) {
+                button.plain { (locale.word("backups-page-stop")) }
+            }
+        } @else {
+            p { (locale.say("backups-page-offer", [days])) }
+            details { summary.button.second { (locale.word("backups-page-choose")) } (choose) }
+        }
+    }
+}
+
+async fn set(context: PageContext, sent: Sent) -> Shown {
+    let Some(typed) = sent.some("folder") else { return Ok(go(HERE)) };
+    let folder = std::env::home_dir().unwrap_or_default().join(typed.strip_prefix("~/").unwrap_or(typed));
+    let url = Url::new("/v1/backups");
+    let keep = context.get::<BackupsJson>(&url).await?.keep.unwrap_or(KEEP_DAYS);
+    let chosen = context.try_post(&url, json!({ "folder": folder.display().to_string(), "keep": keep })).await;
+    chosen.map_err(|error| context.refused("/settings", &error))?;
+    Ok(context.done("/settings", context.locale.word("backups-page-saved")))
+}
+
+async fn stop(context: PageContext) -> Shown {
+    context.post(&Url::new("/v1/backups/stop"), json!({})).await?;
+    Ok(context.tell("/settings", context.locale.word("backups-stopped")))
+}
+
+/// Says until when the daily backups may hold what is removed now.
+pub async fn holding(context: &PageContext) -> Option<Markup> {
+    let backups: BackupsJson = context.try_get(&Url::new("/v1/backups")).await.ok()?;
+    let day = context.locale.date(time(backups.holds_until.as_ref()?)?);
+    Some(context.locale.say("backups-hold", [("day", day.into())]))
+}
+
+/// Returns a news item if the daily backups have failed for some days.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (backups, locale) = (reader.get::<BackupsJson>(&Url::new("/v1/backups")).await?, &reader.locale);
+    let is_old = backups.last.as_ref().and_then(time).is_none_or(|at| time_text::now().since(at) > DAY * QUIET_DAYS);
+    let item = |why| Item::new(Rank::Waits, locale.word("backups-page-failing"), HERE.to_owned(), why);
+    Ok(Vec::from_iter(problem(locale, &backups).filter(|_| is_old).map(item)))
+}

@@ -1,0 +1,131 @@
+//! Routes under `/v1/backups`, which choose the folder for daily backups and show what is in it.
+
+use std::{path::Path, sync::PoisonError};
+
+use allod_core::{daemon::node::blocking, failure::NodeRefusal};
+use allod_platform::disk;
+use axum::Json;
+use rand_core::Rng;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    folder::{Folder, Saved},
+    schedule::{self, Schedule, Work},
+};
+use crate::api::{Api, Body, Reply, Routes, bad_parameter, known_time, routes};
+
+/// The days that a backup is kept unless the person says otherwise, and the most that she can say.
+pub const KEEP_DAYS: u8 = 7;
+pub const KEEP_DAYS_MAX: u8 = 90;
+
+pub fn routes() -> Routes {
+    routes!("node", [backups_show, backups_set, backups_stop])
+}
+
+/// What `POST /v1/backups` takes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BackupsRequest {
+    /// The absolute path of a folder that exists.
+    folder: String,
+    /// The days that a backup is kept, from 1 to 90. The default is 7.
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    keep: Option<u8>,
+}
+
+/// The daily backups.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct BackupsJson {
+    /// Absent if none are made.
+    pub folder: Option<String>,
+    /// The days that a backup is kept, which is also the most backups.
+    pub keep: Option<u8>,
+    /// The backups in the folder, newest first.
+    pub files: Vec<BackupFileJson>,
+    /// The time of the last backup, also of one that was made by hand.
+    pub last: Option<String>,
+    /// Until when a backup in the folder may hold what is removed now.
+    pub holds_until: Option<String>,
+    /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
+    pub problem: Option<String>,
+    /// Whether the folder is on the same disk as the home, and would be lost with it.
+    pub same_disk: bool,
+}
+
+/// One backup in the folder.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct BackupFileJson {
+    pub file: String,
+    pub at: String,
+    /// It is removed from then on, once there is a newer one.
+    pub until: String,
+}
+
+/// Where the daily backups go, and those that are there.
+#[utoipa::path(get, path = "/v1/backups", responses((status = 200, body = BackupsJson)))]
+async fn backups_show(api: Api) -> Reply<BackupsJson> {
+    let schedule: Schedule = api.row().await?;
+    let mut shown = BackupsJson { last: schedule.last.map(known_time), ..BackupsJson::default() };
+    let Some(folder) = schedule.folder(&api).cloned() else { return Ok(Json(shown)) };
+    shown.holds_until = schedule::holds_until(&api).await.map(known_time);
+    shown.problem = api.kept::<Work>().failure.lock().unwrap_or_else(PoisonError::into_inner).clone();
+    let home = api.node().home().to_owned();
+    let look = move || {
+        let file = |saved: Saved| BackupFileJson {
+            file: saved.file.display().to_string(),
+            at: known_time(saved.at),
+            until: known_time(folder.kept_until(&saved)),
+        };
+        match folder.saved() {
+            Ok(all) => shown.files = all.into_iter().map(file).collect(),
+            Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
+        }
+        (shown.folder, shown.keep) = (Some(folder.path.display().to_string()), Some(folder.keep_days));
+        shown.same_disk = disk::is_same(&folder.path, &home);
+        Ok(shown)
+    };
+    Ok(Json(blocking(look).await?))
+}
+
+/// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing changes.
+#[utoipa::path(post, path = "/v1/backups", request_body = BackupsRequest,
+    responses((status = 200, body = BackupsJson)))]
+async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<BackupsJson> {
+    let keep_days = request.keep.unwrap_or(KEEP_DAYS);
+    if !(1..=KEEP_DAYS_MAX).contains(&keep_days) {
+        return Err(bad_parameter("keep", "is not between 1 and 90").into());
+    }
+    let refused = |why: &str| NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() };
+    let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
+    let (path, home) = (path.and_then(|path| path.canonicalize().ok()), schedule::home(&api));
+    let path = path.ok_or_else(|| refused("missing"))?;
+    if path.starts_with(&home) {
+        return Err(refused("inside").into());
+    }
+    let own = api.clone();
+    let choose = |_| async move {
+        let (api, work) = (&own, own.kept::<Work>());
+        let _turn = work.turn.lock().await;
+        let former = api.row::<Schedule>().await?;
+        // The mark stays, so that a folder that is chosen again is pruned of its older backups.
+        let mark = former.chosen.as_ref().filter(|(_, chooser)| *chooser == home).map(|(folder, _)| folder.mark);
+        let folder = Folder { path, keep_days, mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()) };
+        let at = schedule::save(api, &folder).await.inspect_err(|_| schedule::remember(api, None))?;
+        let chosen = Schedule { chosen: Some((folder.clone(), home)), last: Some(at), last_saved: Some(at) };
+        api.change_row(move |row| *row = chosen).await?;
+        schedule::wake(api);
+        schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
+    };
+    api.node().to_its_end(choose).await?;
+    backups_show(api).await
+}
+
+/// Makes no more daily backups. Those in the folder stay until the person removes them.
+#[utoipa::path(post, path = "/v1/backups/stop", responses((status = 200, body = BackupsJson)))]
+async fn backups_stop(api: Api) -> Reply<BackupsJson> {
+    let work = api.kept::<Work>();
+    let _turn = work.turn.lock().await;
+    api.change_row(|row: &mut Schedule| (row.chosen, row.last_saved) = (None, None)).await?;
+    backups_show(api).await
+}
