@@ -10,7 +10,10 @@ use std::{
 };
 
 use allod_crypto::backup::BACKUP_HEADER_BYTES;
-use allod_tests::process::{Engine, Node, Outcome, World, canary, control, pair, until};
+use allod_tests::{
+    process::{Engine, Node, Outcome, World, canary, control, pair, until},
+    real::clock::Clock,
+};
 use serde_json::Value;
 
 use super::{
@@ -540,4 +543,45 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     assert!(!nowhere.home.exists());
     let said = nowhere.types_with(&format!("restore {} --no-passphrase", file.display()), &alice.phrase).good().said();
     assert!(said.contains("allod run") && !said.contains("paused"), "{said}");
+}
+
+#[test]
+fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.home("ana", "person");
+    let Some((clock, environment)) = Clock::beside(&ana.home) else { return println!("skipped: no libfaketime") };
+    ana.environment = environment;
+    ana.start();
+    ana.does("set contact/me/city=Paris contact/me/name=Ana");
+    let folder = world.place().join("stick");
+    for wrong in [&folder, &ana.home] {
+        ana.refused(&format!("backups set {}", wrong.display()));
+    }
+    assert_eq!(ana.does("backups")["folder"], Value::Null);
+
+    fs::create_dir(&folder).unwrap();
+    let files =
+        |shown: &Value| Vec::from_iter(shown["files"].as_array().unwrap().iter().map(|one| one["file"].clone()));
+    let first = ana.does(&format!("backups set {} --keep 2", folder.display()));
+    let first_file = files(&first)[0].clone();
+    let said = ana.does("remove contact/me/city")["backup_until"].as_str().unwrap()[..19].to_owned();
+    assert!(first["files"][0]["until"].as_str().unwrap().starts_with(&said));
+
+    // A copy of the home must leave the files of the real one alone.
+    let mut beside = world.nowhere("beside");
+    restored(&beside, Path::new(first_file.as_str().unwrap()), &ana.phrase, Engine::Sled).json().unwrap();
+    beside.start();
+    assert_eq!((beside.get("contact/me/city"), &beside.does("backups")["folder"]), ("Paris".into(), &Value::Null));
+
+    let mut later = |shift: &str, is_done: &dyn Fn(&Value) -> bool| {
+        ana.stop();
+        clock.set(shift);
+        ana.start();
+        until(shift, 60, || is_done(&ana.does("backups")));
+    };
+    later("+25h", &|shown| files(shown).len() == 2);
+    later("+50h", &|shown| files(shown).len() == 2 && !files(shown).contains(&first_file));
+    fs::rename(&folder, world.place().join("unplugged")).unwrap();
+    later("+75h", &|shown| shown["problem"] == "missing");
+    assert!(!folder.exists(), "a disk that is not there is not replaced by a folder");
 }
