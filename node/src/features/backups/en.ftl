@@ -18,7 +18,7 @@ backups-daily = Allod saves a copy to { $folder } each day that it is open, and 
     }. The newest always stays.
 backups-same-disk = That folder is on the same disk as your data. If the disk breaks, the copies are lost too.
 backups-stopped = No more copies are saved by themselves. Those in the folder stay until you remove them.
-backups-hold = Your daily copies may still hold it until { $day }. They are removed once Allod is open and finds their folder after that.
+backups-hold = Your daily copies may still hold it until { $day }. Allod removes them after that, once it has saved a newer one.
 backups-column-file = File
 backups-column-at = Saved
 backups-column-until = Kept until

@@ -18,7 +18,7 @@ backups-daily = Allod enregistre une copie dans { $folder } chaque jour où il e
     }. La plus récente reste toujours.
 backups-same-disk = Ce dossier est sur le même disque que vos données. Si le disque tombe en panne, les copies sont perdues aussi.
 backups-stopped = Plus aucune copie ne s’enregistre toute seule. Celles du dossier restent jusqu’à ce que vous les retiriez.
-backups-hold = Vos copies quotidiennes peuvent encore contenir cela jusqu’au { $day }. Allod les retire ensuite, dès qu’il est ouvert et trouve leur dossier.
+backups-hold = Vos copies quotidiennes peuvent encore contenir cela jusqu’au { $day }. Allod les retire ensuite, dès qu’il en a enregistré une plus récente.
 backups-column-file = Fichier
 backups-column-at = Enregistrée
 backups-column-until = Gardée jusqu’au

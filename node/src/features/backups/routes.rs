@@ -126,6 +126,7 @@ async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<Bac
 async fn backups_stop(api: Api) -> Reply<BackupsJson> {
     let work = api.kept::<Work>();
     let _turn = work.turn.lock().await;
-    api.change_row(|row: &mut Schedule| (row.chosen, row.last_saved) = (None, None)).await?;
+    // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
+    api.change_row(|row: &mut Schedule| row.last_saved = None).await?;
     backups_show(api).await
 }

@@ -23,7 +23,7 @@ pub struct Schedule {
     pub(super) chosen: Option<(Folder, PathBuf)>,
     /// The time of the last backup that was handed out whole, to the folder or to the person.
     pub(super) last: Option<Timestamp>,
-    /// The time of the last one that went to the chosen folder.
+    /// The time of the last one that may have gone to the chosen folder. It is `None` once they are stopped.
     pub(super) last_saved: Option<Timestamp>,
 }
 
@@ -35,7 +35,8 @@ impl Row for Schedule {
 
 impl Schedule {
     pub(super) fn folder(&self, api: &Api) -> Option<&Folder> {
-        self.chosen.as_ref().filter(|(_, home)| *home == self::home(api)).map(|(folder, _)| folder)
+        let (folder, home) = self.chosen.as_ref()?;
+        (self.last_saved.is_some() && *home == self::home(api)).then_some(folder)
     }
 }
 
@@ -99,6 +100,10 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
     let now = || api.node().clock().now().wall;
     let at = now();
     if in_folder(api, folder, move |folder| folder.is_due(at)).await? {
+        // Expired backups go even if no new one can be saved, and they may be what fills the disk.
+        let _ = in_folder(api, folder, move |folder| folder.prune(at)).await;
+        // A removal during the saving, or after a kill in it, has to count this backup already.
+        let _ = api.change_row(move |row: &mut Schedule| row.last_saved = Some(at)).await;
         let saved = save(api, folder).await?;
         api.change_row(move |row: &mut Schedule| (row.last, row.last_saved) = (Some(saved), Some(saved))).await?;
     }
