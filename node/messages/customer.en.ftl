@@ -82,7 +82,7 @@ page-serve-end-records = Your own records about { $peer } stay. They can still a
 page-serve-ask = Ask for something
 page-serve-ask-title = Ask { $peer } for something
 page-serve-ask-sent = { $peer } has your request. You get nothing until they say yes.
-page-serve-ask-queued = { $peer } gets your request when they are next online.
+page-serve-ask-queued = { $peer } gets your request when they can be reached.
 page-serve-all = Ask all your customers
 page-serve-all-count = See how many would be asked
 page-serve-all-confirm = { $count ->
@@ -116,7 +116,7 @@ page-serve-invoice-bad-total = Write the total as a number, like 12.50.
 page-serve-invoice-bad-currency = Write the currency with three letters, like EUR.
 page-serve-invoice-exists = You already have an invoice { $number }. Nothing was changed, and nothing was sent.
 page-serve-invoice-given = { $peer } has invoice { $number }.
-page-serve-invoice-queued = Invoice { $number } is saved. { $peer } gets it when they are next online.
+page-serve-invoice-queued = Invoice { $number } is saved. { $peer } gets it when they can be reached.
 
 # A company's terms, leaks and web site.
 
@@ -160,8 +160,8 @@ page-serve-leak-told = { $count ->
        *[other] Your report has reached { $count } people.
     }
 page-serve-leak-queued = { $count ->
-        [one] One person gets it when next online.
-       *[other] { $count } people get it when next online.
+        [one] One person gets it when they can be reached.
+       *[other] { $count } people get it when they can be reached.
     } Tell them in another way too.
 page-serve-leak-untold = { $peers } can’t get it, because their Allod is too old. Tell them in another way.
 

@@ -82,7 +82,7 @@ page-serve-end-records = Vos propres fiches sur { $peer } restent. Cette personn
 page-serve-ask = Demander quelque chose
 page-serve-ask-title = Demander quelque chose à { $peer }
 page-serve-ask-sent = { $peer } a reçu votre demande. Rien ne vous arrive sans son oui.
-page-serve-ask-queued = { $peer } recevra votre demande à son retour en ligne.
+page-serve-ask-queued = { $peer } recevra votre demande une fois joignable.
 page-serve-all = Demander à tous vos clients
 page-serve-all-count = Voir combien la recevraient
 page-serve-all-confirm = { $count ->
@@ -116,7 +116,7 @@ page-serve-invoice-bad-total = Écrivez le total en chiffres, par exemple 12,50.
 page-serve-invoice-bad-currency = Écrivez la devise en trois lettres, par exemple EUR.
 page-serve-invoice-exists = Vous avez déjà une facture { $number }. Rien n’a changé, et rien n’est parti.
 page-serve-invoice-given = { $peer } a reçu la facture { $number }.
-page-serve-invoice-queued = La facture { $number } est enregistrée. { $peer } la recevra à son retour en ligne.
+page-serve-invoice-queued = La facture { $number } est enregistrée. { $peer } la recevra une fois joignable.
 
 # Les conditions, les fuites et le site d’une entreprise.
 
@@ -160,8 +160,8 @@ page-serve-leak-told = { $count ->
        *[other] Votre signalement est parvenu à { $count } personnes.
     }
 page-serve-leak-queued = { $count ->
-        [one] Une personne le recevra à son retour en ligne. Prévenez-la aussi autrement.
-       *[other] { $count } personnes le recevront à leur retour en ligne. Prévenez-les aussi autrement.
+        [one] Une personne le recevra une fois joignable. Prévenez-la aussi autrement.
+       *[other] { $count } personnes le recevront une fois joignables. Prévenez-les aussi autrement.
     }
 page-serve-leak-untold = Impossible de l’envoyer à { $peers }, dont la version d’Allod est trop ancienne. Prévenez autrement.
 

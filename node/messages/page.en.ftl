@@ -402,7 +402,7 @@ page-company-it-asks = { $count ->
         [one] It asks for one thing.
        *[other] It asks for { $count } things.
     }
-page-company-away = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when it is back.
+page-company-away = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when it can be reached again.
 page-company-frozen = <b>You and { $peer } have different histories.</b> Nothing more is shared with it.
 page-company-paused = <b>What you lend to { $peer } is paused</b> because your data was restored from a copy.
 page-company-pending = <b>Not connected yet:</b> it has not said yes.
@@ -665,7 +665,7 @@ page-moved-title = { $count ->
 page-moved-has = has it
 page-moved-many = { $count } companies get your new address
 page-moved-waits = waiting
-page-moved-away = It can’t be reached { $since }. It gets your new address when it is back, as long as this computer is on.
+page-moved-away = It can’t be reached { $since }. It gets your new address only if it can be reached again while this computer is on.
 
 page-settings-well = All is well
 page-settings-copy-first = All is well, but save a copy

@@ -401,7 +401,7 @@ page-company-it-asks = { $count ->
         [one] Elle vous demande une information.
        *[other] Elle vous demande { $count } informations.
     }
-page-company-away = <b>Injoignable { $since }.</b> Ce que vous changez attend ici et partira dès son retour.
+page-company-away = <b>Injoignable { $since }.</b> Ce que vous changez attend ici et partira quand elle sera de nouveau joignable.
 page-company-frozen = <b>Votre historique et celui de { $peer } divergent.</b> Plus rien n’est partagé avec elle.
 page-company-paused = <b>Ce que vous prêtez à { $peer } est en pause</b> depuis que vos données ont été restaurées.
 page-company-pending = <b>Pas encore reliée :</b> elle n’a pas dit oui.
@@ -661,7 +661,7 @@ page-moved-title = { $count ->
 page-moved-has = l’a
 page-moved-many = { $count } entreprises reçoivent votre nouvelle adresse
 page-moved-waits = en attente
-page-moved-away = Injoignable { $since }. Elle reçoit votre nouvelle adresse à son retour, tant que cet ordinateur est allumé.
+page-moved-away = Injoignable { $since }. Elle ne recevra votre nouvelle adresse que si elle redevient joignable pendant que cet ordinateur est allumé.
 
 page-settings-well = Tout va bien
 page-settings-copy-first = Tout va bien, mais enregistrez une copie

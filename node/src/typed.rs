@@ -44,7 +44,8 @@ fn day_first(text: &str) -> Option<String> {
         .then(|| format!("{year}-{month:0>2}-{day:0>2}"))
 }
 
-/// Converts `1 234,50` or `1,234.50`. Digits must be grouped by threes, or not at all.
+/// Converts `1 234,50` or `1,234.50`. Digits must be grouped by threes, or not at all. No thousands begin with a zero,
+/// so an English `0,270` is refused.
 fn number(text: &str, lang: Lang) -> Option<String> {
     let (apart, point): (&[char], char) = match lang {
         Lang::English => (&[','], '.'),
@@ -54,7 +55,8 @@ fn number(text: &str, lang: Lang) -> Option<String> {
     let (whole, rest) = digits.split_once(point).map_or((digits, None), |(whole, rest)| (whole, Some(rest)));
     let groups: Vec<&str> = whole.split(apart).collect();
     let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
-    let by_threes = groups.len() == 1 || (groups[0].len() <= 3 && groups[1..].iter().all(|group| group.len() == 3));
+    let begins_well = groups[0].len() <= 3 && !groups[0].starts_with('0');
+    let by_threes = groups.len() == 1 || (begins_well && groups[1..].iter().all(|group| group.len() == 3));
     if !by_threes || !groups.iter().all(|group| is_digits(group)) || !rest.is_none_or(is_digits) {
         return None;
     }
@@ -77,6 +79,10 @@ mod tests {
             (Lang::French, Type::Decimal, "12 34,5", None),
             (Lang::English, Type::Decimal, "1,234.50", Some("1234.50")),
             (Lang::English, Type::Decimal, "62,5", None),
+            (Lang::English, Type::Decimal, "0,270", None),
+            (Lang::English, Type::Decimal, "0.270", Some("0.270")),
+            (Lang::French, Type::Decimal, "0,270", Some("0.270")),
+            (Lang::French, Type::Integer, "0 270", None),
             (Lang::English, Type::Integer, "1,234", Some("1234")),
             (Lang::French, Type::Boolean, "Oui", Some("true")),
             (Lang::French, Type::Boolean, "yes", None),

@@ -5,7 +5,7 @@
 //! - [`daemon`] creates and restores homes, and runs the engine on its own thread. Callers hold a [`daemon::Node`], and
 //!   send commands through its [`daemon::handle::EngineHandle`].
 //! - [`config`] reads and writes a home's settings, and [`backup`] its backups.
-//! - [`index`] offers full-text search and SQL over the node's own records, and [`finance`] prepares sums from them.
+//! - [`index`] offers search and SQL over the node's own records, and [`finance`] prepares sums from them.
 //! - [`computed`] rounds them to answers such as "over 18", and [`country`] reads the names of countries.
 //! - [`http_client`] fetches a file from the web, such as a [`domain_file`], and [`market`] calls markets.
 //! - [`failure::Failure`] is the error that reaches users. It carries a message id and facts, which the program turns

@@ -1,7 +1,7 @@
 //! How a record lies in its pack, and the job that packs the records and identities of an older home.
 //!
-//! The job moves each row in one step, and readers find it before and after. So the home is whole and usable throughout,
-//! and a kill costs at most that step.
+//! The job moves each row in one step, and readers find it before and after. So the home is whole and usable
+//! throughout, and a kill costs at most that step.
 
 use super::{FieldRow, RecordRow, identities::IdentityRow};
 use crate::{

@@ -47,7 +47,7 @@ asked-of-you = { $peer } asks for { $count } { $count ->
 asks-wait = { $count } requests wait for your answer: allod asks
 optional = { $selector } (your choice)
 ask-sent = { $peer } has your request ({ $ask }).
-ask-queued = { $peer } does not have your request { $ask } yet. It gets it when it is online.
+ask-queued = { $peer } does not have your request { $ask } yet. It gets it when it can be reached.
 ask-everybody-counted = { $count ->
     [0] Nobody would be asked.
     [one] One customer would be asked.

@@ -47,7 +47,7 @@ asked-of-you = { $peer } vous demande { $count } { $count ->
 asks-wait = { $count } demandes attendent votre réponse : allod asks
 optional = { $selector } (au choix)
 ask-sent = { $peer } a reçu votre demande ({ $ask }).
-ask-queued = { $peer } n’a pas encore reçu votre demande { $ask }, et la recevra dès son retour en ligne.
+ask-queued = { $peer } n’a pas encore reçu votre demande { $ask }, et la recevra une fois joignable.
 ask-everybody-counted = { $count ->
     [0] La demande ne partirait à personne.
     [one] La demande partirait à un client.

@@ -187,7 +187,7 @@ page-company-it-asks-person = They ask for { $count ->
     [one] one thing
    *[other] { $count } things
  }.
-page-company-away-person = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when they are back.
+page-company-away-person = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when they can be reached again.
 page-company-pending-person = <b>Not connected yet:</b> they have not said yes.
 page-company-told-person = What they told you
 page-company-rename-person = Call them something else

@@ -187,7 +187,7 @@ page-company-it-asks-person = Cette personne vous demande { $count ->
     [one] une information
    *[other] { $count } informations
  }.
-page-company-away-person = <b>Injoignable { $since }.</b> Ce que vous modifiez attend ici et partira à son retour.
+page-company-away-person = <b>Injoignable { $since }.</b> Ce que vous modifiez attend ici et partira quand cette personne sera de nouveau joignable.
 page-company-pending-person = <b>Pas encore en relation :</b> cette personne n’a pas dit oui.
 page-company-told-person = Ce que cette personne vous a dit
 page-company-rename-person = Lui donner un autre nom

@@ -147,7 +147,7 @@ pub fn typed_price(locale: &Locale, text: &str, decimals_max: usize) -> Option<S
         Decimal::parse(digits).is_some_and(allod_protocol::wire::offer::is_amount)
             && digits.split_once('.').is_none_or(|(_, decimals)| decimals.len() <= decimals_max)
     };
-    let grouped = || typed::written(Type::Decimal, text, locale.lang()).filter(|_| !text.starts_with('0'));
+    let grouped = || typed::written(Type::Decimal, text, locale.lang());
     Some(text.replace(',', ".")).filter(fits).or_else(|| grouped().filter(fits))
 }
 

@@ -91,7 +91,10 @@ proptest! {
     #[test]
     fn loose_and_packed_rows_read_as_one_map_whatever_is_written(
         loose in prop::collection::vec((0..4_u8, 0..=40_u8), 0..20),
-        steps in prop::collection::vec(prop::collection::vec((0..4_u8, 0..=40_u8, 0..5_u8, 0..5_000_usize), 0..30), 1..6),
+        steps in prop::collection::vec(
+            prop::collection::vec((0..4_u8, 0..=40_u8, 0..5_u8, 0..5_000_usize), 0..30),
+            1..6,
+        ),
     ) {
         let (mut home, mut model) = (Home::new(), BTreeMap::new());
         model.extend(loose.into_iter().map(|(group, number)| (key(group, number), note(9, 9))));
