@@ -210,11 +210,21 @@ impl Client {
         timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline)))
     }
 
-    /// Opens the stream of events. It resumes after the event `last`, if the node still has that.
+    /// Opens the stream of events. It resumes after the event `last`, if the node still has that. A large
+    /// import may send `missed` instead of an event for each field.
     pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
+        self.events(&Url::new("/v1/watch").with("coarse", "true"), last).await
+    }
+
+    /// Opens the stream of events, with one for each field of any import.
+    pub async fn watch_all(&self) -> Result<Events, ClientError> {
+        self.events(&Url::new("/v1/watch"), None).await
+    }
+
+    async fn events(&self, url: &Url, last: Option<&str>) -> Result<Events, ClientError> {
         let builder = Request::builder().header(ACCEPT, "text/event-stream");
         let builder = last.iter().fold(builder, |builder, id| builder.header("last-event-id", *id));
-        let body = self.stream(builder, &Url::new("/v1/watch"), CONNECT_DEADLINE).await?;
+        let body = self.stream(builder, url, CONNECT_DEADLINE).await?;
         Ok(Events { body, lines: Lines::default(), ready: VecDeque::new() })
     }
 

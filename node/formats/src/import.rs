@@ -34,6 +34,7 @@ pub mod opening;
 mod power;
 mod qif;
 mod reasons;
+mod records;
 mod references;
 mod text;
 mod vcard;
@@ -60,6 +61,7 @@ pub use self::{
     },
     formats::{EXPORTS, Format},
     reasons::{JsonFault, LooksLike, Position, Reason, Skipped},
+    records::Records,
 };
 use self::{
     budget::TOO_MUCH,
@@ -68,16 +70,19 @@ use self::{
 
 /// The result of reading a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Imported {
+pub struct Imported<R = Vec<ImportItem>> {
     pub format: Format,
     /// The records. They are too many for one message, so the sandbox sends them separately.
     #[serde(skip)]
-    pub records: Vec<ImportItem>,
+    pub records: R,
     pub skipped: Vec<Skipped>,
     pub notes: Notes,
     /// The key under which a column map for this file is remembered, if it is a table.
     pub shape: Option<String>,
 }
+
+/// The result of reading a file, as the readers make it and the node keeps it.
+pub type Encoded = Imported<Records>;
 
 /// Information about a file besides its bytes.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
@@ -188,8 +193,13 @@ pub fn record_name(words: &str) -> String {
     names::slug(words).unwrap_or_else(|| "new".to_owned())
 }
 
-/// Reads a file in this process. The node calls [`confined::read`] instead.
+/// Reads a file in this process, and decodes all its records. The node calls [`confined::read`] instead.
 pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
+    let Imported { format, records, skipped, notes, shape } = read_encoded(bytes, hints)?;
+    Ok(Imported { format, records: records.iter().collect(), skipped, notes, shape })
+}
+
+fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
     }
@@ -223,7 +233,7 @@ fn too_large(what: &str) -> Reason {
 
 /// The records and skips that are collected while a file is read.
 struct Collected {
-    records: Vec<ImportItem>,
+    records: Records,
     skipped: Vec<Skipped>,
     skipped_more: u64,
     /// The total size of the texts that the listed skips quote.
@@ -234,7 +244,7 @@ struct Collected {
 impl Collected {
     fn of(file: &[u8]) -> Self {
         let budget = Budget::of(file.len());
-        Self { records: Vec::new(), skipped: Vec::new(), skipped_more: 0, skipped_bytes: 0, budget }
+        Self { records: Records::default(), skipped: Vec::new(), skipped_more: 0, skipped_bytes: 0, budget }
     }
 
     fn skip(&mut self, place: Position, reason: Reason) {
@@ -258,7 +268,7 @@ impl Collected {
         }
         match record.fields.len() {
             0 => self.skip(place, Reason::NoValue {}),
-            1..=FIELDS_PER_RECORD_MAX => self.records.push(record),
+            1..=FIELDS_PER_RECORD_MAX => self.records.push(&record),
             many => self.skip(place, too_many_fields(many)),
         }
         Ok(())
@@ -275,7 +285,7 @@ impl Collected {
             .filter(|value| self.budget.takes_value(value))
     }
 
-    fn finish(mut self, format: Format, notes: Notes) -> Imported {
+    fn finish(mut self, format: Format, notes: Notes) -> Encoded {
         if self.skipped_more > 0 {
             let reason = Reason::More { count: self.skipped_more };
             self.skipped.push(Skipped { place: Position::FurtherOn, reason });

@@ -24,6 +24,14 @@ pub(crate) const SOURCE_MAX_BYTES: usize = 256;
 pub const ITEMS_PER_VALUE_MAX: usize = 1024;
 /// Most held-back changes that an import lists: more than anybody reads.
 pub const HELD_BACK_MAX: usize = 1_000;
+/// Most new and changed records that an import lists. The others are only counted.
+pub const BROUGHT_MAX: usize = 100;
+/// Most tags that the plan of an import looks up in one step. In the store's order they take a few milliseconds.
+pub(crate) const IMPORT_LOOKUPS_MAX: usize = 6_000;
+/// A large import spreads its writes over at least this many steps, so that none rewrites many packs of a large home.
+pub const IMPORT_STEPS_MIN: usize = 32;
+/// Most records in one row of an import's notes, which are undone in one step.
+pub(crate) const UNDONE_PER_STEP_MAX: usize = 500;
 /// Most file names that are kept for one import.
 pub(crate) const IMPORT_SOURCES_MAX: usize = 64;
 /// Most writes in one step, so that commits stay short and others wait little.

@@ -59,7 +59,7 @@ pub struct Decimal {
 
 impl Decimal {
     /// The most digits behind the point.
-    pub(crate) const SCALE_MAX: u8 = 38;
+    pub const SCALE_MAX: u8 = 38;
 
     /// Returns `coefficient / 10^scale`, with trailing zeros removed.
     #[must_use]

@@ -4,11 +4,14 @@
 //! value to a field. A value that the previous import also had does not undo the person's edits
 //! (`record::import_digests`). A change to a lent field waits for the person's consent (`holders`). On a company's node
 //! a row never writes to a record about somebody else, even with consent.
+//!
+//! A large file is planned first (`plan`), which settles most of its items without matching them.
 
 mod holders;
 mod matching;
 mod payment;
 mod places;
+mod plan;
 #[cfg(test)]
 mod tests;
 mod undo;
@@ -18,13 +21,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use holders::Holders;
 use matching::{Circumstances, Who};
 use places::{Former, Place, Slot};
+pub use plan::{Plan, Tagging};
 use undo::{FieldChange, ImportRow, Wrote};
 pub use undo::{Undone, list, undo};
 
 use crate::{
     model::{
         id::ImportId,
-        limits::{HELD_BACK_MAX, SOURCE_MAX_BYTES},
+        limits::{BROUGHT_MAX, HELD_BACK_MAX, SOURCE_MAX_BYTES},
         path::{FieldName, Kind, RecordId, RecordPath},
         refusal::Refusal,
         schema::Schema,
@@ -39,10 +43,11 @@ use crate::{
         import_digests::ImportDigests,
         writing::{Tombstones, Writing, add},
     },
+    sharing::gift,
     step::{
         command::{
             AboutOtherView, BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView,
-            Removed, Whose, Written,
+            Removed, Settled, WatchEvent, Whose, Written,
         },
         store::StoreFault,
         table::{Key, Table},
@@ -80,21 +85,6 @@ pub struct Imported {
     pub about: Vec<(RecordPath, Whose)>,
 }
 
-/// Returns a sort key for each record, in the order of the store.
-///
-/// Store keys are blinded, so the rows of a file land all over the store. Writing them in this order loads each page of
-/// the store only once.
-#[derive(Debug)]
-pub struct StoreOrder(pub Vec<RecordPath>);
-
-impl crate::step::task::Task for StoreOrder {
-    type Output = Vec<u64>;
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<u64>, StepError> {
-        Ok(self.0.iter().map(|record| short(tx.record_tag(record))).collect())
-    }
-}
-
 /// The state of an import during one step.
 pub struct Import {
     import: Option<ImportId>,
@@ -104,6 +94,7 @@ pub struct Import {
     me: RecordPath,
     me_tag: [u8; 16],
     is_me: bool,
+    is_watched: bool,
     tombstones: Tombstones,
     holders: Holders,
     added: Counts,
@@ -118,7 +109,7 @@ impl Import {
     pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> Result<Self, StoreFault> {
         let none = tx.scan_raw(&Key::table(Table::Tombstones), None, 1)?.is_empty();
         let tombstones = if none { Tombstones::None } else { Tombstones::Some };
-        let ImportPage { mut source, dry_run, consent, is_me, so_far, .. } = page;
+        let ImportPage { mut source, dry_run, consent, is_me, is_watched, so_far, .. } = page;
         // The source is stored with every field, so it is truncated.
         let end = (0..=SOURCE_MAX_BYTES.min(source.len())).rev().find(|end| source.is_char_boundary(*end));
         source.truncate(end.unwrap_or(0));
@@ -127,8 +118,7 @@ impl Import {
             None => Some(ImportId::random(&mut *tx.rng)),
             known => known,
         };
-        let me =
-            RecordPath { kind: Kind::parse("contact").expect("a name"), id: RecordId::parse("me").expect("an id") };
+        let me = own_card();
         let view = ImportedView { so_far: ImportSoFar { import, ..so_far }, ..ImportedView::default() };
         let done = Imported { view, written: Vec::new(), gone: Vec::new(), about: Vec::new() };
         let (holders, added, wrote) = (Holders::of(tx)?, Counts::default(), Vec::new());
@@ -141,6 +131,7 @@ impl Import {
             me,
             me_tag,
             is_me,
+            is_watched,
             tombstones,
             holders,
             added,
@@ -155,8 +146,13 @@ impl Import {
     ///
     /// # Errors
     /// [`StepError::Refused`] if a value or the number of fields exceeds the limits.
-    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem) -> Result<Taken, StepError> {
+    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem, settled: Option<Settled>) -> Result<Taken, StepError> {
         record::answers::refuse_writing(&item.record.kind)?;
+        if let Some(settled) = settled
+            && self.may_write_whole(tx, &item, settled)?
+        {
+            return self.write_whole(tx, item, settled);
+        }
         let said = item.about.as_ref().map(|word| about::read(tx, word, about::Origin::File)).transpose()?;
         let unsaid = if about::is_companys(tx)? { Whose::Nobody } else { Whose::Ours };
         let taken = &self.done.view.so_far.taken;
@@ -169,7 +165,8 @@ impl Import {
             is_taken: &|record| taken.contains(&short(record)),
             some_were_removed: self.tombstones == Tombstones::Some,
         };
-        let mut who = Who::of(tx, &item, &around)?;
+        let who = settled.map_or(Ok(None), |settled| Who::of_settled(tx, &item, settled, &around))?;
+        let mut who = who.map_or_else(|| Who::of(tx, &item, &around), Ok)?;
         let before = if who.row.is_some() { around.whose(tx, &who.record)? } else { unsaid };
         let whose = said.unwrap_or(unsaid);
         if let Some(row) = who.row.as_ref().filter(|_| before != whose && !self.is_me) {
@@ -191,7 +188,7 @@ impl Import {
         let is_card = item.identity.given.as_ref().is_some_and(|given| given.starts_with("uid:"));
         let is_whole = who.is_known_by_identifier && is_card;
         self.done.view.so_far.taken.insert(short(who.tag));
-        let name = name_of(&item);
+        let name = self.listed_name(&item);
         let record = who.record.clone();
         if who.stays_removed {
             self.done.view.stay_removed += 1;
@@ -262,6 +259,43 @@ impl Import {
         Ok(Taken { record, outcome, name })
     }
 
+    /// Whether this is a record that never existed, whose fields need no places, and of which nobody has to be told.
+    fn may_write_whole(&mut self, tx: &Tx<'_>, item: &ImportItem, settled: Settled) -> Result<bool, StoreFault> {
+        let is_plain = !item.fields.is_empty()
+            && item.about.is_none()
+            && !places::has_lists(&item.record.kind)
+            && !gift::is_given(&item.record);
+        Ok(is_plain
+            && !self.is_watched
+            && record::is_unused(tx, settled.kind, settled.tag)?
+            && !self.holders.follow_new(tx, item)?)
+    }
+
+    /// Writes such a record without a path or an event for each field.
+    fn write_whole(&mut self, tx: &mut Tx<'_>, item: ImportItem, settled: Settled) -> Result<Taken, StepError> {
+        let (name, Settled { kind, tag }) = (self.listed_name(&item), settled);
+        let ImportItem { record, fields, .. } = item;
+        let checked = |(name, value): (FieldName, Value)| match value.checked() {
+            Ok(value) => Ok((name, value)),
+            Err(error) => Err(Refusal::bad_value(&record.field(name).to_string(), &error)),
+        };
+        let fields = fields.into_iter().map(checked).collect::<Result<_, _>>()?;
+        if !self.dry_run {
+            let more = record::insert(tx, kind, tag, &record, fields, &self.source)?;
+            self.added.records += more.records;
+            self.added.fields += more.fields;
+            self.wrote.push(Wrote { kind, record: tag, made: true, fields: Vec::new() });
+        }
+        self.done.view.so_far.taken.insert(short(tag));
+        self.done.view.written_whole += 1;
+        Ok(Taken { record, outcome: ImportOutcome::New, name })
+    }
+
+    /// The item's display name, if the answer still has room for it.
+    fn listed_name(&self, item: &ImportItem) -> Option<String> {
+        (self.done.view.brought.len() < BROUGHT_MAX).then(|| name_of(item)).flatten()
+    }
+
     /// Writes and removes the fields of one group, unless one of them is lent and consent is missing.
     fn change(
         &mut self,
@@ -323,14 +357,20 @@ impl Import {
             }
         }
         let is_new = taken.outcome == ImportOutcome::New;
-        view.brought.push(BroughtView { record: taken.record, name: taken.name, is_new });
+        if view.brought.len() < BROUGHT_MAX {
+            view.brought.push(BroughtView { record: taken.record, name: taken.name, is_new });
+        }
     }
 
     /// Updates the counts and records the writes for undoing. Call it after the last item of the step.
     pub fn finish(self, tx: &mut Tx<'_>) -> Result<Imported, StoreFault> {
         add(tx, self.added)?;
         if let Some(import) = self.import.filter(|_| !self.dry_run) {
-            ImportRow::add(tx, import, self.source, &self.done.view.counts, self.wrote)?;
+            ImportRow::add(tx, import, self.source, &self.done.view.counts, &self.wrote)?;
+            if self.done.view.written_whole > 0 {
+                // Whoever watches later, or wants no event for each field, learns that there is more to read.
+                tx.happened(WatchEvent::new("missed", tx.wall()));
+            }
         }
         Ok(self.done)
     }
@@ -340,6 +380,10 @@ impl Import {
 struct FieldChanges {
     any: bool,
     fields: Vec<FieldChange>,
+}
+
+fn own_card() -> RecordPath {
+    RecordPath { kind: Kind::parse("contact").expect("a name"), id: RecordId::parse("me").expect("an id") }
 }
 
 fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {

@@ -118,10 +118,21 @@ impl Identity {
     pub const EXACT: &str = "cells:";
 }
 
+/// The blinded names of the record that an item proposes. A plan has found that its identities lead nowhere else.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Settled {
+    pub(crate) kind: [u8; 8],
+    pub(crate) tag: [u8; 16],
+}
+
 /// A page of an import. Repeating it changes nothing.
 #[derive(Debug, Default)]
 pub struct ImportPage {
     pub items: Vec<ImportItem>,
+    /// What is settled about the first items, one for each. The others are matched.
+    pub settled: Vec<Settled>,
+    /// Whether a watcher wants an event for each field, also of the new records that are settled.
+    pub is_watched: bool,
     /// Where its values come from, as the history of a field shows it.
     pub source: String,
     /// Says what would happen, and writes nothing.

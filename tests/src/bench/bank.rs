@@ -1,9 +1,17 @@
-//! BANK: `allod import` of a statement with 100,000 rows into a real daemon, and the most memory that the daemon had
-//! meanwhile.
+//! BANK: `allod import` of a statement with 100,000 rows, and of one with 300,000, each into a new real daemon.
 //!
 //! The floor is SQLite writing the same cells in clear to a file, each under its path, in one durable transaction.
+//! Memory is the most that the daemon and its readers had together. Disk is what the home has grown by.
 
-use std::{fmt::Write, fs, path::Path, process::Command, time::Instant};
+use std::{
+    fmt::Write,
+    fs,
+    os::unix::fs::MetadataExt,
+    path::Path,
+    process::Command,
+    thread,
+    time::{Duration, Instant},
+};
 
 use super::{
     ENGINES,
@@ -11,18 +19,45 @@ use super::{
     measure::{line, verdict},
     node::Dir,
 };
-use crate::real::process::Node;
+use crate::real::process::{Node, rss_bytes};
 
-const ROWS: u32 = 100_000;
+/// The sizes of the statements, each with its heading.
+const SIZES: [(u32, &str); 2] = [(100_000, "BANK 100,000 rows"), (300_000, "BANK 300,000 rows")];
 const TITLES: &str = "date,counterparty,description,amount,currency";
+const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 /// Measures and prints.
 pub fn run() {
     let Some(binary) = binary() else {
         return line("BANK", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
     };
+    for (rows, heading) in SIZES {
+        let statement = statement(rows);
+        for engine in ENGINES.map(|engine| engine.as_str()) {
+            let dir = Dir::new();
+            let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine);
+            node.must_start();
+            let file = dir.at("bank.csv");
+            fs::write(&file, &statement).expect("the disk takes it");
+            let floor = sqlite_seconds(&statement, &dir.at("floor.db")).expect("SQLite writes");
+            let empty_bytes = disk_bytes(&node.home);
+            let (figure, memory_bytes) = import(&binary, &node, &file);
+            let grown_bytes = disk_bytes(&node.home).saturating_sub(empty_bytes);
+            let (ratio, memory, disk) = (figure / floor, memory_bytes >> 20, grown_bytes >> 20);
+            let disk_goal = 35 * rows / 100_000;
+            let goals = [(ratio, 3.0), (memory as f64, 100.0), (disk as f64, disk_goal.into())];
+            let [quick, small, tight] = goals.map(|goal| verdict(&[goal]));
+            let time = format!("{figure:.2} s, SQLite {floor:.2} s, ratio {ratio:.1}  goal 3: {quick}");
+            line(heading, engine, format_args!("{time}"));
+            line(&format!("{heading}, memory"), engine, format_args!("{memory} MiB  goal 100 MiB: {small}"));
+            line(&format!("{heading}, disk"), engine, format_args!("{disk} MiB  goal {disk_goal} MiB: {tight}"));
+        }
+    }
+}
+
+fn statement(rows: u32) -> String {
     let mut statement = format!("{TITLES}\n");
-    for row in 0..ROWS {
+    for row in 0..rows {
         let (day, mixed) = (row / 30, row.wrapping_mul(2_654_435_761));
         let date = format!("{}-{:02}-{:02}", 2016 + day / 336, day / 28 % 12 + 1, day % 28 + 1);
         let _ = writeln!(
@@ -33,28 +68,45 @@ pub fn run() {
             mixed % 97
         );
     }
-    for engine in ENGINES.map(|engine| engine.as_str()) {
-        let dir = Dir::new();
-        let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine);
-        node.must_start();
-        let file = node.home.join("bank.csv");
-        fs::write(&file, &statement).expect("the disk takes it");
-        let floor = sqlite_seconds(&statement, &node.home.join("floor.db")).expect("SQLite writes");
+    statement
+}
+
+/// Imports the file. Returns the seconds, and the most resident bytes of the daemon together with its children.
+fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
+    let daemon = node.process().expect("it runs");
+    let mut import = Command::new(binary);
+    import.arg("--home").arg(&node.home).arg("import").arg(file);
+    let import = thread::spawn(move || {
         let began = Instant::now();
-        let mut import = Command::new(&binary);
-        import.arg("--home").arg(&node.home).arg("import").arg(&file);
-        let import = std::thread::spawn(move || import.output().expect("the program runs"));
-        let mut most = 0;
-        while !import.is_finished() {
-            most = most.max(node.rss_bytes() >> 20);
-            std::thread::sleep(std::time::Duration::from_millis(10));
-        }
-        let figure = began.elapsed().as_secs_f64();
-        assert!(import.join().expect("it ended").status.success(), "the statement is imported");
-        let (ratio, reached) = (figure / floor, verdict(&[(figure / floor, 6.0), (most as f64, 150.0)]));
-        let said =
-            format!("{figure:.2} s, SQLite {floor:.2} s, ratio {ratio:.1}; {most} MiB  goal 6, 150 MiB: {reached}");
-        line("BANK 100,000 rows", engine, format_args!("{said}"));
+        assert!(import.output().expect("the program runs").status.success(), "the statement is imported");
+        began.elapsed().as_secs_f64()
+    });
+    let (mut most, mut has_seen_reader) = (0, false);
+    while !import.is_finished() {
+        let readers: u64 = children(daemon).map(rss_bytes).sum();
+        has_seen_reader |= readers > 0;
+        most = most.max(rss_bytes(daemon) + readers);
+        thread::sleep(LOOK_EVERY);
+    }
+    assert!(has_seen_reader, "the reader's memory is counted");
+    (import.join().expect("it ended"), most)
+}
+
+/// Not every kernel lists the children of a process, so this looks at the parent of each process.
+fn children(parent: u32) -> impl Iterator<Item = u32> {
+    let parent_of = |process: u32| {
+        let stat = fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
+        stat.rsplit_once(") ")?.1.split(' ').nth(1)?.parse::<u32>().ok()
+    };
+    let all = fs::read_dir("/proc").into_iter().flatten().flatten();
+    all.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).filter(move |one| parent_of(*one) == Some(parent))
+}
+
+/// The space that the files under a path take.
+fn disk_bytes(path: &Path) -> u64 {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flatten().map(|entry| disk_bytes(&entry.path())).sum(),
+        Err(_) => fs::metadata(path).map_or(0, |file| file.blocks() * 512),
     }
 }
 

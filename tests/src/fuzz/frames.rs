@@ -14,7 +14,7 @@ const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";
 pub fn frames(bytes: &[u8]) {
     match confined::receive(RECORDS.replay(bytes, FILE), FILE.len()) {
         Ok(Ok(read)) => {
-            for record in &read.records {
+            for record in read.records.iter() {
                 assert!((1..=FIELDS_PER_RECORD_MAX).contains(&record.fields.len()));
                 assert_eq!(record.record.to_string().parse().as_ref(), Ok(&record.record));
                 assert!(record.fields.iter().all(|(_, value)| value.clone().checked().is_ok()));

@@ -5,7 +5,7 @@
 use allod_protocol::model::value::Date;
 
 use super::{
-    Format, Hints, ImportError, Imported,
+    Encoded, Format, Hints, ImportError,
     cell_parsing::{Numbers, instant},
     csv::{
         self,
@@ -19,7 +19,7 @@ pub(super) fn recognises(text: &str) -> bool {
     ["order_id", "order_date", "asin"].iter().all(|wanted| titles.iter().any(|title| title == wanted))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of(bytes, "order", &["number", "asin"]);
     let (titles, rows) = csv::titled_rows(bytes, &mut entries);
     for (line, cells) in rows {

@@ -1,7 +1,7 @@
 //! Limits how much data an import may produce from a file.
 //!
-//! The readers count while they work, and the node counts again what they send. The unit is roughly a byte of memory,
-//! so that a million empty fields count like one long text.
+//! The readers count while they work, and the node counts again what they send. The unit is roughly a byte of a decoded
+//! record, so that a million empty fields count like one long text.
 
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{
@@ -10,7 +10,7 @@ use allod_protocol::model::{
 };
 
 use super::{
-    ImportError, ImportItem,
+    ImportError, ImportItem, Records,
     limits::{COLLECTED_RATIO_MAX, LABEL_MAX_BYTES, PRODUCED_BYTES},
 };
 
@@ -40,8 +40,10 @@ impl Budget {
     }
 
     /// Counts whole records, and returns whether the budget still holds.
-    pub fn takes_all(&mut self, items: &[ImportItem]) -> bool {
-        items.iter().all(|item| self.takes_record(item) && item.fields.iter().all(|(_, value)| self.takes_value(value)))
+    pub fn takes_all(&mut self, items: &Records) -> bool {
+        items
+            .iter()
+            .all(|item| self.takes_record(&item) && item.fields.iter().all(|(_, value)| self.takes_value(value)))
     }
 
     /// Counts a value, and returns whether the budget still holds.

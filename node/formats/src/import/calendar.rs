@@ -13,7 +13,7 @@ use jiff::{civil::DateTime, tz::TimeZone};
 
 use self::zones::Zones;
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Encoded, Format, Hints, ImportError, Reason,
     cell_parsing::compact_day,
     csv::entries::{Entries, Entry},
     field_name,
@@ -43,7 +43,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.get(..15).is_some_and(|start| start.eq_ignore_ascii_case("BEGIN:VCALENDAR"))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of(bytes, "event", &["title", "from"]);
     // The current event, and the nesting depth inside it (alarms are nested).
     let mut open: Option<(Event, usize)> = None;

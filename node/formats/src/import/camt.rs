@@ -5,7 +5,7 @@
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Encoded, Format, Hints, ImportError, Reason,
     cell_parsing::plain_number,
     csv::entries::{Entries, Entry},
     limits::BATCH_PARTS_MAX,
@@ -18,7 +18,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with('<') && ["camt.052", "camt.053", "camt.054", "<BkToCstmr"].iter().any(|mark| text.contains(mark))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
     let (mut entries, mut overlaps) = (Entries::of_payments(bytes), Overlaps::default());
     let statements = document.root().all(&["Stmt", "Rpt", "Ntfctn"]);

@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 
 use allod_protocol::model::value::{Date, Decimal, Moment};
 use jiff::{fmt::strtime::BrokenDownTime, tz::TimeZone};
+use serde::{Deserialize, Serialize};
 
 use super::words::{Way, is_filler, measure, month};
 
@@ -27,7 +28,7 @@ pub(super) struct Numbers {
 }
 
 /// A parsed number with its sign, direction and unit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Amount {
     /// The absolute value.
     pub(super) size: Decimal,
@@ -35,7 +36,8 @@ pub(super) struct Amount {
     pub(super) is_negative: bool,
     /// The direction, from a `DR` or `CR` next to it.
     pub(super) way: Option<Way>,
-    /// Its currency or unit.
+    /// Its currency or unit. A draft has it among its fields instead.
+    #[serde(skip)]
     pub(super) measure: Option<&'static str>,
 }
 
@@ -180,22 +182,25 @@ fn one_mark(body: &str, mark: char) -> Says {
 /// Parses digits with this decimal separator. Returns `None` if they are wrongly grouped.
 fn size(body: &str, point: char) -> Option<Decimal> {
     let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
-    let groups: Vec<&str> = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter)).collect();
+    let groups = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    let grouped = match &groups[..] {
+    let mut middle = groups.clone();
+    let grouped = match (middle.next(), middle.next_back()) {
         // India groups by two, except for the last three digits.
-        [first, middle @ .., last] => {
-            let are_of = |digits: usize| middle.iter().all(|group| group.len() == digits);
+        (Some(first), Some(last)) => {
+            let are_of = |digits: usize| middle.clone().all(|group| group.len() == digits);
             let is_indian = point == '.' && first.len() < 3 && are_of(2) && !whole.contains(is_blank_or_apostrophe);
             (1..=3).contains(&first.len()) && last.len() == 3 && (are_of(3) || is_indian)
         }
         _ => true,
     };
-    if !grouped || !groups.iter().all(|group| digits(group)) || !digits(fraction) {
+    if !grouped || !groups.clone().all(digits) || !digits(fraction) {
         return None;
     }
-    let whole = if whole.is_empty() { "0".to_owned() } else { groups.concat() };
-    Decimal::parse(&if fraction.is_empty() { whole } else { format!("{whole}.{fraction}") })
+    let fraction = fraction.trim_end_matches('0');
+    let mut all = whole.bytes().filter(u8::is_ascii_digit).chain(fraction.bytes());
+    let coefficient = all.try_fold(0_i128, |sum, digit| sum.checked_mul(10)?.checked_add((digit - b'0').into()))?;
+    Some(Decimal::new(coefficient, u8::try_from(fraction.len()).ok().filter(|scale| *scale <= Decimal::SCALE_MAX)?))
 }
 
 fn other(point: char) -> char {

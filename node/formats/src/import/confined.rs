@@ -1,47 +1,29 @@
 //! Runs [`read`](super::read) in the sandbox, which is the only way in which the node calls it.
 //!
-//! The child sends the outcome as JSON, without the records. Then each record follows as one frame without its fields,
-//! and one frame for each field. Nothing is returned before the stream has ended, so a failed file imports nothing.
+//! The child sends the outcome as JSON, without the records. Then their shared words follow as one frame, and each
+//! encoded record as another. Nothing is returned before the stream has ended, so a failed file imports nothing.
 
 use std::io::{self, Cursor, Read, Seek};
 
-use allod_platform::sandbox::{Job, Parent, Stopped, Stream};
-use allod_protocol::model::{
-    codec::Coded,
-    limits::FIELDS_PER_RECORD_MAX,
-    path::{FieldName, RecordPath},
-    value::Value,
+use allod_platform::{
+    process::give_back_memory,
+    sandbox::{Job, Parent, Stopped, Stream},
 };
-use serde::{Deserialize, Serialize};
 
 use super::{
-    Hints, Identity, ImportError, ImportItem, Imported, OwnedHints,
+    Encoded, Hints, ImportError, OwnedHints, Records,
     budget::Budget,
-    limits::{FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, RECORDS_MAX},
+    limits::{FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, WORD_MAX_BYTES, WORDS_MAX},
 };
+
+/// The most bytes of one record's frame. No record is larger than the largest file.
+const RECORD_MAX_BYTES: usize = FILE_MAX_BYTES;
 
 /// The sandbox job that reads a file into records.
 pub static RECORDS: Job = Job::new("records", READING, work);
 
-/// A record, and how many fields follow.
-#[derive(Serialize, Deserialize)]
-struct Head {
-    record: RecordPath,
-    given: Option<String>,
-    likely: Vec<String>,
-    about: Option<String>,
-    fields: u32,
-}
-
-impl Coded for Head {}
-
-#[derive(Serialize, Deserialize)]
-struct Field(FieldName, Value);
-
-impl Coded for Field {}
-
 /// Reads a file in a child of its own. This blocks.
-pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
+pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
     }
@@ -52,51 +34,33 @@ pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
 
 fn work(parent: &Parent) -> io::Result<()> {
     let hints: OwnedHints = parent.order()?;
-    send(super::read(&parent.whole_file()?, hints.as_hints()), &mut |frame| parent.send(frame))
+    let outcome = super::read_encoded(&parent.whole_file()?, hints.as_hints());
+    // The node is about to hold the records too.
+    give_back_memory();
+    send(outcome, &mut |frame| parent.send(frame))
 }
 
 /// Turns an outcome into frames.
-pub fn send(outcome: Result<Imported, ImportError>, frame: &mut dyn FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
+pub fn send(outcome: Result<Encoded, ImportError>, frame: &mut dyn FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
     frame(&serde_json::to_vec(&outcome)?)?;
-    for ImportItem { record, fields, identity, about } in outcome.map(|read| read.records).unwrap_or_default() {
-        let Identity { given, likely } = identity;
-        frame(&Head { record, given, likely, about, fields: fields.len() as u32 }.encode())?;
-        fields.into_iter().try_for_each(|(name, value)| frame(&Field(name, value).encode()))?;
-    }
-    Ok(())
+    outcome.map_or(Ok(()), |read| read.records.frames(frame))
 }
 
 /// Reads and validates a child's result for a file of this size.
 pub fn receive(
     mut stream: Stream<impl Read + Seek>,
     file_bytes: usize,
-) -> Result<Result<Imported, ImportError>, Stopped> {
-    let mut imported = match stream.json::<Result<Imported, ImportError>>(OUTCOME_MAX_BYTES)? {
+) -> Result<Result<Encoded, ImportError>, Stopped> {
+    let mut imported = match stream.json::<Result<Encoded, ImportError>>(OUTCOME_MAX_BYTES)? {
         Ok(imported) => imported,
         // A reader can only exceed its budget. Accepting another cause would let it choose whether the file is retried.
         Err(ImportError::Stopped { .. }) => return Err(Stopped::Output),
         Err(error) => return stream.end().map(|()| Err(error)),
     };
     let mut budget = Budget::of(file_bytes);
-    while let Some(head) = stream.frame(Head::MAX_BYTES)? {
-        let Head { record, given, likely, about, fields: count } = Head::decode(&head).map_err(|_| Stopped::Crashed)?;
-        if !(1..=FIELDS_PER_RECORD_MAX).contains(&(count as usize)) {
-            return Err(Stopped::Crashed);
-        }
-        let mut fields = Vec::with_capacity(count as usize);
-        for _ in 0..count {
-            let Field(name, value) = Field::decode(&stream.bytes(Field::MAX_BYTES)?).map_err(|_| Stopped::Crashed)?;
-            let value = value.checked().map_err(|_| Stopped::Crashed)?;
-            if !budget.takes_value(&value) {
-                return Err(Stopped::Output);
-            }
-            fields.push((name, value));
-        }
-        let item = ImportItem { record, fields, identity: Identity { given, likely }, about };
-        if !budget.takes_record(&item) || imported.records.len() == RECORDS_MAX {
-            return Err(Stopped::Output);
-        }
-        imported.records.push(item);
+    imported.records = Records::with_words(&stream.bytes(WORDS_MAX * (1 + WORD_MAX_BYTES))?)?;
+    while let Some(record) = stream.frame(RECORD_MAX_BYTES)? {
+        imported.records.push_checked(&record, &mut budget)?;
     }
     // The shape is written to a file of the home.
     let is_sound = !imported.records.is_empty() && imported.shape.iter().all(|shape| shape.len() <= LABEL_MAX_BYTES);
@@ -106,10 +70,13 @@ pub fn receive(
 #[cfg(test)]
 mod tests {
     use allod_platform::sandbox::sent;
-    use allod_protocol::model::value::Scalar;
+    use allod_protocol::model::{
+        path::FieldName,
+        value::{Scalar, Value},
+    };
 
     use super::*;
-    use crate::import;
+    use crate::import::{self, ImportItem, limits::NATURAL_KEYS_MAX};
 
     const TABLE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n2024-01-16;Bread;-2,10\nTotal;;-29,09\n";
     const EVENT: &[u8] = b"BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Tea\n\
@@ -126,12 +93,18 @@ mod tests {
         Ok(receive(stream, TABLE.len())?.unwrap().records.len())
     }
 
-    fn head(fields: u32) -> Vec<u8> {
-        Head { record: "note/a".parse().unwrap(), given: None, likely: Vec::new(), about: None, fields }.encode()
-    }
-
-    fn field(value: Value) -> Vec<u8> {
-        Field(FieldName::parse("text").unwrap(), value).encode()
+    /// The frame of the words, and that of a record with these values.
+    fn frames(values: Vec<Value>, likely: usize) -> [Vec<u8>; 2] {
+        let fields = values.into_iter().map(|value| (FieldName::parse("text").unwrap(), value));
+        let mut item = ImportItem::new("note/a".parse().unwrap(), fields.collect());
+        item.identity.likely = vec![String::new(); likely];
+        let mut frames = Vec::new();
+        let mut keep = |frame: &[u8]| {
+            frames.push(frame.to_vec());
+            Ok::<_, ()>(())
+        };
+        Records::from_iter([item]).frames(&mut keep).unwrap();
+        frames.try_into().unwrap()
     }
 
     #[test]
@@ -139,28 +112,32 @@ mod tests {
         const NAME: &str = "import::confined::tests::a_child_reads_what_the_reader_itself_reads";
         allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS]);
         for bytes in [TABLE, EVENT, b"%PDF", b"[{\"a\":", b"Date;Label;Amount\n03/04/2024;Rent;-1,50\n"] {
-            assert_eq!(read(bytes, hints()), import::read(bytes, hints()));
+            assert_eq!(read(bytes, hints()), import::read_encoded(bytes, hints()));
         }
         let event = read(EVENT, hints()).unwrap();
-        assert!(import::text_of(&event.records[0].fields, "from").unwrap().starts_with("2024-07-15T08:00"));
+        assert!(import::text_of(&event.records.get(0).fields, "from").unwrap().starts_with("2024-07-15T08:00"));
     }
 
     #[test]
     fn records_that_no_reader_makes_are_refused() {
-        let (one, text) = (head(1), field(Value::text("x")));
-        assert_eq!(received(&[&one, &text]), Ok(1));
-        let mut bad_name = text.clone();
-        bad_name[3] = b'/';
+        let x = || Value::text("x");
+        let [words, one] = frames(vec![x()], 0);
+        assert_eq!(received(&[&words, &one]), Ok(1));
+        let record = |values, likely| frames(values, likely)[1].clone();
         let unsorted = ["b", "a"].map(|name| (name.to_owned(), Scalar::Boolean(true))).to_vec();
-        let lies: [&[&[u8]]; 8] = [
+        let lies: [&[&[u8]]; 12] = [
             &[],
-            &[&one],
-            &[&head(0)],
-            &[&head(u32::MAX), &text],
-            &[&one, &text, &text],
-            &[&one, &bad_name],
-            &[&one, &field(Value::Map(unsorted))],
-            &[&one, &field(Value::text("x".repeat(300_000)))],
+            &[&words],
+            &[&words, &one[..one.len() - 1]],
+            &[&words, &[&one[..], &one].concat()],
+            &[b"\x04note", &one],
+            &[b"\x04note\x04te/t", &one],
+            &[b"\x04note\x04note\x04text", &one],
+            &[&words, &record(Vec::new(), 0)],
+            &[&words, &record(vec![x(); 513], 0)],
+            &[&words, &record(vec![x()], NATURAL_KEYS_MAX + 1)],
+            &[&words, &record(vec![Value::Map(unsorted)], 0)],
+            &[&words, &record(vec![Value::text("x".repeat(300_000))], 0)],
         ];
         for (number, frames) in lies.into_iter().enumerate() {
             assert_eq!(received(frames), Err(Stopped::Crashed), "lie {number}");
@@ -169,14 +146,14 @@ mod tests {
 
     #[test]
     fn few_bytes_that_would_fill_the_memory_are_refused() {
-        let record = [head(1), field(Value::List(vec![Scalar::Boolean(true); 1_024]))];
-        let frames: Vec<&[u8]> = record.iter().map(Vec::as_slice).cycle().take(2 * 2_100).collect();
+        let [words, record] = frames(vec![Value::List(vec![Scalar::Boolean(true); 1_024])], 0);
+        let frames = [vec![&words[..]], vec![&record[..]; 2_100]].concat();
         assert_eq!(received(&frames), Err(Stopped::Output));
     }
 
     #[test]
     fn a_child_cannot_have_its_file_tried_again() {
-        let lie = Err::<Imported, _>(ImportError::Stopped { file: String::new(), why: Stopped::NotStarted });
+        let lie = Err::<Encoded, _>(ImportError::Stopped { file: String::new(), why: Stopped::NotStarted });
         let stream = RECORDS.replay(&sent(&[&serde_json::to_vec(&lie).unwrap()]), TABLE);
         assert_eq!(receive(stream, TABLE.len()), Err(Stopped::Output));
     }

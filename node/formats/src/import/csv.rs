@@ -12,6 +12,7 @@
 mod aside;
 mod balance;
 mod columns;
+mod drafts;
 pub(super) mod entries;
 mod header;
 mod identity;
@@ -29,17 +30,18 @@ use csv::StringRecord;
 
 use self::{
     columns::Columns,
+    drafts::RowDrafts,
     entries::Entries,
     header::{Head, Known, is_money, is_value, most_common},
-    identity::RowDraft,
+    identity::take_settled,
     map::{TableMap, Topic, plain_title},
     memory::shape,
     money::Amounts,
     rows::{Row, Rows, SEPARATORS, filled, with_plain_line_ends},
-    table::{Above, Table, take_settled},
+    table::{Above, Table},
 };
 use super::{
-    Collected, Format, Hints, ImportError, Imported, Notes, Position, Reason,
+    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason,
     limits::{COLUMNS_MAX, HEADER_SEARCH_LINES, RECORDS_MAX},
     text::decode,
 };
@@ -88,7 +90,7 @@ pub(super) fn titled_rows(bytes: &[u8], entries: &mut Entries) -> (Vec<String>, 
 }
 
 /// Reads a table.
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let (text, encoding) = decode(bytes);
     let text = with_plain_line_ends(&text);
     let (separators, text, first_line) = match named_separator(&text) {
@@ -159,7 +161,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         table.unsure.extend([Topic::Kind, Topic::Date, Topic::Counterparty, Topic::Amount]);
     }
 
-    let (mut drafts, mut is_first) = (Vec::new(), at.is_some());
+    let (mut drafts, mut is_first) = (RowDrafts::default(), at.is_some());
     let usual = most_common(&table.sample.iter().map(StringRecord::len).collect::<Vec<_>>());
     let may_have_balances = at.is_none() && table.money.is_some();
     for (place, row) in rows().skip(begin).take(count).enumerate() {
@@ -167,9 +169,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
             continue;
         }
         let is_short_end = may_have_balances && (place == 0 || place + 1 == count) && row.cells.len() + 2 <= usual;
-        let aside = row.open_quote.clone().or_else(|| table.aside(&row.cells, is_first));
+        let day = table.when.and_then(|column| table.day(&row.cells, column));
+        let aside = row.open_quote.clone().or_else(|| table.aside(&row.cells, day.as_deref(), is_first));
         match aside.or(is_short_end.then_some(Reason::ShortEnd {})) {
-            None => drafts.extend(table.draft(&row, &mut collected)),
+            None => table.draft(&row, day.as_deref(), &mut drafts, &mut collected),
             Some(reason) => collected.skip(row.place(), reason),
         }
         is_first = false;
@@ -196,7 +199,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
     let has_map = is_remembered || hints.map.is_some();
     let understood = Some(understood).filter(|_| table.is_money() || has_map);
     let notes = Notes { columns: table.into_names(), table: understood, ..notes };
-    Ok(Imported { shape: Some(shape), ..collected.finish(Format::Csv, notes) })
+    Ok(Encoded { shape: Some(shape), ..collected.finish(Format::Csv, notes) })
 }
 
 /// The kind of the rows, and whether it is a guess. A table with days and numbers may be payments, whatever its titles.
@@ -230,17 +233,19 @@ fn is_disproved(map: &TableMap, columns: &Columns, sample: &[StringRecord]) -> b
 }
 
 /// Marks the date or the amount as unsure if most rows lack it, even if a title or a map names its column.
-fn doubt_unread(table: &mut Table<'_>, drafts: &[RowDraft], collected: &Collected, may_be_payments: bool) {
+fn doubt_unread(table: &mut Table<'_>, drafts: &RowDrafts, collected: &Collected, may_be_payments: bool) {
     let skipped = |reason: Reason| collected.skipped.iter().filter(|skipped| skipped.reason == reason).count();
-    let mostly = |lacks: fn(&RowDraft) -> bool| drafts.iter().filter(|draft| lacks(draft)).count() * 2 > drafts.len();
+    let (no_day, no_amount) = drafts.iter().fold((0, 0), |(no_day, no_amount), draft| {
+        (no_day + usize::from(draft.day.is_none()), no_amount + usize::from(draft.amount.is_none()))
+    });
     let not_yet = skipped(Reason::Pending {}) + skipped(Reason::Undone {}) + skipped(Reason::Balance {});
     let has_nothing = drafts.is_empty() && not_yet == 0 && may_be_payments;
     let lack_amounts = skipped(Reason::NoAmount {});
-    if table.when.is_none() || mostly(|draft| draft.day.is_none()) || has_nothing && lack_amounts == 0 {
+    if table.when.is_none() || no_day * 2 > drafts.len() || has_nothing && lack_amounts == 0 {
         table.unsure.insert(Topic::Date);
     }
     let is_sparse = may_be_payments && lack_amounts > drafts.len() && !table.map.has_amounts();
-    if mostly(|draft| draft.amount.is_none()) || is_sparse || has_nothing && lack_amounts > 0 {
+    if no_amount * 2 > drafts.len() || is_sparse || has_nothing && lack_amounts > 0 {
         table.unsure.insert(Topic::Amount);
     }
 }

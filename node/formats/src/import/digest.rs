@@ -1,5 +1,8 @@
 //! Digests of a record's content. They are used to derive ids and to find duplicates.
 
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
 use crate::json::Members;
@@ -40,8 +43,8 @@ impl Content {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Digest([u8; 32]);
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub(super) struct Digest(#[serde(with = "serde_bytes")] [u8; 32]);
 
 impl Digest {
     pub(super) fn of(parts: impl IntoIterator<Item: AsRef<[u8]>>) -> Self {
@@ -50,9 +53,35 @@ impl Digest {
         content.finish()
     }
 
+    /// The first half, which sorts as the whole does.
+    pub(super) fn half(&self) -> Half {
+        Half(*self.0.first_chunk().expect("a digest has two halves"))
+    }
+
+    /// See [`Half::short`].
+    pub(super) fn short(&self) -> String {
+        self.half().short().to_string()
+    }
+}
+
+/// The first 16 bytes of a digest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Half([u8; 16]);
+
+impl Half {
     /// The first twelve hex digits. With a million records of one day, one file in 560 has a collision, and the second
     /// record then gets a number.
-    pub(super) fn short(&self) -> String {
-        data_encoding::HEXLOWER.encode(&self.0[..6])
+    pub(super) fn short(&self) -> Short {
+        Short(*self.0.first_chunk().expect("half a digest has six bytes"))
+    }
+}
+
+/// The first six bytes of a digest. It is shown in hex.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Short([u8; 6]);
+
+impl fmt::Display for Short {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(data_encoding::HEXLOWER.encode_mut_str(&self.0, &mut [0; 12]))
     }
 }

@@ -7,7 +7,7 @@
 use jiff::{SignedDuration, civil::Time};
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Encoded, Format, Hints, ImportError, Reason,
     cell_parsing::plain_number,
     csv::{self, entries::Entries},
     power::{FrenchClock, SortOrder, local_time},
@@ -22,7 +22,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.contains(";Puissance atteinte (W)")
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let (mut entries, mut clock) = (Entries::of_readings(bytes), FrenchClock::new());
     let rows = csv::sound_rows(bytes, ';', &mut entries);
     let rows: Vec<_> = rows

@@ -6,7 +6,7 @@ use allod_protocol::model::value::Date;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Encoded, Format, Hints, ImportError, Reason,
     cell_parsing::plain_number,
     csv::{self, entries::Entries},
     power::{FrenchClock, SortOrder, electricity, local_time},
@@ -24,7 +24,7 @@ pub(super) fn recognises(text: &str) -> bool {
         || (text.starts_with("Identifiant PRM") && text.contains("Courbe de charge"))
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of_readings(bytes);
     let rows = csv::sound_rows(bytes, ';', &mut entries);
     let rows =

@@ -7,7 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Hints, ImportError, Imported, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, json, mt940,
+    Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, json, mt940,
     ofx, qif, vcard, xlsx,
 };
 
@@ -34,7 +34,7 @@ macro_rules! formats {
                 match self { $( Self::$name => $recognises(beginning), )* }
             }
 
-            pub(super) fn read(self, bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+            pub(super) fn read(self, bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
                 match self { $( Self::$name => $read(bytes, hints), )* }
             }
         }

@@ -9,7 +9,7 @@ use allod_protocol::model::{
 };
 
 use super::{
-    Format, Hints, ImportError, Imported,
+    Encoded, Format, Hints, ImportError,
     csv::{
         self,
         entries::{Entries, Entry},
@@ -26,7 +26,7 @@ pub(super) fn recognises(text: &str) -> bool {
     first.contains(',') && (first.contains("E-mail 1 - Value") || first.contains("Phone 1 - Value"))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of(bytes, "contact", &[]);
     let (titles, rows) = csv::titled_rows(bytes, &mut entries);
     let fields = Naming::new(Kind::parse("contact").ok().and_then(|kind| Schema::of(&kind))).assign(&titles);

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use allod_protocol::model::value::{Decimal, Moment};
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Encoded, Format, Hints, ImportError, Reason,
     csv::entries::{Entries, Entry},
     markup::{Document, Tree},
     text::decode,
@@ -26,7 +26,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with('<') && text.contains("naesb.org/espi")
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
     let feed = document.root().all(&["entry"]);
     let meters = Linked::of(&feed, "UsagePoint", "related");

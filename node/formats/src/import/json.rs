@@ -29,7 +29,7 @@ use serde::{
 use serde_json::{Value as Json, error::Category, value::RawValue};
 
 use super::{
-    Collected, Format, Hints, ImportError, ImportItem, Imported, JsonFault, Notes, Position, Reason,
+    Collected, Encoded, Format, Hints, ImportError, ImportItem, JsonFault, Notes, Position, Reason,
     digest::Content,
     drafts::{Draft, Drafts, uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
@@ -56,7 +56,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with(['{', '['])
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let kind = hints.kind;
     let (text, encoding) = decode(bytes);
     let schema = kind.and_then(Schema::of);

@@ -2,10 +2,18 @@
 
 use allod_platform::sandbox::{Allowance, Limits, MIB};
 
-/// The largest file. It is read into memory, and its records take several times as much.
+/// The largest file. It is read into memory, and its encoded records take about twice as much.
 pub const FILE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The most records in one file, enough for ten years of a busy shop's sales.
 pub const RECORDS_MAX: usize = 1_000_000;
+/// The most texts that a file's encoded records share, enough for forty years of days. Further ones are spelled out.
+pub(crate) const WORDS_MAX: usize = 16_384;
+/// The longest of those texts, enough for a field's name and for a natural key with an account.
+pub(crate) const WORD_MAX_BYTES: usize = 120;
+/// The most natural keys of a record. A reader makes one for a field at most, and a few for the whole.
+pub(crate) const NATURAL_KEYS_MAX: usize = 1_024;
+/// The size of an encoded record without its fields. Its identifier and its subject come from a cell each.
+pub(crate) const HEAD_MAX_BYTES: usize = 1024 * 1024;
 /// The most skips that are listed. Further ones are only counted.
 pub(crate) const SKIPS_MAX: usize = 10_000;
 /// The total size of the texts that the listed skips quote, such as a column's title for each row.
@@ -53,8 +61,8 @@ pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
 pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 
-/// The memory that a file's records may take. Bank rows take 15 times their size, and terse readings or a compressed
-/// workbook up to 60 times. The base is small, since each file of an archive gets its own.
+/// The memory that a file's records would take if all were decoded. Bank rows take 15 times their size, and terse
+/// readings or a compressed workbook up to 60 times. The base is small, since each file of an archive gets its own.
 pub(crate) const PRODUCED_BYTES: Allowance = Allowance { base: MIB / 4, per_mib: 96 * MIB, most: 4_096 * MIB };
 /// The files of a collected archive together get the budget of one file of this many times the archive's size.
 pub(crate) const COLLECTED_RATIO_MAX: u64 = 4;

@@ -8,7 +8,7 @@ mod details;
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason,
+    Encoded, Format, Hints, ImportError, Reason,
     cell_parsing::{compact_day, plain_number},
     csv::entries::{Entries, Entry},
     references::{self, Differing, Overlaps},
@@ -19,7 +19,7 @@ pub(super) fn recognises(text: &str) -> bool {
     [":25:", ":60"].iter().all(|tag| text.lines().any(|line| line.starts_with(tag)))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let text = decode(bytes).0;
     let mut entries = Entries::of_payments(bytes);
     let (mut account, mut currency, mut sum) = ("", "", None);

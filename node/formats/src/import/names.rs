@@ -1,6 +1,9 @@
 //! Derives field names and record ids from the names in a file.
 
-use std::collections::{HashMap, HashSet};
+use std::{
+    borrow::Cow,
+    collections::{HashMap, HashSet},
+};
 
 use allod_protocol::model::{
     path::{FieldName, ID_FIELD, RecordId},
@@ -21,10 +24,15 @@ pub(super) const SOURCE_ID: &str = "source_id";
 /// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`. Characters in `keep`
 /// are preserved. A long name is truncated and gets a digest. Returns `None` if no letter or digit remains.
 pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
-    let mut plain = String::new();
+    let mut plain = String::with_capacity(foreign.len());
+    // Most cells of a table come here, and ASCII needs no decomposing.
+    let bare: Cow<'_, str> = match foreign.is_ascii() {
+        true => foreign.into(),
+        false => foreign.nfkd().filter(|letter| !is_combining_mark(*letter)).collect(),
+    };
     // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes it (`kWh`, `eMail`).
     let (mut after_small, mut word) = (false, 0);
-    for letter in foreign.nfkd().filter(|letter| !is_combining_mark(*letter)) {
+    for letter in bare.chars() {
         if letter.is_ascii_uppercase() && after_small && word > 1 {
             plain.push('_');
             word = 0;

@@ -7,7 +7,7 @@ use std::collections::{HashMap, HashSet};
 use allod_protocol::model::value::{Scalar, Value};
 
 use super::{
-    Format, Hints, ImportError, ImportItem, Imported, Reason,
+    Encoded, Format, Hints, ImportError, ImportItem, Reason,
     cell_parsing::{compact_day, plain_number},
     csv::entries::{Entries, Entry},
     field_name,
@@ -25,7 +25,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with("OFXHEADER") || (text.starts_with('<') && text.contains("<OFX>"))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
     let (mut entries, mut payments) = (Entries::of_payments(bytes), Vec::new());
     let (mut account, mut currency) = ("", "");
@@ -62,7 +62,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Imported, ImportError>
     entries.skip(line, Reason::UnsignedDebits {});
     // The signs are set last, so that a payment is identified by what its file says.
     let mut imported = entries.finish(Format::Ofx)?;
-    imported.records.iter_mut().for_each(sign_by_type);
+    imported.records.edit(|_, payment| sign_by_type(payment));
     Ok(imported)
 }
 

@@ -3,7 +3,7 @@
 //! A split payment is one record, with its parts as fields.
 
 use super::{
-    Format, Hints, ImportError, Imported, Reason, Topic, Understood,
+    Encoded, Format, Hints, ImportError, Reason, Topic, Understood,
     cell_parsing::{Days, Numbers},
     csv::entries::{Entries, Entry},
     text::decode,
@@ -35,7 +35,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.lines().any(|line| line.get(..6).is_some_and(|start| start.eq_ignore_ascii_case("!type:")))
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let text = decode(bytes).0;
     let mut entries = Entries::of_payments(bytes);
     let payments = payments(&text, &mut entries);

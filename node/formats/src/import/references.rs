@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::{ImportItem, digest::Digest, text_of};
+use super::{ImportItem, Records, digest::Digest, text_of};
 
 /// What it means that two equal payments in two files have different references.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,19 +22,19 @@ pub(super) fn is_reference(text: &str) -> bool {
 }
 
 /// Adds the `bank_reference` to each payment's identity, unless it would match another payment of the file too.
-pub(super) fn identify(payments: &mut [ImportItem], differing: Differing) {
-    let marks: Vec<_> = payments.iter().map(marks_of).collect();
+pub(super) fn identify(payments: &mut Records, differing: Differing) {
+    let marks: Vec<_> = payments.iter().map(|payment| marks_of(&payment)).collect();
     let mut counts = HashMap::<&str, usize>::new();
     for mark in marks.iter().flatten() {
         *counts.entry(mark).or_default() += 1;
     }
-    for (payment, marks) in payments.iter_mut().zip(&marks) {
-        let own: Vec<String> = marks.iter().filter(|mark| counts[mark.as_str()] == 1).cloned().collect();
+    payments.edit(|index, payment| {
+        let own: Vec<String> = marks[index].iter().filter(|mark| counts[mark.as_str()] == 1).cloned().collect();
         if differing == Differing::TwoPayments {
             payment.identity.given = own.first().map(|mark| format!("notice:{mark}"));
         }
         payment.identity.likely.splice(..0, own);
-    }
+    });
 }
 
 /// One mark for the booking day and one for the value date, since a notice may have only the second.

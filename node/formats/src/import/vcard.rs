@@ -39,7 +39,7 @@ use self::{
     property::{Content as Held, OMITTED_YEAR, Property, soft_breaks},
 };
 use super::{
-    Collected, Format, Hints, ImportError, Imported, Notes, Position, Reason,
+    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason,
     cell_parsing::Days,
     drafts::{Draft, Drafts, content_of, joined_name, uid},
     limits::PROPERTY_MAX_BYTES,
@@ -55,7 +55,7 @@ pub(super) fn recognises(text: &str) -> bool {
     text.lines().any(begins_card)
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let kind = hints.kind;
     let (encoding, mark) = text::encoding(bytes);
     let decoded;

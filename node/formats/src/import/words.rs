@@ -5,7 +5,7 @@ use std::{
     sync::LazyLock,
 };
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::names::plain_name;
 
@@ -85,7 +85,7 @@ struct Dates {
     fillers: HashSet<String>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Way {
     Out,
     In,
@@ -160,7 +160,10 @@ impl Cells {
 
     /// Whether a text, reduced to lowercase letters, is how a card issuer labels a repayment.
     pub(super) fn is_repayment(&self, letters: &str) -> bool {
-        self.repayment.iter().any(|words| letters.contains(words))
+        // This runs for each row. On short texts `contains` calls `memcmp` at each place.
+        let has =
+            |words: &[u8]| letters.as_bytes().windows(words.len()).any(|part| part[0] == words[0] && part == words);
+        self.repayment.iter().any(|words| has(words.as_bytes()))
     }
 
     /// Whether a cell is blank or a placeholder such as `-` or `n/a`.

@@ -8,16 +8,16 @@ use calamine::{DataRef, Reader, Xlsx};
 use zip::ZipArchive;
 
 use super::{
-    Format, Hints, ImportError, Imported, LooksLike, Position, Reason, Skipped, Topic, detect,
+    Encoded, Format, Hints, ImportError, LooksLike, Position, Reason, Skipped, Topic, detect,
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
 const DAMAGED: ImportError = ImportError::UnknownFormat { looks_like: LooksLike::Damaged };
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     refuse_bombs(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-    let (mut all, mut left_out, mut room) = (None::<Imported>, Vec::new(), FILE_MAX_BYTES);
+    let (mut all, mut left_out, mut room) = (None::<Encoded>, Vec::new(), FILE_MAX_BYTES);
     let mut any_mapped = false;
     for name in workbook.sheet_names() {
         let table = table(&mut workbook, &name, room)?;
@@ -26,7 +26,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
             continue;
         }
         let format = detect::format(table.as_bytes(), "").unwrap_or(Format::Csv);
-        let read = |map| super::read(table.as_bytes(), Hints { name: &name, format: Some(format), map, ..*hints });
+        let read =
+            |map| super::read_encoded(table.as_bytes(), Hints { name: &name, format: Some(format), map, ..*hints });
         let mut sheet = read(hints.map);
         let is_mapped = hints.map.is_some() && sheet.is_ok();
         if hints.map.is_some() && matches!(sheet, Err(ImportError::NoColumn { .. })) {
@@ -35,9 +36,9 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Imported, ImportEr
         }
         any_mapped |= is_mapped;
         match (sheet, &mut all) {
-            (Ok(sheet), None) => all = Some(Imported { format: Format::Xlsx, ..sheet }),
+            (Ok(sheet), None) => all = Some(Encoded { format: Format::Xlsx, ..sheet }),
             (Ok(sheet), Some(all)) => {
-                all.records.extend(sheet.records);
+                all.records.extend(sheet.records.iter());
                 all.skipped.extend(sheet.skipped);
                 if is_mapped || all.notes.table.is_none() {
                     (all.notes, all.shape) = (sheet.notes, sheet.shape);

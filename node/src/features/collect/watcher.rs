@@ -25,7 +25,10 @@ use allod_core::{
 use allod_formats::import::{
     self, Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener,
 };
-use allod_protocol::{model::refusal::Code, step::command::Consent};
+use allod_protocol::{
+    model::{path::Kind, refusal::Code},
+    step::command::Consent,
+};
 use tokio::sync::Notify;
 
 use super::{
@@ -296,14 +299,14 @@ impl<'v> Visit<'v> {
             Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(Why::Output)),
             _ => return Ok(None),
         };
-        if format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved() || item.about.is_some())
-        {
+        let kinds = records.kinds();
+        if format == Format::Allod || kinds.iter().any(Kind::is_reserved) || !records.subjects().is_empty() {
             return Ok(None);
         }
         if !budget.takes_all(&records) {
             return Ok(Some(Why::Output));
         }
-        let dry_run = would_leave(self.api, &records).await?;
+        let dry_run = would_leave(self.api, &kinds).await?;
         if let Some(cut) = cut.filter(|_| !dry_run) {
             self.folder.records =
                 self.folder.records.saturating_sub(undo_all(self.api, cut, Consent::Missing).await?.removed);

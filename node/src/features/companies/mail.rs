@@ -90,7 +90,7 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
     }
     let import = request.import.map(whole_id).transpose()?;
     let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes: false };
-    let mut imported = writing.write(api, "mail", None, items).await?;
+    let mut imported = writing.write(api, "mail", None, items.into_iter().collect()).await?;
     imported.records += unchanged;
     imported.unchanged += unchanged;
     Ok(imported)

@@ -24,7 +24,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
         return Err(CliError::usage("cli-unknown-event", facts));
     }
     let screen = &session.screen;
-    let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
+    let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
     screen.remark("watch-begins", &Facts::none());
     while let Some(event) = events.next().await.map_err(|error| session.explain(error))? {
         let Ok(json) = serde_json::from_str::<Value>(&event.data) else { continue };

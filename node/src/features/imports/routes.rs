@@ -9,33 +9,36 @@ mod tables;
 #[cfg(test)]
 mod tests;
 mod unknown;
+mod writing;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
 use allod_core::{
-    daemon::{
-        limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
-        node::blocking,
-    },
+    daemon::node::blocking,
     failure::{Failure, NodeRefusal},
 };
 use allod_formats::{
-    import::{self, Format, Hints, ImportError, Imported, Position, Reason, Skipped, TableMap, TableMaps, Understood},
+    import::{
+        self, Format, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMap, TableMaps, Understood,
+    },
     json,
 };
-use allod_platform::process;
 use allod_protocol::{
-    model::{codec::Coded, id::ImportId, path::Selector, refusal::Refusal, value::Value as Kept},
-    step::command::{
-        self, AboutOtherView, BroughtView, Consent, GrantState, HeldBackView, ImportCounts, ImportItem, ImportPage,
-        ImportSoFar, ImportView, ImportedView, Mode,
+    model::{
+        id::ImportId,
+        path::{Kind, Selector},
+        refusal::Refusal,
+        value::Value as Kept,
     },
+    step::command::{self, AboutOtherView, BroughtView, Consent, GrantState, HeldBackView, ImportView, Mode},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
+pub use self::writing::Writing;
+use self::writing::hold_back;
 use crate::{
     api::{
         Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter,
@@ -46,13 +49,6 @@ use crate::{
     features::records::search,
     messages::Lang,
 };
-
-/// The prefix of an imported field's source. The file's name follows it.
-const SOURCE: &str = "import";
-/// The most records that an answer lists. The others are only counted.
-const BROUGHT_MAX: usize = 100;
-/// The most fields that an answer lists as held back.
-const HELD_BACK_MAX: usize = 1_000;
 
 pub fn routes() -> Routes {
     routes!("records", [import_file, imports, undo])
@@ -306,7 +302,7 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
         return Err(bad_parameter("number", "does not go with about").into());
     }
 
-    let wants_reserved = has_mine || kind.as_ref().is_some_and(allod_protocol::model::path::Kind::is_reserved);
+    let wants_reserved = has_mine || kind.as_ref().is_some_and(Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
     let (home, has_map) = (api.node().home().to_owned(), map.is_some());
     let read = move || {
@@ -321,20 +317,16 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
         Some(table) if parameters.flag("ask")? => return Err(ImportError::Unsure(Box::new(table)).into()),
         table => table,
     };
+    let kinds = records.kinds();
     // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
-    if from.is_some() && (format == Format::Allod || records.iter().any(|item| item.record.kind.is_reserved())) {
+    if from.is_some() && (format == Format::Allod || kinds.iter().any(Kind::is_reserved)) {
         return Err(NodeRefusal::ImportForeignExport {}.into());
     }
-    if from.is_some() && !yes && would_leave(&api, &records).await? {
+    if from.is_some() && !yes && would_leave(&api, &kinds).await? {
         return Err(NodeRefusal::ImportWouldLeave {}.into());
     }
-    if !wants_reserved {
-        skipped.extend(leave_out_reserved(&mut records));
-    }
-    if records.extract_if(.., |item| item.record.kind.is_computed()).count() > 0 {
-        skipped.push(Skipped { place: Position::List("answer".to_owned()), reason: Reason::Computed {} });
-    }
-    if let Some(columns) = number::columns(format, &records).filter(|_| asks_number) {
+    skipped.extend(leave_out_kinds(&mut records, &kinds, wants_reserved));
+    if let Some(columns) = asks_number.then(|| number::columns(format, &records)).flatten() {
         return Ok(Json(ImportedJson { format: format.as_str().to_owned(), columns, ..ImportedJson::default() }));
     }
     skipped.extend(unknown::leave_out(&api, &mut records).await?);
@@ -362,29 +354,27 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     Ok(Json(ImportedJson { table, skipped, numbered, ..imported }))
 }
 
-/// Drops records of reserved kinds. Any file may be a stranger's renamed export, made to change a rule or the address
-/// to which a letter goes.
-fn leave_out_reserved(records: &mut Vec<ImportItem>) -> Vec<Skipped> {
-    let kinds: BTreeSet<String> = records
-        .extract_if(.., |item| item.record.kind.is_reserved())
-        .map(|item| item.record.kind.to_string())
-        .collect();
-    kinds
-        .into_iter()
-        .map(|kind| Skipped { place: Position::List(kind.clone()), reason: Reason::Reserved { kind } })
-        .collect()
+/// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a stranger's renamed
+/// export, made to change a rule or the address to which a letter goes.
+fn leave_out_kinds(records: &mut Records, kinds: &BTreeSet<Kind>, wants_reserved: bool) -> Vec<Skipped> {
+    let reason = |kind: &Kind| match kind.is_reserved() && !wants_reserved {
+        true => Some(Reason::Reserved { kind: kind.to_string() }),
+        false => kind.is_computed().then_some(Reason::Computed {}),
+    };
+    let unwanted: Vec<(&str, Reason)> = kinds.iter().filter_map(|kind| Some((kind.as_str(), reason(kind)?))).collect();
+    if !unwanted.is_empty() {
+        records.retain(|kind, _| unwanted.iter().all(|(other, _)| *other != kind));
+    }
+    unwanted.into_iter().map(|(kind, reason)| Skipped { place: Position::List(kind.to_owned()), reason }).collect()
 }
 
-/// Whether importing these records could disclose something. The engine holds back changes to lent values, but allows
-/// new values in a lent column, and changes under a suspended grant.
-pub async fn would_leave(api: &Api, records: &[ImportItem]) -> Result<bool, Failure> {
-    let kinds: BTreeSet<&str> = records.iter().map(|item| item.record.kind.as_str()).collect();
+/// Whether importing records of these kinds could disclose something. The engine holds back changes to lent
+/// values, but allows new values in a lent column, and changes under a suspended grant.
+pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Result<bool, Failure> {
     let loans = crate::features::peers::routes::loans(api, None).await?;
     Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
-        let mut lent = loan
-            .selectors
-            .iter()
-            .filter(|lent| kinds.contains(lent.kind().as_str()) && !loan.taken_back.contains(lent));
+        let mut lent =
+            loan.selectors.iter().filter(|lent| kinds.contains(lent.kind()) && !loan.taken_back.contains(lent));
         match loan.state {
             GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
             GrantState::Suspended => lent.next().is_some(),
@@ -400,82 +390,6 @@ pub fn whole_id(text: String) -> Result<ImportId, Failure> {
     }
 }
 
-/// How the records of one file are written.
-pub struct Writing {
-    pub name: String,
-    pub import: Option<ImportId>,
-    pub dry_run: bool,
-    /// Whether values that peers hold may change.
-    pub yes: bool,
-}
-
-impl Writing {
-    pub async fn write(
-        self,
-        api: &Api,
-        format: &'static str,
-        mine: Option<ImportItem>,
-        records: Vec<ImportItem>,
-    ) -> Result<ImportedJson, Failure> {
-        let Self { name, import, dry_run, yes } = self;
-        let source = if name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{name}") };
-        let found = records.len();
-        let records = if dry_run { newest(records) } else { in_store_order(api, newest(records)).await? };
-        let superseded = (found - records.len()) as u64;
-        let mut all = ImportedView { so_far: ImportSoFar::of(import), ..ImportedView::default() };
-        let mine = mine.into_iter().map(|item| (vec![item], true));
-        for (place, (items, is_me)) in mine.chain(pages(records).map(|items| (items, false))).enumerate() {
-            let consent = if yes { Consent::Given } else { Consent::Missing };
-            let so_far = std::mem::take(&mut all.so_far);
-            let command =
-                command::Import { page: ImportPage { items, source: source.clone(), dry_run, consent, is_me, so_far } };
-            let cut_short = |failure: Failure| match failure.id {
-                "disk-full" if place > 0 => NodeRefusal::ImportCutShort {}.into(),
-                _ => failure,
-            };
-            let (page, _) = api.run(command).await.map_err(cut_short)?;
-            add(&mut all, page);
-        }
-        let _ = tokio::task::spawn_blocking(process::give_back_memory).await;
-        if !dry_run {
-            tokio::spawn(search::prepare(api.clone()));
-        }
-        let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
-        Ok(ImportedJson {
-            import: all.so_far.import.map(|import| import.long()),
-            format: format.to_owned(),
-            records: records + superseded,
-            new,
-            changed,
-            unchanged: unchanged + superseded,
-            stay_removed: all.stay_removed,
-            brought: all.brought.into_iter().map(BroughtJson::from).collect(),
-            held_back: all.held_back.into_iter().map(HeldBackJson::from).chain(others.iter().map(Into::into)).collect(),
-            held_back_more: all.held_back_more,
-            skipped: others.iter().map(SkippedJson::from).collect(),
-            ..ImportedJson::default()
-        })
-    }
-}
-
-fn add(all: &mut ImportedView, page: ImportedView) {
-    all.counts.records += page.counts.records;
-    all.counts.new += page.counts.new;
-    all.counts.changed += page.counts.changed;
-    all.counts.unchanged += page.counts.unchanged;
-    all.stay_removed += page.stay_removed;
-    all.brought.extend(page.brought.into_iter().take(BROUGHT_MAX - all.brought.len()));
-    hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
-    all.about_others.extend(page.about_others);
-    all.so_far = page.so_far;
-}
-
-fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView>, page_more: u64) {
-    let room = HELD_BACK_MAX - all.len();
-    *more += page_more + page.len().saturating_sub(room) as u64;
-    all.extend(page.into_iter().take(room));
-}
-
 /// Returns the fields of `contact/me`, or none if it does not exist yet.
 async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::FieldView>, Failure> {
     match api.run(command::Get::new(vec![path("contact/me")?], None)).await {
@@ -483,25 +397,6 @@ async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::Fie
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
         Err(failure) => Err(failure),
     }
-}
-
-/// Keeps only the last of the entries with the same identifier and customer. For example, a payment may appear first as
-/// pending and again as booked.
-fn newest(mut records: Vec<ImportItem>) -> Vec<ImportItem> {
-    let mut last = HashMap::new();
-    for (place, item) in records.iter().enumerate() {
-        if let Some(given) = &item.identity.given {
-            last.insert((item.record.kind.clone(), item.about.clone(), given.clone()), place);
-        }
-    }
-    let mut place = 0;
-    records.retain(|item| {
-        let given =
-            item.identity.given.as_ref().map(|given| (item.record.kind.clone(), item.about.clone(), given.clone()));
-        place += 1;
-        given.is_none_or(|given| last[&given] == place - 1)
-    });
-    records
 }
 
 /// What each import brought, newest first.
@@ -548,43 +443,4 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         import = page.import.import.long();
         after = page.next;
     }
-}
-
-/// Sorts the records of a large file in the store's order. A small file keeps its order, because the answer lists its
-/// records in that order.
-async fn in_store_order(api: &Api, records: Vec<ImportItem>) -> Result<Vec<ImportItem>, Failure> {
-    if records.len() <= IMPORT_WRITES_MAX {
-        return Ok(records);
-    }
-    let mut places = Vec::with_capacity(records.len());
-    for some in records.chunks(IMPORT_WRITES_MAX) {
-        let paths = some.iter().map(|item| item.record.clone()).collect();
-        places.extend(api.run(allod_protocol::operations::import::StoreOrder(paths)).await?.0);
-    }
-    let mut placed: Vec<_> = places.into_iter().zip(records).collect();
-    placed.sort_by_cached_key(|(place, _)| *place);
-    Ok(placed.into_iter().map(|(_, item)| item).collect())
-}
-
-/// Splits records into pages that each fit one engine step. An oversized record gets its own page.
-fn pages(records: Vec<ImportItem>) -> impl Iterator<Item = Vec<ImportItem>> {
-    let mut records = records.into_iter().peekable();
-    std::iter::from_fn(move || {
-        let mut page = Vec::new();
-        let (mut writes, mut size_bytes) = (0, 0);
-        while let Some(record) = records.next_if(|record| {
-            // A new record writes its row and its identities. A changed one writes the former version of each field.
-            writes += record.fields.len().max(1 + record.identity.likely.len());
-            size_bytes += record_bytes(record);
-            page.is_empty() || (writes <= IMPORT_WRITES_MAX && size_bytes <= IMPORT_CHUNK_MAX_BYTES)
-        }) {
-            page.push(record);
-        }
-        (!page.is_empty()).then_some(page)
-    })
-}
-
-fn record_bytes(record: &ImportItem) -> usize {
-    let path = record.record.to_string().len();
-    path + record.fields.iter().map(|(name, value)| name.as_str().len() + value.encode().len()).sum::<usize>()
 }

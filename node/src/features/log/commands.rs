@@ -79,7 +79,7 @@ fn line(screen: &Screen, line: &LineJson) -> Option<String> {
 async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
     let screen = &session.screen;
     // Subscribe before reading the first page, so that no entry is missed in between.
-    let mut events = session.client.watch(None).await.map_err(|error| session.explain(error))?;
+    let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
     let mut cursor = page.after.clone();
     let mut shown: HashSet<(String, u64)> = HashSet::new();
     loop {

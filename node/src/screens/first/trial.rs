@@ -119,7 +119,7 @@ fn see(name: &str, upload: &Upload) -> Option<Seen> {
     let (mut records, mut is_unsure) = (Vec::new(), false);
     for (file, _) in &upload.files {
         match file.content.as_ref().map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None))) {
-            Ok(Ok(read)) => records.extend(read.records),
+            Ok(Ok(read)) => records.extend(read.records.iter()),
             Ok(Err(ImportError::Unsure(_))) => is_unsure = true,
             _ => {}
         }

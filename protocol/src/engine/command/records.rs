@@ -44,10 +44,10 @@ impl Live {
     }
 
     pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<ImportedView, StepError> {
-        let items = std::mem::take(&mut page.items);
+        let (items, mut settled) = (std::mem::take(&mut page.items), std::mem::take(&mut page.settled).into_iter());
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
-            let taken = import.take(tx, item)?;
+            let taken = import.take(tx, item, settled.next())?;
             import.count(taken);
         }
         let import::Imported { view, written, gone, about } = import.finish(tx)?;

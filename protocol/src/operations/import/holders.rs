@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 use crate::{
     model::{
         id::RelationshipId,
-        path::{FieldPath, Selector},
+        path::{FieldName, FieldPath, Selector},
     },
     peer::{about, case::Case, relationship::Relationship},
     sharing::{delivery::Followers, grant::Grant},
     step::{
-        command::{Direction, Mode, PeerState, Whose},
+        command::{Direction, ImportItem, Mode, PeerState, Whose},
         store::StoreFault,
         tx::Tx,
     },
@@ -27,6 +27,17 @@ pub(super) struct Holders {
 impl Holders {
     pub(super) fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
         Ok(Self { followers: Followers::of(tx)?, live: None })
+    }
+
+    /// Whether a peer would be told of this item's record if it were new. Only a field that has had a value can be lent
+    /// by name, so that takes a column.
+    pub(super) fn follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> Result<bool, StoreFault> {
+        for name in item.fields.iter().map(|(name, _)| name).chain([&FieldName::id()]) {
+            if self.followers.any_of_column(tx, &item.record.kind, name)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// The names of the peers that would see the change. A new field counts only for peers that borrow it by name,

@@ -7,10 +7,13 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use super::{payment::is_another, places::Place};
+use super::{
+    payment::{is_another, is_another_than},
+    places::Place,
+};
 use crate::{
     model::{
-        path::{FieldName, RecordId, RecordPath},
+        path::{FieldName, Kind, RecordId, RecordPath},
         schema::Schema,
         value::Value,
     },
@@ -27,7 +30,7 @@ use crate::{
     },
     sharing::grant::hex,
     step::{
-        command::{Identity, ImportItem, Whose},
+        command::{Identity, ImportItem, Settled, Whose},
         store::StoreFault,
         table::Key,
         tx::{StepError, Tx},
@@ -50,6 +53,47 @@ pub(super) struct Who {
     pub(super) stays_removed: bool,
     given: Option<Given>,
     marks: Vec<[u8; 16]>,
+}
+
+/// The blinded forms of an item's identities.
+pub(super) struct Marks {
+    pub(super) given: Option<Given>,
+    /// Those that are stored with its record. That of its identifier comes first.
+    pub(super) kept: Vec<[u8; 16]>,
+    former: Vec<[u8; 16]>,
+}
+
+impl Marks {
+    pub(super) fn of(tx: &Tx<'_>, kind: &Kind, identity: &Identity, said: Option<Whose>) -> Self {
+        let within = within(said);
+        let mark = |text: &str| tx.identity_tag(kind, &within, text);
+        let (mut given, mut kept, mut former) = (None, Vec::with_capacity(1 + identity.likely.len()), Vec::new());
+        if let Some(text) = &identity.given {
+            let whole = tx.identity_tag(kind, b"", text);
+            given = Some(Given { sort: tx.identity_tag(kind, b"sort", sort_of(text)), whole });
+            kept.push(if within.is_empty() { whole } else { mark(text) });
+        }
+        for text in &identity.likely {
+            match text.strip_prefix(Identity::FORMER) {
+                Some(text) => former.push(mark(text)),
+                None => kept.push(mark(text)),
+            }
+        }
+        Self { given, kept, former }
+    }
+
+    /// All other marks by which [`Who::of`] may find the item's record.
+    pub(super) fn only_looked_up(
+        &self,
+        tx: &Tx<'_>,
+        item: &ImportItem,
+        said: Option<Whose>,
+    ) -> impl Iterator<Item = [u8; 16]> {
+        let unscoped = self.given.filter(|_| said.is_some()).map(|given| given.whole);
+        let listed = if said.is_some() && number_of(item).is_some() { &item.identity.likely[..] } else { &[] };
+        let listed = listed.iter().map(|text| tx.identity_tag(&item.record.kind, b"", text));
+        self.former.iter().copied().chain(unscoped).chain(listed)
+    }
 }
 
 pub(super) struct Circumstances<'i> {
@@ -82,6 +126,30 @@ impl Circumstances<'_> {
 }
 
 impl Who {
+    /// What [`Self::of`] would find for a settled item, without reading an identity. `None` if its record turns out to
+    /// be another item's.
+    pub(super) fn of_settled(
+        tx: &Tx<'_>,
+        item: &ImportItem,
+        Settled { kind, tag }: Settled,
+        around: &Circumstances<'_>,
+    ) -> Result<Option<Self>, StoreFault> {
+        let row: Option<RecordRow> = tx.packed(&Key::record(kind, tag))?;
+        let is_other_payment = row.as_ref().map_or(Ok(false), |row| is_another_than(tx, row, item))?;
+        if is_other_payment || (around.is_taken)(tag) {
+            return Ok(None);
+        }
+        Ok(Some(Self {
+            record: item.record.clone(),
+            tag,
+            is_known_by_identifier: row.is_some() && item.identity.given.is_some(),
+            stays_removed: row.is_none() && around.some_were_removed && is_no_news(tx, tag, item)?,
+            row,
+            given: None,
+            marks: Vec::new(),
+        }))
+    }
+
     pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> Result<Self, StepError> {
         let kind = &item.record.kind;
         let own_words;
@@ -93,16 +161,8 @@ impl Who {
             &item.identity
         };
         let within = within(around.said);
-        let given = identity.given.as_ref().map(|given| Given {
-            sort: tx.identity_tag(kind, b"sort", sort_of(given)),
-            whole: tx.identity_tag(kind, b"", given),
-        });
-        let likely = identity.likely.iter().filter(|text| !text.starts_with(Identity::FORMER));
-        let likely = likely.map(|text| tx.identity_tag(kind, &within, text));
-        let former = identity.likely.iter().filter_map(|text| text.strip_prefix(Identity::FORMER));
-        let former: Vec<[u8; 16]> = former.map(|text| tx.identity_tag(kind, &within, text)).collect();
-        let scoped = identity.given.as_ref().map(|given| tx.identity_tag(kind, &within, given));
-        let marks: Vec<[u8; 16]> = scoped.into_iter().chain(likely).collect();
+        let Marks { given, kept: marks, former } = Marks::of(tx, kind, identity, around.said);
+        let scoped = given.map(|_| marks[0]);
         let me = around.me_tag;
         let found = |record, is_known_by_identifier| -> Result<Self, StoreFault> {
             let row: Option<RecordRow> = tx.packed(&Key::record(tx.kind_tag(kind), record))?;

@@ -16,15 +16,24 @@ const BOOKED_WITHIN: u64 = 6;
 const COUNTER_MAX: u32 = 10_000;
 /// The fields that say who was paid, best first.
 const TEXTS: [&str; 2] = ["counterparty", "description"];
+const PAYMENT: &str = "transaction";
 const DAY_MICROS: u64 = 86_400_000_000;
 
 /// Whether the item is a different payment from the stored one. Values that the person typed are ignored.
 pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
     let kind = &item.record.kind;
-    if kind.as_str() != "transaction" {
+    if kind.as_str() != PAYMENT {
         return Ok(false);
     }
-    let Some(row) = tx.packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? else { return Ok(false) };
+    let row = tx.packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))?;
+    row.map_or(Ok(false), |row| is_another_than(tx, &row, item))
+}
+
+/// Like [`is_another`], for a row that was read already.
+pub(super) fn is_another_than(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+    if row.kind.as_str() != PAYMENT {
+        return Ok(false);
+    }
     let both = |name: &str| -> Result<Option<[Value; 2]>, StoreFault> {
         let stored = row.fields.iter().find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
         let brought = item.fields.iter().find(|(field, _)| field.as_str() == name);
@@ -49,6 +58,9 @@ pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Re
 }
 
 fn days_apart([one, other]: &[Value; 2]) -> Option<u64> {
+    if one == other {
+        return Some(0);
+    }
     let midnight = |date: &Value| Moment::parse(&format!("{date}T00:00:00Z")).map(Moment::as_micros);
     Some(midnight(one)?.abs_diff(midnight(other)?) / DAY_MICROS)
 }

@@ -11,7 +11,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{ImportId, some_of},
-        limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX},
+        limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX, UNDONE_PER_STEP_MAX},
         path::{FieldName, RecordPath},
         refusal::Refusal,
         time::Timestamp,
@@ -88,7 +88,7 @@ impl ImportRow {
         id: ImportId,
         source: String,
         counts: &ImportCounts,
-        wrote: Vec<Wrote>,
+        wrote: &[Wrote],
     ) -> Result<(), StoreFault> {
         let at = tx.wall();
         let known: Option<Self> = tx.get(&Key::import(id))?;
@@ -99,8 +99,8 @@ impl ImportRow {
         if !row.sources.contains(&source) && row.sources.len() < IMPORT_SOURCES_MAX {
             row.sources.push(source.clone());
         }
-        if !wrote.is_empty() {
-            tx.put(&Key::import_page(id, row.pages), &PageRow { at, source, wrote });
+        for some in wrote.chunks(UNDONE_PER_STEP_MAX) {
+            tx.put(&Key::import_page(id, row.pages), &PageRow { at, source: source.clone(), wrote: some.to_vec() });
             row.pages += 1;
         }
         tx.put(&Key::import(id), &row);

@@ -70,6 +70,11 @@ impl Followers {
         Ok(marked)
     }
 
+    /// Whether any grant follows this field in all records of a kind.
+    pub(crate) fn any_of_column(&mut self, tx: &Tx<'_>, kind: &Kind, field: &FieldName) -> Result<bool, StoreFault> {
+        Ok(!self.none && !self.of_column(tx, kind, field)?.is_empty())
+    }
+
     /// The `concerned` peers that would be told if this field changed.
     pub fn of_field(
         &mut self,
@@ -103,7 +108,7 @@ impl Followers {
         let of_column: &[_] = match whose {
             Whose::Nobody => &[],
             Whose::Peer(peer) => &followers_among(tx, &column, peer)?,
-            Whose::Ours | Whose::Everybody => self.of_column(tx, path)?,
+            Whose::Ours | Whose::Everybody => self.of_column(tx, &path.record.kind, &path.field)?,
         };
         let is_gift = gift::is_given(&path.record);
         for (id, row) in of_column.iter().filter(|(_, row)| concerned(row.relationship, &column)) {
@@ -118,9 +123,13 @@ impl Followers {
         Ok(found)
     }
 
-    fn of_column(&mut self, tx: &Tx<'_>, path: &FieldPath) -> Result<&[(GrantId, FollowerRow)], StoreFault> {
-        let column = (path.record.kind.clone(), path.field.clone());
-        match self.columns.entry(column) {
+    fn of_column(
+        &mut self,
+        tx: &Tx<'_>,
+        kind: &Kind,
+        field: &FieldName,
+    ) -> Result<&[(GrantId, FollowerRow)], StoreFault> {
+        match self.columns.entry((kind.clone(), field.clone())) {
             Entry::Occupied(known) => Ok(known.into_mut()),
             Entry::Vacant(unknown) => {
                 let (kind, field) = unknown.key().clone();

@@ -95,7 +95,9 @@ pub struct ImportedView {
     pub counts: ImportCounts,
     /// How many of the unchanged records stay removed, because the person removed them and the file has nothing new.
     pub stay_removed: u64,
-    /// The new and the changed ones.
+    /// How many of the new records were written whole, because nobody had to be told of their fields.
+    pub written_whole: u64,
+    /// The first of the new and the changed ones.
     pub brought: Vec<BroughtView>,
     pub held_back: Vec<HeldBackView>,
     /// How many more changes were held back than are listed.

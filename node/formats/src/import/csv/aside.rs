@@ -12,8 +12,8 @@ use super::{
 };
 
 impl Table<'_> {
-    /// The reason to skip this row, if any. `is_first` marks the row right below the header.
-    pub(super) fn aside(&self, cells: &StringRecord, is_first: bool) -> Option<Reason> {
+    /// The reason to skip this row, if any. `day` is its date, and `is_first` marks the row right below the header.
+    pub(super) fn aside(&self, cells: &StringRecord, day: Option<&str>, is_first: bool) -> Option<Reason> {
         let columns = &self.columns.0;
         let mut said = cells.iter().filter(|cell| !cell.trim().is_empty());
         let first = said.next().unwrap_or_default().trim();
@@ -40,7 +40,7 @@ impl Table<'_> {
         }
         let when = self.when?;
         let amounts = self.money.as_ref().map(|money| money.cells(cells).count());
-        if self.day(cells, when).is_some() {
+        if day.is_some() {
             return match amounts {
                 Some(_) if self.texts_that_tell(cells).next().is_some_and(|text| WORDS.cells.is_balance(text)) => {
                     Some(Reason::Balance {})

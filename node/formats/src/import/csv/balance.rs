@@ -32,40 +32,44 @@ struct Link {
     upwards: Decimal,
 }
 
-pub(super) fn check(lines: &[Line<'_>]) -> Verdict {
-    let links = links(lines);
+pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
+    let (mut count, mut changes, mut not_falling, mut not_rising) = (0, false, Vec::new(), Vec::new());
+    for link in links(lines) {
+        count += 1;
+        changes |= link.first != link.second;
+        not_falling.extend((!link.falls()).then_some(link.line));
+        not_rising.extend((!link.rises()).then_some(link.line));
+    }
+    let gaps = if not_falling.len() <= not_rising.len() { not_falling } else { not_rising };
     // Some banks repeat today's balance on every line.
-    if links.iter().all(|link| link.first == link.second) {
+    if !changes || gaps.is_empty() {
         return Verdict::Follows;
     }
-    let (falling, rising) = (links.iter().filter(falls).count(), links.iter().filter(rises).count());
-    let holding = falling.max(rising);
-    if holding == links.len() {
-        return Verdict::Follows;
-    }
-    if holding * 2 < links.len() {
-        return Verdict::Unrelated;
-    }
-    let holds = |link: &&Link| if falling >= rising { falls(link) } else { rises(link) };
-    Verdict::Gaps(links.iter().filter(|link| !holds(link)).map(|link| link.line).collect())
+    if gaps.len() * 2 > count { Verdict::Unrelated } else { Verdict::Gaps(gaps) }
 }
 
 /// How many changes of the balance follow from the amounts, and how many there are.
-pub(super) fn holding(lines: &[Line<'_>]) -> (usize, usize) {
-    let mut links = links(lines);
-    links.retain(|link| link.first != link.second);
-    (links.iter().filter(falls).count().max(links.iter().filter(rises).count()), links.len())
+pub(super) fn holding<'t>(lines: impl Iterator<Item = Line<'t>>) -> (usize, usize) {
+    let (mut falling, mut rising, mut count) = (0, 0, 0);
+    for link in links(lines).filter(|link| link.first != link.second) {
+        falling += usize::from(link.falls());
+        rising += usize::from(link.rises());
+        count += 1;
+    }
+    (falling.max(rising), count)
 }
 
-fn falls(link: &&Link) -> bool {
-    link.first.plus(link.downwards) == Some(link.second)
+impl Link {
+    fn falls(&self) -> bool {
+        self.first.plus(self.downwards) == Some(self.second)
+    }
+
+    fn rises(&self) -> bool {
+        self.second.plus(self.upwards) == Some(self.first)
+    }
 }
 
-fn rises(link: &&Link) -> bool {
-    link.second.plus(link.upwards) == Some(link.first)
-}
-
-fn links(lines: &[Line<'_>]) -> Vec<Link> {
+fn links<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = Link> {
     struct Open {
         balance: Decimal,
         downwards: Decimal,
@@ -73,23 +77,17 @@ fn links(lines: &[Line<'_>]) -> Vec<Link> {
     }
     let nothing = Decimal::new(0, 0);
     let mut open: HashMap<&str, Open> = HashMap::new();
-    let mut links = Vec::new();
-    for line in lines {
-        let before = open.get_mut(line.account);
+    lines.filter_map(move |line| {
         let Some(balance) = line.balance else {
-            if let Some(before) = before {
-                before.downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
-                before.upwards = before.upwards.plus(line.amount).unwrap_or(nothing);
-            }
-            continue;
+            let before = open.get_mut(line.account)?;
+            before.downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
+            before.upwards = before.upwards.plus(line.amount).unwrap_or(nothing);
+            return None;
         };
-        if let Some(Open { balance: first, downwards, upwards }) = before {
-            let downwards = downwards.plus(line.amount).unwrap_or(nothing);
-            links.push(Link { line: line.line, first: *first, second: balance, downwards, upwards: *upwards });
-        }
-        open.insert(line.account, Open { balance, downwards: nothing, upwards: line.amount });
-    }
-    links
+        let before = open.insert(line.account, Open { balance, downwards: nothing, upwards: line.amount })?;
+        let downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
+        Some(Link { line: line.line, first: before.balance, second: balance, downwards, upwards: before.upwards })
+    })
 }
 
 #[cfg(test)]
@@ -104,7 +102,7 @@ mod tests {
             amount: decimal(amount).unwrap(),
             balance: decimal(balance),
         };
-        check(&lines.iter().enumerate().map(line).collect::<Vec<_>>())
+        check(lines.iter().enumerate().map(line))
     }
 
     #[test]

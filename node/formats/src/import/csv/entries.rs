@@ -8,11 +8,12 @@ use allod_protocol::model::{
 };
 
 use super::{
-    identity::{RowDraft, letters},
-    table::{PAYMENT_TEXTS, READING_TOLD_BY, take_settled},
+    drafts::{RowDraft, RowDrafts},
+    identity::{letters, take_settled},
+    table::{PAYMENT_TEXTS, READING_TOLD_BY},
 };
 use crate::import::{
-    Collected, Format, ImportError, Imported, Notes, Position, Reason,
+    Collected, Encoded, Format, ImportError, Notes, Position, Reason,
     budget::label,
     drafts::content_of,
     limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
@@ -86,7 +87,7 @@ impl Entry {
 pub(in crate::import) struct Entries {
     kind: Kind,
     told_by: &'static [&'static str],
-    drafts: Vec<RowDraft>,
+    drafts: RowDrafts,
     collected: Collected,
 }
 
@@ -94,7 +95,7 @@ impl Entries {
     /// Starts collecting rows of a kind. They are identified by their day and the fields in `told_by`.
     pub(in crate::import) fn of(file: &[u8], kind: &str, told_by: &'static [&'static str]) -> Self {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
-        Self { kind, told_by, drafts: Vec::new(), collected: Collected::of(file) }
+        Self { kind, told_by, drafts: RowDrafts::default(), collected: Collected::of(file) }
     }
 
     pub(in crate::import) fn of_payments(file: &[u8]) -> Self {
@@ -129,24 +130,23 @@ impl Entries {
             self.collected.checked(value, &place, name.as_str()).map(|value| (name, value))
         };
         let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
-        let (line, given, content) = (entry.line, entry.given, content_of(&fields));
-        let (amount, told_by) = (amount.filter(|_| is_payment), Some(told_by));
-        self.drafts.push(RowDraft {
-            line,
-            fields,
+        let draft = RowDraft {
+            line: entry.line,
             paid: None,
-            amount,
-            day,
-            account,
-            told_by,
-            given,
+            amount: amount.filter(|_| is_payment),
+            balance: None,
+            day: day.as_deref(),
+            account: &account,
+            told_by: Some(&told_by),
+            given: entry.given.as_ref().map(|(title, value)| (title.as_str(), value.as_str())),
             about: None,
-            content,
-        });
+            content: content_of(&fields),
+        };
+        self.drafts.push(draft, &fields);
         Ok(())
     }
 
-    pub(in crate::import) fn finish(mut self, format: Format) -> Result<Imported, ImportError> {
+    pub(in crate::import) fn finish(mut self, format: Format) -> Result<Encoded, ImportError> {
         take_settled(&self.kind, self.drafts, &mut self.collected)?;
         Ok(self.collected.finish(format, Notes::default()))
     }

@@ -1,8 +1,10 @@
 //! Identifies rows, so that a later export matches them even if their order or other details changed.
 
+use std::collections::HashMap;
+
 use allod_protocol::{
     model::{
-        path::{FieldName, RecordId},
+        path::{FieldName, Kind, RecordId, RecordPath},
         schema::Schema,
         value::{Decimal, Value},
     },
@@ -10,9 +12,13 @@ use allod_protocol::{
 };
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-use super::money::Paid;
+use super::{
+    drafts::{RowDraft, RowDrafts},
+    money::Paid,
+};
 use crate::import::{
-    digest::Digest,
+    Collected, ImportError, ImportItem, Position, Reason,
+    digest::{Digest, Short},
     drafts::{PHONE_DIGITS, name_of},
     names::Ids,
     text_of,
@@ -24,64 +30,130 @@ const TELLING: [&str; 2] = ["email", "phone"];
 /// Reduces a text to lowercase letters and digits without accents, so that encoding, spacing and case don't matter.
 pub(super) fn letters(text: &str) -> String {
     if text.is_ascii() {
-        return text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect();
+        let mut plain = String::with_capacity(text.len());
+        plain.extend(text.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| char::from(byte.to_ascii_lowercase())));
+        return plain;
     }
     let plain = text.nfkd().filter(|letter| letter.is_alphanumeric() && !is_combining_mark(*letter));
     plain.flat_map(char::to_lowercase).collect()
 }
 
-/// Gives each row an id and an identity. A duplicate row of a named kind gets no id.
-///
-/// Equal rows are numbered, independently of their position in the file.
-pub(super) fn settle(schema: Option<&Schema>, drafts: &[RowDraft]) -> (Vec<Option<RecordId>>, Vec<Identity>) {
-    let keys: Vec<Digest> = drafts.iter().map(key).collect();
-    let mut order: Vec<usize> = (0..drafts.len()).collect();
-    order.sort_unstable_by_key(|at| (keys[*at], drafts[*at].content, *at));
-    let is_named = schema.is_some_and(|schema| !schema.key.is_empty());
-    let (mut ids, mut found) = (Ids::default(), vec![None; drafts.len()]);
-    let mut identities = vec![Identity::default(); drafts.len()];
-    let (mut last, mut equal, mut same) = (None, 0, 0);
-    for at in order {
-        let draft = &drafts[at];
-        let (key, content) = (keys[at], draft.content);
-        equal = if last.is_some_and(|(other, _)| other == key) { equal + 1 } else { 1 };
-        same = if last == Some((key, content)) { same + 1 } else { 1 };
-        last = Some((key, content));
-        let given = draft.given.as_ref().map(|(title, value)| {
-            // The two sides of a transfer between one's own accounts may share an identifier.
-            let is_out = draft.paid.map(|paid| paid.is_marked_out).or(draft.amount.map(Decimal::is_negative));
-            let way = is_out.map_or("", |is_out| if is_out { "-" } else { "+" });
-            format!("{title}:{}:{way}:{value}", draft.account)
-        });
-        let mut likely = Vec::with_capacity(2);
-        if is_named {
-            likely.extend(people(&draft.fields));
-            found[at] = ids.give(schema, &draft.fields, None, content);
-        } else {
-            likely.push(format!("row:{}:{equal}", key.short()));
-            let told = given.as_ref().map_or(key, |given| Digest::of([given]));
-            let day = draft.day.as_ref().map_or_else(String::new, |day| format!("{day}-"));
-            found[at] = Some(ids.numbered(format!("{day}{}", told.short())));
-        }
-        let by_content = format!("content:{}:{same}", content.short());
-        match draft.paid {
-            // The content digest ignores signs, so it alone would confuse the two sides of a transfer.
-            Some(Paid { form, .. }) => likely.extend([
-                format!("{}{}:{}:{form}:{same}", Identity::EXACT, content.short(), draft.account),
-                format!("{}{by_content}", Identity::FORMER),
-            ]),
-            None => likely.push(by_content),
-        }
-        identities[at] = Identity { given, likely };
+/// A row's place among the rows that are like it.
+#[derive(Clone, Copy, Default)]
+struct Rank {
+    key: Short,
+    /// The digest in its id.
+    told: Short,
+    /// Its number among the rows with its key, and among those that also have its content. Both begin at 1.
+    equal: u32,
+    same: u32,
+}
+
+/// Gives rows their ids and identities, and makes records of them. A duplicate row of a named kind is skipped.
+pub(super) fn take_settled(kind: &Kind, mut drafts: RowDrafts, collected: &mut Collected) -> Result<(), ImportError> {
+    let named = Schema::of(kind).filter(|schema| !schema.key.is_empty());
+    let (ranks, order) = ranks(&drafts);
+    let mut ids = contested_ids(named, &drafts, &ranks, order);
+    for (index, rank) in ranks.into_iter().enumerate() {
+        drafts.free_before(index);
+        let (draft, fields) = drafts.with_fields(index);
+        let place = Position::Line(draft.line);
+        let id = match ids.remove(&index) {
+            Some(id) => id,
+            None if named.is_some() => {
+                collected.skip(place, Reason::SameRow {});
+                continue;
+            }
+            None => {
+                let base = base(&draft, rank);
+                RecordId::parse(&base).unwrap_or_else(|_| Ids::default().numbered(base))
+            }
+        };
+        let likely = if named.is_some() { people(&fields) } else { vec![format!("row:{}:{}", rank.key, rank.equal)] };
+        let (identity, about) = (identity(&draft, rank, likely), draft.about.map(str::to_owned));
+        collected.take(ImportItem { record: RecordPath { kind: kind.clone(), id }, fields, identity, about }, place)?;
     }
-    (found, identities)
+    Ok(())
+}
+
+/// Numbers equal rows, independently of their position in the file. Also returns the order that it went by.
+fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
+    let (mut ranks, mut keys) = (Vec::with_capacity(drafts.len()), Vec::with_capacity(drafts.len()));
+    for (index, draft) in (0_u32..).zip(drafts.iter()) {
+        let key = key(&draft).half();
+        let told = given(&draft).map_or(key, |given| Digest::of([given]).half());
+        ranks.push(Rank { key: key.short(), told: told.short(), equal: 1, same: 1 });
+        keys.push((key, index));
+    }
+    keys.sort_unstable();
+    let content = |index: u32| drafts.get(index as usize).content;
+    for equal in keys.chunk_by_mut(|one, other| one.0 == other.0).filter(|equal| equal.len() > 1) {
+        equal.sort_by_cached_key(|(_, index)| content(*index));
+        for pair in equal.windows(2) {
+            let (before, rank) = (ranks[pair[0].1 as usize], &mut ranks[pair[1].1 as usize]);
+            rank.equal = before.equal + 1;
+            rank.same = if content(pair[0].1) == content(pair[1].1) { before.same + 1 } else { 1 };
+        }
+    }
+    (ranks, keys.iter().map(|(_, index)| *index).collect())
+}
+
+/// The ids of the rows that may want the same one as another: named rows, and those that share their digest.
+fn contested_ids(
+    named: Option<&Schema>,
+    drafts: &RowDrafts,
+    ranks: &[Rank],
+    order: Vec<u32>,
+) -> HashMap<usize, RecordId> {
+    let mut digests: Vec<Short> = ranks.iter().map(|rank| rank.told).collect();
+    digests.sort_unstable();
+    let shared: Vec<Short> = digests.windows(2).filter(|pair| pair[0] == pair[1]).map(|pair| pair[0]).collect();
+    let mut ids = Ids::default();
+    let id = |index: usize| match named {
+        Some(_) => {
+            let (draft, fields) = drafts.with_fields(index);
+            Some((index, ids.give(named, &fields, None, draft.content)?))
+        }
+        None => {
+            shared.binary_search(&ranks[index].told).ok()?;
+            Some((index, ids.numbered(base(&drafts.get(index), ranks[index]))))
+        }
+    };
+    order.into_iter().map(|index| index as usize).filter_map(id).collect()
+}
+
+/// The id of a row without a name, unless an earlier row has it.
+fn base(draft: &RowDraft<'_>, rank: Rank) -> String {
+    draft.day.map_or_else(|| rank.told.to_string(), |day| format!("{day}-{}", rank.told))
+}
+
+fn given(draft: &RowDraft<'_>) -> Option<String> {
+    let (title, value) = draft.given?;
+    // The two sides of a transfer between one's own accounts may share an identifier.
+    let is_out = draft.paid.map(|paid| paid.is_marked_out).or(draft.amount.map(Decimal::is_negative));
+    let way = is_out.map_or("", |is_out| if is_out { "-" } else { "+" });
+    Some(format!("{title}:{}:{way}:{value}", draft.account))
+}
+
+/// Adds the natural keys of a row's content to those that it has.
+fn identity(draft: &RowDraft<'_>, Rank { same, .. }: Rank, mut likely: Vec<String>) -> Identity {
+    let content = draft.content.half().short();
+    match draft.paid {
+        // The content digest ignores signs, so it alone would confuse the two sides of a transfer.
+        Some(Paid { form, .. }) => likely.extend([
+            format!("{}{content}:{}:{form}:{same}", Identity::EXACT, draft.account),
+            format!("{}content:{content}:{same}", Identity::FORMER),
+        ]),
+        None => likely.push(format!("content:{content}:{same}")),
+    }
+    Identity { given: given(draft), likely }
 }
 
 /// The digest of a row's identifying fields.
-fn key(draft: &RowDraft) -> Digest {
-    let Some(told_by) = &draft.told_by else { return draft.content };
+fn key(draft: &RowDraft<'_>) -> Digest {
+    let Some(told_by) = draft.told_by else { return draft.content };
     let amount = draft.amount.map(|amount| amount.to_string()).unwrap_or_default();
-    Digest::of([draft.day.as_deref().unwrap_or_default(), &draft.account, &amount, told_by])
+    Digest::of([draft.day.unwrap_or_default(), draft.account, &amount, told_by])
 }
 
 /// One identity for the name with the email address, and one for the name with the phone number.
@@ -96,21 +168,4 @@ fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
             format!("{telling}:{value}:{name}")
         })
         .collect()
-}
-
-/// A row that is not a record yet. Its sign and its number among equal rows depend on the other rows.
-pub struct RowDraft {
-    pub(super) line: u64,
-    pub(super) fields: Vec<(FieldName, Value)>,
-    pub(super) paid: Option<Paid>,
-    /// A payment's signed amount, once the table's sign convention is known.
-    pub(super) amount: Option<Decimal>,
-    pub(super) day: Option<String>,
-    pub(super) account: String,
-    /// The text that identifies the row together with its date, account and amount.
-    pub(super) told_by: Option<String>,
-    /// The title of the identifier column, and this row's value in it.
-    pub(super) given: Option<(String, String)>,
-    pub(super) about: Option<String>,
-    pub(super) content: Digest,
 }

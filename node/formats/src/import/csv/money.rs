@@ -2,6 +2,7 @@
 
 use allod_protocol::model::value::{Decimal, Type};
 use csv::StringRecord;
+use serde::{Deserialize, Serialize};
 
 use super::{
     super::{
@@ -29,7 +30,7 @@ pub(super) struct Money {
 }
 
 /// The amount of one row as it is written. Its direction comes from its column, or from a word in the row.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Serialize, Deserialize)]
 pub(super) struct Paid {
     pub(super) amount: Amount,
     pub(super) fee: Option<Decimal>,

@@ -61,7 +61,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
             let line = |(amount, balance): (&Option<Decimal>, &Option<Decimal>)| {
                 Some(balance::Line { line: 0, account: "", amount: (*amount)?, balance: *balance })
             };
-            let (holding, links) = balance::holding(&numbers.iter().zip(balances).filter_map(line).collect::<Vec<_>>());
+            let (holding, links) = balance::holding(numbers.iter().zip(balances).filter_map(line));
             // No balance confirms the first row, so between two consistent readings the one with more amounts wins.
             let score = (holding, numbers.iter().flatten().filter(|number| !is_zero(**number)).count());
             if holding > 0 && score > best.0 && holding * 4 >= links * 3 {

@@ -9,6 +9,10 @@ use super::super::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
 /// The cell separators, most reliable first. A comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
 
+/// The room with which a row begins, which is enough for most rows of a bank.
+const ROW_BYTES: usize = 256;
+const ROW_CELLS: usize = 16;
+
 /// Normalises line ends to `\n`, so that a file has the same lines and values on every system.
 pub(super) fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
     if !text.contains('\r') {
@@ -81,7 +85,7 @@ impl Iterator for Rows<'_> {
     type Item = Row;
 
     fn next(&mut self) -> Option<Row> {
-        let mut cells = StringRecord::new();
+        let mut cells = StringRecord::with_capacity(ROW_BYTES, ROW_CELLS);
         // This can't fail, since the text is UTF-8 in memory and rows may differ in width.
         if !self.reader.read_record(&mut cells).unwrap_or(false) {
             return None;

@@ -2,13 +2,16 @@
 //!
 //! Money out is negative, however the table marks it. What the rows do not prove is guessed and marked as unsure.
 
-use allod_protocol::model::value::{Decimal, Scalar, Value};
+use allod_protocol::model::{
+    path::FieldName,
+    value::{Decimal, Scalar, Value},
+};
 
 use super::{
     balance::{self, Verdict},
-    identity::RowDraft,
+    drafts::{RowDraft, RowDrafts},
     map::{Credits, Fee, Sign, Topic, Unit},
-    money::{Amounts, Paid, is_zero},
+    money::{Amounts, is_zero},
     table::{Table, field_name},
 };
 use crate::import::{
@@ -26,18 +29,42 @@ struct Count {
 }
 
 impl Count {
-    fn of(drafts: &[RowDraft], way: Option<Way>) -> Self {
-        let amounts = drafts.iter().filter_map(|draft| Some(draft.paid?.amount));
-        amounts.filter(|amount| amount.way == way && !is_zero(amount.size)).fold(Self::default(), |count, amount| {
-            Self {
-                plus: count.plus + usize::from(!amount.is_negative),
-                minus: count.minus + usize::from(amount.is_negative),
-            }
-        })
+    fn add(&mut self, amount: Amount) {
+        self.plus += usize::from(!amount.is_negative);
+        self.minus += usize::from(amount.is_negative);
     }
 
     const fn all(self) -> usize {
         self.plus + self.minus
+    }
+}
+
+/// What the rows of a table say about its signs.
+#[derive(Default)]
+struct Evidence {
+    out: Count,
+    into: Count,
+    /// The amounts without a direction.
+    bare: Count,
+    /// Those of them that repay a card, zeros included.
+    repayments: Count,
+}
+
+impl Evidence {
+    fn of(drafts: &RowDrafts) -> Self {
+        let mut all = Self::default();
+        for (amount, told_by) in drafts.iter().filter_map(|draft| Some((draft.paid?.amount, draft.told_by))) {
+            if amount.way.is_none() && told_by.is_some_and(|text| WORDS.cells.is_repayment(text)) {
+                all.repayments.add(amount);
+            }
+            match amount.way {
+                _ if is_zero(amount.size) => {}
+                Some(Way::Out) => all.out.add(amount),
+                Some(Way::In) => all.into.add(amount),
+                None => all.bare.add(amount),
+            }
+        }
+        all
     }
 }
 
@@ -67,6 +94,59 @@ impl Signs {
     }
 }
 
+/// What is decided about a table's amounts.
+#[derive(Default)]
+pub(super) struct Reading {
+    signs: Option<Signs>,
+    /// Whether a word in each row gives its direction.
+    has_words: bool,
+    /// The field that names the payer, if payer and payee have a column each.
+    payer: Option<FieldName>,
+    /// Whether a fee usually has a minus. It is `None` unless fees were charged on top of the amounts.
+    fees_have_minus: Option<bool>,
+    is_in_cents: bool,
+}
+
+impl Reading {
+    /// Gives a row its amount.
+    pub(super) fn apply(&self, draft: &mut RowDraft<'_>) {
+        if let (Some(signs), Some(paid)) = (self.signs, &mut draft.paid) {
+            let amount = signs.signed(paid.amount);
+            if self.has_words && !paid.is_by_type {
+                paid.is_marked_out = amount.is_negative();
+            }
+            draft.amount = match (paid.fee, self.fees_have_minus) {
+                (Some(fee), Some(has_minus)) => amount.plus(if has_minus { fee } else { fee.negated() }),
+                _ => Some(amount),
+            };
+        }
+        if self.is_in_cents {
+            (draft.amount, draft.balance) = (draft.amount.map(hundredth), draft.balance.map(hundredth));
+        }
+    }
+
+    /// Brings the fields of a row into line with its amount, and adds that to them.
+    pub(super) fn complete(&self, draft: &RowDraft<'_>, fields: &mut Vec<(FieldName, Value)>) {
+        let Some(signs) = self.signs else { return };
+        // The payer is the counterparty of money in.
+        let is_in = || draft.paid.is_some_and(|paid| !signs.signed(paid.amount).is_negative());
+        if let Some(payer) = self.payer.as_ref().filter(|_| is_in()) {
+            let of = |name: &str| fields.iter().position(|(field, _)| field.as_str() == name);
+            if let (Some(payer), Some(payee), None) = (of(payer.as_str()), of("counterparty"), of("recipient")) {
+                let other_side = fields[payer].1.clone();
+                let recipient = std::mem::replace(&mut fields[payee].1, other_side);
+                fields.extend((payer != payee).then(|| (field_name("recipient"), recipient)));
+            }
+        }
+        for (name, value) in fields.iter_mut().filter(|_| self.is_in_cents) {
+            if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) = (name.as_str(), value) {
+                *number = hundredth(*number);
+            }
+        }
+        fields.extend(draft.amount.map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))));
+    }
+}
+
 fn size(number: Decimal) -> Decimal {
     if number.is_negative() { number.negated() } else { number }
 }
@@ -77,25 +157,13 @@ fn hundredth(number: Decimal) -> Decimal {
 
 impl Table<'_> {
     /// Gives each draft its amount. Returns the table's whole shape, of which `layout` is the first part.
-    pub(super) fn settle_amounts(
-        &mut self,
-        drafts: &mut [RowDraft],
-        layout: &str,
-        collected: &mut Collected,
-    ) -> String {
+    pub(super) fn settle_amounts(&mut self, drafts: &mut RowDrafts, layout: &str, collected: &mut Collected) -> String {
         let Some(amounts) = self.money.as_ref().map(|money| money.amounts) else { return layout.to_owned() };
         let is_apart = matches!(amounts, Amounts::Apart { .. });
-        let [out, into, bare] = [Some(Way::Out), Some(Way::In), None].map(|way| Count::of(drafts, way));
+        let Evidence { out, into, bare, repayments } = Evidence::of(drafts);
         let has_words = !is_apart && out.all() + into.all() > 0;
-        let repayments_with = |minus: bool| {
-            let is_repayment = |draft: &&RowDraft| {
-                draft.paid.is_some_and(|paid| paid.amount.is_negative == minus && paid.amount.way.is_none())
-                    && draft.told_by.as_ref().is_some_and(|text| WORDS.cells.is_repayment(text))
-            };
-            drafts.iter().filter(is_repayment).count()
-        };
-        let (repayments, is_repaid_with_plus) = (repayments_with(true), repayments_with(false) > 0);
-        let spent = out.all() + bare.minus - repayments;
+        let (repayments, is_repaid_with_plus) = (repayments.minus, repayments.plus > 0);
+        let spent = (out.all() + bare.minus).saturating_sub(repayments);
         let is_card = self.columns.0.iter().any(|column| WORDS.columns.card.contains(&column.bare));
         // Most rows of an account are money out. A card with as many of each sign may write them either way.
         let leans_out = spent > 0 && spent >= into.all() + bare.plus + usize::from(is_card);
@@ -132,122 +200,81 @@ impl Table<'_> {
             signs.is_turned = self.answer(Topic::Signs, |map| &mut map.signs, guess) == Sign::PlusIsOut;
         }
 
-        for draft in drafts.iter_mut() {
-            let Some(paid) = &mut draft.paid else { continue };
-            let amount = signs.signed(paid.amount);
-            if has_words && !paid.is_by_type {
-                paid.is_marked_out = amount.is_negative();
-            }
-            // If the direction words only repeat the signs, a reversal already has the right sign and is not reported.
-            if signs.is_reversal(paid.amount) && (is_apart || !signs.out_has_minus) {
+        // If the direction words only repeat the signs, a reversal already has the right sign and is not reported.
+        if out.all() + into.all() > 0 && (is_apart || !signs.out_has_minus) {
+            for draft in drafts.iter().filter(|draft| draft.paid.is_some_and(|paid| signs.is_reversal(paid.amount))) {
                 collected.skip(Position::Line(draft.line), Reason::Reversal {});
             }
-            draft.amount = Some(amount);
         }
-        self.settle_payers(drafts);
-        self.settle_fees(drafts);
+        let payer = self.columns.0.iter().find(|column| WORDS.columns.payer.contains(&column.plain));
+        let payer = payer.and_then(|column| column.name.clone());
+        drafts.reading = Reading { signs: Some(signs), has_words, payer, ..Reading::default() };
+        if drafts.have_fees {
+            self.settle_fees(drafts);
+        }
         self.settle_unit(drafts);
-        check_balances(drafts, signs.is_turned || signs.in_has_minus, collected);
-        for draft in drafts {
-            draft.fields.extend(draft.amount.map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))));
+        if drafts.have_balances {
+            check_balances(drafts, signs.is_turned || signs.in_has_minus, collected);
         }
         shape
     }
 
-    /// Makes the payer the counterparty of money in, if payer and payee have a column each.
-    fn settle_payers(&self, drafts: &mut [RowDraft]) {
-        let column = self.columns.0.iter().find(|column| WORDS.columns.payer.contains(&column.plain));
-        let Some(payer) = column.and_then(|column| column.name.as_ref()) else { return };
-        for draft in drafts.iter_mut().filter(|draft| draft.amount.is_some_and(|amount| !amount.is_negative())) {
-            let of = |name: &str| draft.fields.iter().position(|(field, _)| field.as_str() == name);
-            if let (Some(payer), Some(payee), None) = (of(payer.as_str()), of("counterparty"), of("recipient")) {
-                let other_side = draft.fields[payer].1.clone();
-                let recipient = std::mem::replace(&mut draft.fields[payee].1, other_side);
-                draft.fields.extend((payer != payee).then(|| (field_name("recipient"), recipient)));
-            }
-        }
-    }
-
     /// Adds fees that were charged on top to the amounts. The balance or the title may prove whether they were.
-    fn settle_fees(&mut self, drafts: &mut [RowDraft]) {
-        let fees: Vec<Decimal> = drafts.iter().filter_map(|draft| draft.paid?.fee).collect();
-        if fees.is_empty() {
-            return;
-        }
+    fn settle_fees(&mut self, drafts: &mut RowDrafts) {
+        let fees = || drafts.iter().filter_map(|draft| draft.paid?.fee);
         // A fee with the rarer sign was refunded.
-        let has_minus = fees.iter().filter(|fee| fee.is_negative()).count() * 2 > fees.len();
-        let with_fee = |draft: &RowDraft| match draft.paid {
-            Some(Paid { fee: Some(fee), .. }) => draft.amount?.plus(if has_minus { fee } else { fee.negated() }),
-            _ => draft.amount,
-        };
-        let (included, _) = balance::holding(&lines(drafts, |draft| draft.amount));
-        let (extra, _) = balance::holding(&lines(drafts, with_fee));
+        let has_minus = fees().filter(|fee| fee.is_negative()).count() * 2 > fees().count();
+        let (included, _) = balance::holding(lines(drafts, false));
+        drafts.reading.fees_have_minus = Some(has_minus);
+        let (extra, _) = balance::holding(lines(drafts, false));
         let is_net = self.money.iter().flat_map(|money| money.columns(&self.columns)).any(|column| column.is_net());
         if extra != included || is_net {
             self.map.fee.get_or_insert(if extra > included { Fee::Extra } else { Fee::Included });
         }
-        if self.answer(Topic::Fee, |map| &mut map.fee, Fee::Extra) == Fee::Extra {
-            drafts.iter_mut().for_each(|draft| draft.amount = with_fee(draft));
+        if self.answer(Topic::Fee, |map| &mut map.fee, Fee::Extra) != Fee::Extra {
+            drafts.reading.fees_have_minus = None;
         }
     }
 
     /// Decides whether the amounts are cents. Large integers that are not round may be, unless the currency has no
     /// cents.
-    fn settle_unit(&mut self, drafts: &mut [RowDraft]) {
+    fn settle_unit(&mut self, drafts: &mut RowDrafts) {
         let own = || self.money.iter().flat_map(|money| money.columns(&self.columns));
         if own().any(|column| column.seen.fractions > 0) {
             return;
         }
         let is_titled = own().any(|column| column.has_word(&WORDS.columns.cents));
-        let sizes: Vec<String> = drafts.iter().filter_map(|draft| Some(size(draft.amount?).to_string())).collect();
-        let odd = sizes.iter().filter(|size| size.len() > 2 && !size.ends_with("00")).count();
-        let currency = drafts.first().and_then(|draft| text_of(&draft.fields, "currency"));
+        let sizes = drafts.iter().filter_map(|draft| Some(size(draft.amount?).to_string()));
+        let is_odd = |size: String| size.len() > 2 && !size.ends_with("00");
+        let (odd, all) = sizes.fold((0, 0), |(odd, all), size| (odd + usize::from(is_odd(size)), all + 1));
+        let currency = (!drafts.is_empty()).then(|| text_of(&drafts.with_fields(0).1, "currency")).flatten();
         let has_cents = currency.is_none_or(|currency| WORDS.has_cents(&currency));
-        let looks_like_cents = has_cents && odd >= 3 && odd * 3 >= sizes.len() * 2;
+        let looks_like_cents = has_cents && odd >= 3 && odd * 3 >= all * 2;
         if !is_titled && !looks_like_cents {
             self.map.unit.get_or_insert(Unit::Whole);
         }
-        if self.answer(Topic::Unit, |map| &mut map.unit, Unit::Cents) == Unit::Whole {
-            return;
-        }
-        for draft in drafts {
-            draft.amount = draft.amount.map(hundredth);
-            for (name, value) in &mut draft.fields {
-                if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) = (name.as_str(), value) {
-                    *number = hundredth(*number);
-                }
-            }
-        }
+        drafts.reading.is_in_cents = self.answer(Topic::Unit, |map| &mut map.unit, Unit::Cents) != Unit::Whole;
     }
 }
 
-fn lines(drafts: &[RowDraft], amount: impl Fn(&RowDraft) -> Option<Decimal>) -> Vec<balance::Line<'_>> {
-    let held = |draft: &RowDraft| {
-        draft.fields.iter().find(|(name, _)| name.as_str() == "balance").and_then(|(_, value)| match value {
-            Value::Scalar(Scalar::Decimal(balance)) => Some(*balance),
-            _ => None,
-        })
-    };
-    let lines = drafts.iter().filter_map(|draft| {
-        Some(balance::Line { line: draft.line, account: &draft.account, amount: amount(draft)?, balance: held(draft) })
-    });
-    lines.collect()
+/// The amounts and balances of the rows. A debt grows by what is paid.
+fn lines(drafts: &RowDrafts, is_debt: bool) -> impl Iterator<Item = balance::Line<'_>> {
+    drafts.iter().filter_map(move |RowDraft { line, account, amount, balance, .. }| {
+        Some(balance::Line { line, account, amount: if is_debt { amount?.negated() } else { amount? }, balance })
+    })
 }
 
 /// Reports balances that don't follow from the amounts. A card's balance may be a debt, which grows with each purchase.
-fn check_balances(drafts: &[RowDraft], may_be_owed: bool, collected: &mut Collected) {
-    let mut held = lines(drafts, |draft| draft.amount);
-    if may_be_owed {
-        let owed = lines(drafts, |draft| draft.amount.map(Decimal::negated));
-        if balance::holding(&owed) > balance::holding(&held) {
-            held = owed;
-        }
-    }
-    match balance::check(&held) {
+fn check_balances(drafts: &RowDrafts, may_be_owed: bool, collected: &mut Collected) {
+    let is_debt = may_be_owed && balance::holding(lines(drafts, true)) > balance::holding(lines(drafts, false));
+    match balance::check(lines(drafts, is_debt)) {
         Verdict::Follows => {}
         Verdict::Gaps(lines) => {
             lines.into_iter().for_each(|line| collected.skip(Position::Line(line), Reason::BalanceGap {}));
         }
-        Verdict::Unrelated => collected.skip(Position::Line(held[0].line), Reason::BalancesUnrelated {}),
+        Verdict::Unrelated => {
+            let first = lines(drafts, is_debt).next().map_or(0, |first| first.line);
+            collected.skip(Position::Line(first), Reason::BalancesUnrelated {});
+        }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_protocol::model::{
     limits::FIELDS_PER_RECORD_MAX,
-    path::{FieldName, ID_FIELD, Kind, RecordPath},
+    path::{FieldName, ID_FIELD, Kind},
     schema::Schema,
     value::{Date, Scalar, Type, Value},
 };
@@ -12,14 +12,15 @@ use csv::StringRecord;
 
 use super::{
     columns::{Column, Columns, DAYS, Seen},
+    drafts::{RowDraft, RowDrafts},
     header::is_money,
-    identity::{self, RowDraft, letters},
+    identity::letters,
     map::{TableMap, Topic, plain_title},
     money::{Money, Paid},
     rows::Row,
 };
 use crate::import::{
-    Collected, Hints, ImportError, ImportItem, Position, Reason,
+    Collected, Hints, ImportError, Reason,
     cell_parsing::{instant, without_hour},
     digest::{Content, Digest},
     too_many_fields,
@@ -194,7 +195,8 @@ impl<'k> Table<'k> {
         day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
     }
 
-    pub(super) fn draft(&self, row: &Row, collected: &mut Collected) -> Option<RowDraft> {
+    /// Adds a row to the drafts. `day` is its date.
+    pub(super) fn draft(&self, row: &Row, day: Option<&str>, drafts: &mut RowDrafts, collected: &mut Collected) {
         let (place, columns) = (row.place(), &self.columns.0);
         let lacking = columns.get(row.cells.len()..).unwrap_or_default();
         if lacking.iter().any(|column| column.seen.filled > 0 && column.seen.blank == 0) {
@@ -234,31 +236,27 @@ impl<'k> Table<'k> {
                 fields.push((field_name("amount"), Value::text(cell.to_owned())));
             }
         }
-        self.complete(&mut fields, paid.as_ref(), &row.cells);
-        // Leave capacity only for the amount, which is added later. Spare capacity in 100,000 rows takes tens of
-        // megabytes.
-        fields.shrink_to(fields.len() + usize::from(paid.is_some()));
+        self.complete(&mut fields, paid.as_ref(), day, &row.cells);
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // The row is skipped here, before it uses up an id.
-            collected.skip(place, too_many_fields(fields.len()));
-            return None;
+            return collected.skip(place, too_many_fields(fields.len()));
         }
         let cell = |column: usize| row.cells.get(column).map(str::trim).filter(|cell| !cell.is_empty());
         let account = self.columns.of("account").and_then(cell).or(self.above.account.as_deref());
-        let identifier =
-            self.identifier.and_then(|column| Some((columns[column].plain.clone(), cell(column)?.to_owned())));
-        Some(RowDraft {
+        let (account, told_by) = (account.map(letters).unwrap_or_default(), self.told_by(&row.cells));
+        let draft = RowDraft {
             line: row.line,
             paid,
             amount: None,
-            day: self.when.and_then(|column| self.day(&row.cells, column)),
-            account: account.map(letters).unwrap_or_default(),
-            told_by: self.told_by(&row.cells),
-            given: identifier,
-            about: self.about.and_then(cell).map(str::to_owned),
+            balance: None,
+            day,
+            account: &account,
+            told_by: told_by.as_deref(),
+            given: self.identifier.and_then(|column| Some((columns[column].plain.as_str(), cell(column)?))),
+            about: self.about.and_then(cell),
             content: self.content(&row.cells),
-            fields,
-        })
+        };
+        drafts.push(draft, &fields);
     }
 
     /// A payment is identified by its best text, and a reading by its meter and time.
@@ -272,7 +270,13 @@ impl<'k> Table<'k> {
     }
 
     /// Fills in a missing date, currency, unit or account, also from the column titles and the lines above the table.
-    fn complete(&self, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>, cells: &StringRecord) {
+    fn complete(
+        &self,
+        fields: &mut Vec<(FieldName, Value)>,
+        paid: Option<&Paid>,
+        day: Option<&str>,
+        cells: &StringRecord,
+    ) {
         if let Some(money) = &self.money {
             self.settle_currency(money, fields, paid);
         }
@@ -284,8 +288,7 @@ impl<'k> Table<'k> {
         };
         let text = |text: &str| Value::text(text.to_owned());
         if self.money.is_some() {
-            let day = self.when.and_then(|when| self.day(cells, when)).and_then(|day| Date::parse(&day));
-            add("date", day.map(|day| Value::Scalar(Scalar::Date(day))));
+            add("date", day.and_then(Date::parse).map(|day| Value::Scalar(Scalar::Date(day))));
             add("account", self.above.account.as_deref().map(text));
         } else if self.schema.is_some_and(|schema| schema.fields.iter().any(|field| field.name.as_str() == "unit")) {
             let unit = |column: usize| {
@@ -327,21 +330,6 @@ impl<'k> Table<'k> {
         }
         content.finish()
     }
-}
-
-/// Gives rows their ids and identities, and makes records of them.
-pub(super) fn take_settled(kind: &Kind, drafts: Vec<RowDraft>, collected: &mut Collected) -> Result<(), ImportError> {
-    let (ids, identities) = identity::settle(Schema::of(kind), &drafts);
-    for ((draft, id), identity) in drafts.into_iter().zip(ids).zip(identities) {
-        let place = Position::Line(draft.line);
-        let Some(id) = id else {
-            collected.skip(place, Reason::SameRow {});
-            continue;
-        };
-        let record = RecordPath { kind: kind.clone(), id };
-        collected.take(ImportItem { record, fields: draft.fields, identity, about: draft.about }, place)?;
-    }
-    Ok(())
 }
 
 pub(super) fn field_name(name: &str) -> FieldName {

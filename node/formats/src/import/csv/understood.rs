@@ -6,7 +6,7 @@ use utoipa::ToSchema;
 
 use super::{
     columns::Column,
-    identity::RowDraft,
+    drafts::RowDrafts,
     map::{self, TableMap, Topic},
     money::Amounts,
     table::{PAYMENT_TEXTS, Table},
@@ -108,21 +108,22 @@ fn cut(cell: &str) -> String {
 }
 
 impl Table<'_> {
-    pub(super) fn understood(&self, drafts: &[RowDraft]) -> Understood {
-        let is_out = |draft: &&RowDraft| draft.amount.is_some_and(Decimal::is_negative);
-        let drafts = if self.money.is_some() { drafts } else { &[] };
-        let (first, later) = drafts.split_at(drafts.len().min(ROWS_SHOWN));
-        let other_way = later.iter().find(|draft| first.iter().all(|shown| is_out(&shown) != is_out(draft)));
-        let paid = drafts.iter().filter(is_out).count() as u64;
+    pub(super) fn understood(&self, drafts: &RowDrafts) -> Understood {
+        let count = if self.money.is_some() { drafts.len() } else { 0 };
+        let are_out: Vec<_> =
+            drafts.iter().take(count).map(|row| row.amount.is_some_and(Decimal::is_negative)).collect();
+        let first = &are_out[..count.min(ROWS_SHOWN)];
+        let other_way = (first.len()..count).find(|later| !first.contains(&are_out[*later]));
+        let paid = are_out.iter().filter(|is_out| **is_out).count() as u64;
         let columns = self.columns.0.iter().enumerate().take(COLUMNS_SHOWN);
         let mut understood = Understood {
             unsure: self.unsure.iter().copied().collect(),
             remembered: self.is_remembered,
             map: String::new(),
             columns: columns.map(|(index, column)| self.sample_of(index, column)).collect(),
-            rows: first.iter().chain(other_way).map(payment).collect(),
+            rows: (0..first.len()).chain(other_way).map(|index| payment(drafts, index)).collect(),
             paid,
-            received: drafts.len() as u64 - paid,
+            received: count as u64 - paid,
         };
         understood.map = self.whole_map(&understood).to_text(&understood.unsure);
         understood
@@ -189,11 +190,12 @@ impl Table<'_> {
     }
 }
 
-fn payment(draft: &RowDraft) -> Payment {
-    let text = |field: &str| text_of(&draft.fields, field).as_deref().map(cut);
+fn payment(drafts: &RowDrafts, index: usize) -> Payment {
+    let (draft, fields) = drafts.with_fields(index);
+    let text = |field: &str| text_of(&fields, field).as_deref().map(cut);
     Payment {
         line: draft.line,
-        date: draft.day.clone().unwrap_or_default(),
+        date: draft.day.unwrap_or_default().to_owned(),
         payee: std::iter::once("counterparty").chain(PAYMENT_TEXTS).find_map(text).unwrap_or_default(),
         amount: draft.amount.map(|amount| amount.to_string()).unwrap_or_default(),
         currency: text("currency").unwrap_or_default(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_formats::import::Format;
+use allod_formats::import::{Format, Records};
 use allod_protocol::{
     model::{path::FieldName, value::Value},
     step::command::{FieldView, ImportItem},
@@ -19,9 +19,9 @@ const NAMED_MAX: usize = 5;
 ///
 /// # Errors
 /// [`NodeRefusal::NoOwnCard`] or [`NodeRefusal::SeveralOwnCards`].
-pub(super) fn own_card(format: Format, records: &[ImportItem], known: &[FieldView]) -> Result<usize, Failure> {
-    let is_own = |item: &ImportItem| (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me");
-    if let Some(place) = records.iter().position(is_own).filter(|_| format == Format::Allod) {
+pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -> Result<usize, Failure> {
+    let is_own = |item: ImportItem| (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me");
+    if let Some(place) = (format == Format::Allod).then(|| records.iter().position(is_own)).flatten() {
         return Ok(place);
     }
     let cards = || records.iter().enumerate().filter(|(_, item)| item.record.kind.as_str() == "contact");
@@ -35,7 +35,7 @@ pub(super) fn own_card(format: Format, records: &[ImportItem], known: &[FieldVie
             .filter(|view| view.path.rsplit('/').next().is_some_and(|name| is_one_of(name, things)))
             .map(|view| &view.value)
             .collect();
-        let has_mine = |(_, item): &(usize, &ImportItem)| {
+        let has_mine = |(_, item): &(usize, ImportItem)| {
             let said = |(name, value): &(FieldName, Value)| is_one_of(name.as_str(), things) && mine.contains(&value);
             item.fields.iter().any(said)
         };
@@ -55,8 +55,8 @@ fn is_one_of(name: &str, things: &[&str]) -> bool {
     things.contains(&base)
 }
 
-fn names(records: &[ImportItem], places: &[usize]) -> String {
-    let ids: BTreeSet<String> = places.iter().map(|place| records[*place].record.id.to_string()).collect();
+fn names(records: &Records, places: &[usize]) -> String {
+    let ids: BTreeSet<String> = places.iter().map(|place| records.get(*place).record.id.to_string()).collect();
     let mut names: Vec<String> = ids.into_iter().take(NAMED_MAX).collect();
     if places.len() > NAMED_MAX {
         names.push("…".to_owned());
@@ -94,12 +94,12 @@ mod tests {
         let ana = card("ana", &[("name", "Ana"), ("phone", "1"), ("phone_2", "2")]);
         let other = card("ana-2", &[("name", "Ana"), ("phone", "3")]);
         let row = ImportItem::new("transaction/1".parse().unwrap(), Vec::new());
-        assert_eq!(own_card(Format::VCard, &[row, ana.clone()], &[]).unwrap(), 1);
-        let both = [other, ana];
+        assert_eq!(own_card(Format::VCard, &Records::from_iter([row, ana.clone()]), &[]).unwrap(), 1);
+        let both = Records::from_iter([other, ana]);
         assert_eq!(own_card(Format::VCard, &both, &[known("name", "Ana"), known("phone", "2")]).unwrap(), 1);
         let failure = own_card(Format::VCard, &both, &[known("name", "Ana")]).unwrap_err();
         assert_eq!(failure.id, "node-several-own-cards");
-        let export = [both[0].clone(), card("me", &[("name", "Ana")])];
+        let export = Records::from_iter([both.get(0), card("me", &[("name", "Ana")])]);
         assert_eq!(own_card(Format::Allod, &export, &[]).unwrap(), 1);
         assert_eq!(own_card(Format::VCard, &both, &[known("name", "Bo")]).unwrap_err().id, "node-no-own-card");
     }

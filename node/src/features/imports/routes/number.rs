@@ -3,14 +3,13 @@
 //! Each row keeps its number in the field `customer_number`, so that it can be linked when its customer has connected.
 
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_formats::import::{self, Format};
+use allod_formats::import::{self, Format, Records};
 use allod_protocol::{
     model::{
         path::{FieldName, ID_FIELD},
         value::Value,
     },
     operations::customer_list::NUMBER,
-    step::command::ImportItem,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -31,10 +30,10 @@ pub struct ListColumnJson {
 }
 
 /// The columns of a table, if all its rows are contacts.
-pub(super) fn columns(format: Format, records: &[ImportItem]) -> Option<Vec<ListColumnJson>> {
-    let is_list = records.iter().all(|item| item.record.kind.as_str() == "contact");
+pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColumnJson>> {
+    let is_list = records.kinds().iter().all(|kind| kind.as_str() == "contact");
     let mut columns: Vec<ListColumnJson> = Vec::new();
-    for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| &item.fields) {
+    for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| item.fields) {
         let example = value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
         match columns.iter_mut().find(|known| known.column == name.as_str()) {
             Some(known) if known.examples.len() < EXAMPLES => known.examples.push(example),
@@ -48,7 +47,7 @@ pub(super) fn columns(format: Format, records: &[ImportItem]) -> Option<Vec<List
 /// Gives each row its number, and its customer where exactly one has that number. Returns how many rows have one.
 ///
 /// `column` is a title or the field that it became.
-pub(super) async fn link(api: &Api, column: &str, records: &mut [ImportItem]) -> Result<u64, Failure> {
+pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Result<u64, Failure> {
     // A record's own id is no column, so a column of that name is stored under another.
     let titled = match import::field_name(column).as_str() {
         ID_FIELD => "source_id".to_owned(),
@@ -56,23 +55,22 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut [ImportItem]) ->
         "note" => String::new(),
         name => name.to_owned(),
     };
-    let (mut places, mut numbers) = (Vec::new(), Vec::new());
-    for (place, item) in records.iter_mut().enumerate() {
-        let cell = [column, &titled].iter().find_map(|wanted| item.fields.iter().find(|one| one.0.as_str() == *wanted));
-        let Some(number) = cell.map(|(_, value)| value.to_string().trim().to_owned()) else { continue };
-        item.fields.retain(|(name, _)| name.as_str() != NUMBER);
-        item.fields.reserve_exact(1);
-        item.fields.push((FieldName::parse(NUMBER).expect("a plain name"), Value::text(&number)));
-        places.push(place);
-        numbers.push(number);
-    }
+    let number_of = |fields: &[(FieldName, Value)]| {
+        let cell = [column, &titled].iter().find_map(|wanted| fields.iter().find(|one| one.0.as_str() == *wanted));
+        cell.map(|(_, value)| value.to_string().trim().to_owned())
+    };
+    let numbers: Vec<String> = records.iter().filter_map(|item| number_of(&item.fields)).collect();
     let customers = with_numbers(api, &numbers).await?;
     if numbers.is_empty() {
         return Err(NodeRefusal::ImportNoColumn { column: column.to_owned() }.into());
     }
     let linked = customers.iter().flatten().count() as u64;
-    for (place, customer) in places.into_iter().zip(customers).filter(|(_, customer)| customer.is_some()) {
-        records[place].about = customer;
-    }
+    let mut customers = customers.into_iter();
+    records.edit(|_, item| {
+        let Some(number) = number_of(&item.fields) else { return };
+        item.fields.retain(|(name, _)| name.as_str() != NUMBER);
+        item.fields.push((FieldName::parse(NUMBER).expect("a plain name"), Value::text(number)));
+        item.about = customers.next().flatten().or(item.about.take());
+    });
     Ok(linked)
 }

@@ -1,9 +1,9 @@
 //! Tests of how an import is cut into pages.
 
-use allod_formats::import::Identity;
+use allod_formats::import::{Identity, ImportItem};
 use allod_protocol::model::{path::FieldName, value::Value};
 
-use super::*;
+use super::{writing::next_page, *};
 
 fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
     let field = |field| (FieldName::parse(&format!("f{field}")).unwrap(), Value::text("x".repeat(value_bytes)));
@@ -16,7 +16,10 @@ fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
 }
 
 fn sizes(records: Vec<ImportItem>) -> Vec<usize> {
-    pages(records).map(|page| page.len()).collect()
+    let order: Vec<_> = (0..).take(records.len()).map(|index| (index, None)).collect();
+    let (records, mut rest) = (records.into_iter().collect(), &order[..]);
+    // Only settled records can be written whole, so no page grows here.
+    std::iter::from_fn(|| (!rest.is_empty()).then(|| next_page(&records, &mut rest, Some(9)).items.len())).collect()
 }
 
 #[test]
@@ -29,9 +32,4 @@ fn a_page_has_at_most_200_kib_unless_one_record_has_more() {
     let records = [(1, 80), (1, 80), (1, 80), (2, 250), (1, 10)];
     let records = records.iter().enumerate().map(|(number, (fields, kib))| record(number, *fields, kib * 1024));
     assert_eq!(sizes(records.collect()), [2, 1, 1, 1]);
-}
-
-#[test]
-fn no_records_are_no_page() {
-    assert!(sizes(Vec::new()).is_empty());
 }

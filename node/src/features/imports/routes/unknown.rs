@@ -3,11 +3,9 @@
 //! They are reported, and all other rows are imported. Once that customer is paired, importing the file again adds
 //! them.
 
-use std::collections::BTreeMap;
-
 use allod_core::failure::Failure;
-use allod_formats::import::{Position, Reason, Skipped};
-use allod_protocol::{model::refusal::Refusal, peer::about::Unusable, step::command::ImportItem};
+use allod_formats::import::{Position, Reason, Records, Skipped};
+use allod_protocol::{model::refusal::Refusal, peer::about::Unusable};
 
 use crate::api::Api;
 
@@ -18,11 +16,8 @@ const WORDS_PER_STEP: usize = 1_000;
 ///
 /// # Errors
 /// On a person's node, if the file says of any record whom it is about.
-pub(super) async fn leave_out(api: &Api, records: &mut Vec<ImportItem>) -> Result<Vec<Skipped>, Failure> {
-    let mut counts: BTreeMap<String, u64> = BTreeMap::new();
-    for name in records.iter().filter_map(|record| record.about.clone()) {
-        *counts.entry(name).or_default() += 1;
-    }
+pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Result<Vec<Skipped>, Failure> {
+    let mut counts = records.subjects();
     if counts.is_empty() {
         return Ok(Vec::new());
     }
@@ -39,6 +34,6 @@ pub(super) async fn leave_out(api: &Api, records: &mut Vec<ImportItem>) -> Resul
             skipped.push(Skipped { place: Position::About { name }, reason });
         }
     }
-    records.retain(|record| record.about.as_ref().is_none_or(|name| counts.contains_key(name)));
+    records.retain(|_, about| about.is_none_or(|name| counts.contains_key(name)));
     Ok(skipped)
 }

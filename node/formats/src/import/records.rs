@@ -1,0 +1,220 @@
+//! The records of one file, encoded side by side.
+//!
+//! A bank's row takes about 100 bytes here, and 1,000 as an [`ImportItem`]. So the readers encode each record as soon
+//! as it is complete, the node keeps the bytes that it has checked, and a record is decoded only while it is used.
+
+mod blocks;
+mod encoding;
+#[cfg(test)]
+mod tests;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+    hash::{BuildHasher, RandomState},
+    ops::Range,
+};
+
+use allod_platform::sandbox::Stopped;
+use allod_protocol::model::{limits::FIELDS_PER_RECORD_MAX, path::Kind, value::Value};
+
+use self::encoding::Label;
+pub(super) use self::{blocks::Blocks, encoding::Words};
+use super::{
+    Budget, ImportItem,
+    limits::{HEAD_MAX_BYTES, RECORDS_MAX},
+};
+
+const SOUND: &str = "a record was encoded here, or checked when it came";
+
+/// A list of records. A method that takes an index panics if there is no such record.
+#[derive(Clone, Default)]
+pub struct Records {
+    words: Words,
+    rows: Blocks,
+    /// The record that is being encoded.
+    scratch: Vec<u8>,
+}
+
+impl Records {
+    /// Begins a list with the first frame of [`Self::frames`].
+    pub(super) fn with_words(frame: &[u8]) -> Result<Self, Stopped> {
+        Ok(Self { words: Words::decode(frame).ok_or(Stopped::Crashed)?, ..Self::default() })
+    }
+
+    /// Adds a record that a child sent, if it is one that a reader could have made within this budget.
+    pub(super) fn push_checked(&mut self, frame: &[u8], budget: &mut Budget) -> Result<(), Stopped> {
+        let (mut rest, mut count, mut why) = (frame, 0, Stopped::Crashed);
+        let mut item = self.words.take_head(&mut rest).ok_or(why)?;
+        if frame.len() - rest.len() > HEAD_MAX_BYTES {
+            return Err(Stopped::Output);
+        }
+        let check = |value: Value| {
+            count += 1;
+            let value = value.checked().ok().filter(|_| count <= FIELDS_PER_RECORD_MAX)?;
+            if !budget.takes_value(&value) {
+                why = Stopped::Output;
+                return None;
+            }
+            Some(value)
+        };
+        item.fields = self.words.take_fields(&mut rest, check).ok_or(why)?;
+        if item.fields.is_empty() || !rest.is_empty() {
+            return Err(Stopped::Crashed);
+        }
+        if !budget.takes_record(&item) || self.len() == RECORDS_MAX {
+            return Err(Stopped::Output);
+        }
+        self.rows.push(frame);
+        Ok(())
+    }
+
+    /// Adds a record, which must keep the limits of records.
+    pub fn push(&mut self, item: &ImportItem) {
+        self.scratch.clear();
+        self.words.put_item(&mut self.scratch, item);
+        self.rows.push(&self.scratch);
+    }
+
+    pub fn remove(&mut self, index: usize) -> ImportItem {
+        let item = self.get(index);
+        self.rows.places.remove(index);
+        item
+    }
+
+    /// Changes each record, which comes with its index.
+    pub fn edit(&mut self, mut change: impl FnMut(usize, &mut ImportItem)) {
+        let mut former = std::mem::take(self);
+        for index in 0..former.len() {
+            let mut item = former.get(index);
+            former.rows.free_before(index);
+            change(index, &mut item);
+            self.push(&item);
+        }
+    }
+
+    /// Keeps the records for whose kind and subject `keep` holds.
+    pub fn retain(&mut self, keep: impl Fn(&str, Option<&str>) -> bool) {
+        let kept: Vec<bool> = self.labels().map(|label| keep(&label.kind, label.about.as_deref())).collect();
+        self.retain_where(&kept);
+    }
+
+    /// Keeps only the last of the records with the same kind, subject and identifier. For example, a payment may appear
+    /// first as pending and again as booked.
+    pub fn keep_newest(&mut self) {
+        let hasher = RandomState::new();
+        let identified = self.labels().enumerate().filter(|(_, label)| label.given.is_some());
+        let mut hashed: Vec<_> = identified.map(|(index, label)| (hasher.hash_one(label), index)).collect();
+        hashed.sort_unstable();
+        let mut kept = vec![true; self.len()];
+        for alike in hashed.chunk_by(|one, other| one.0 == other.0) {
+            for (place, (_, index)) in alike.iter().enumerate() {
+                kept[*index] = alike[place + 1..].iter().all(|(_, later)| self.label(*later) != self.label(*index));
+            }
+        }
+        self.retain_where(&kept);
+    }
+
+    fn retain_where(&mut self, kept: &[bool]) {
+        let mut kept = kept.iter();
+        self.rows.places.retain(|_| kept.next() == Some(&true));
+    }
+
+    #[must_use]
+    pub const fn len(&self) -> usize {
+        self.rows.len()
+    }
+
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    #[must_use]
+    pub fn get(&self, index: usize) -> ImportItem {
+        let mut bytes = self.rows.get(index);
+        let head = self.words.take_head(&mut bytes).expect(SOUND);
+        ImportItem { fields: self.words.take_fields(&mut bytes, Some).expect(SOUND), ..head }
+    }
+
+    /// What identifies some records. That includes the fields only of one that is about somebody, who may have a number
+    /// there.
+    #[must_use]
+    pub fn heads(&self, indexes: Range<usize>) -> Vec<ImportItem> {
+        let head = |index| {
+            let head = self.words.take_head(&mut self.rows.get(index)).expect(SOUND);
+            if head.about.is_some() { self.get(index) } else { head }
+        };
+        indexes.map(head).collect()
+    }
+
+    /// The size of a record's encoding, in which the names of its fields hardly count.
+    #[must_use]
+    pub fn size_bytes(&self, index: usize) -> usize {
+        self.rows.get(index).len()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = ImportItem> {
+        (0..self.len()).map(|index| self.get(index))
+    }
+
+    #[must_use]
+    pub fn kinds(&self) -> BTreeSet<Kind> {
+        let mut kinds = BTreeSet::new();
+        kinds.extend(self.labels().map(|label| label.kind));
+        kinds.iter().map(|kind| Kind::parse(kind).expect(SOUND)).collect()
+    }
+
+    /// Whom the records are about, each with the number of its records.
+    #[must_use]
+    pub fn subjects(&self) -> BTreeMap<String, u64> {
+        let mut counts = BTreeMap::new();
+        for about in self.labels().filter_map(|label| label.about) {
+            *counts.entry(about.into_owned()).or_default() += 1;
+        }
+        counts
+    }
+
+    /// The file's words, and then each record.
+    pub(super) fn frames<E>(&self, frame: &mut dyn FnMut(&[u8]) -> Result<(), E>) -> Result<(), E> {
+        frame(&self.words.encode())?;
+        (0..self.len()).try_for_each(|index| frame(self.rows.get(index)))
+    }
+
+    fn label(&self, index: usize) -> Label<'_> {
+        self.words.take_label(&mut self.rows.get(index)).expect(SOUND)
+    }
+
+    fn labels(&self) -> impl Iterator<Item = Label<'_>> {
+        (0..self.len()).map(|index| self.label(index))
+    }
+}
+
+impl Extend<ImportItem> for Records {
+    fn extend<I: IntoIterator<Item = ImportItem>>(&mut self, items: I) {
+        items.into_iter().for_each(|item| self.push(&item));
+    }
+}
+
+impl FromIterator<ImportItem> for Records {
+    fn from_iter<I: IntoIterator<Item = ImportItem>>(items: I) -> Self {
+        let mut records = Self::default();
+        records.extend(items);
+        records
+    }
+}
+
+impl PartialEq for Records {
+    fn eq(&self, other: &Self) -> bool {
+        self.iter().eq(other.iter())
+    }
+}
+
+impl Eq for Records {}
+
+/// Prints no content, since it is a person's data.
+impl fmt::Debug for Records {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Records({})", self.len())
+    }
+}
