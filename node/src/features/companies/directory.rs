@@ -9,7 +9,8 @@ use std::{
     fs::{self, File},
     io::{self, Cursor, Read},
     path::Path,
-    time::Duration,
+    sync::{Arc, Mutex, PoisonError},
+    time::{Duration, SystemTime},
 };
 
 use allod_core::country;
@@ -139,15 +140,30 @@ pub struct Directory {
     pub companies: Vec<(ListedJson, Vec<String>)>,
 }
 
+/// The size and the time of a list's file, if it exists.
+type Stamp = Option<(u64, Option<SystemTime>)>;
+
+#[derive(Default)]
+struct Parsed(Mutex<Option<([Stamp; FILES.len()], Arc<Directory>)>>);
+
 impl Directory {
-    pub async fn load(api: &Api) -> Result<Self, Failure> {
-        let home = api.node().home().to_owned();
+    /// The public lists that are here. They are parsed again only after their files changed.
+    pub async fn load(api: &Api) -> Result<Arc<Self>, Failure> {
+        let (home, parsed) = (api.node().home().to_owned(), api.kept::<Parsed>());
         blocking(move || {
+            let stamps =
+                FILES.map(|name| home.join(name).metadata().ok().map(|file| (file.len(), file.modified().ok())));
+            let mut parsed = parsed.0.lock().unwrap_or_else(PoisonError::into_inner);
+            if let Some((_, all)) = parsed.as_ref().filter(|(known, _)| *known == stamps) {
+                return Ok(Arc::clone(all));
+            }
             let read = |name: &&str| serde_json::from_slice::<Self>(&fs::read(home.join(name)).ok()?).ok();
-            Ok(FILES.iter().filter_map(read).fold(Self::default(), |mut all, list| {
+            let all = Arc::new(FILES.iter().filter_map(read).fold(Self::default(), |mut all, list| {
                 all.companies.extend(list.companies);
                 Self { date: all.date.or(list.date), ..all }
-            }))
+            }));
+            *parsed = Some((stamps, Arc::clone(&all)));
+            Ok(all)
         })
         .await
     }

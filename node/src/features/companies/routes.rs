@@ -241,7 +241,7 @@ async fn companies_find(api: Api, parameters: Parameters) -> Reply<DirectoryJson
         ListedJson { known_as: place.map(|place| entries[place].handle()), ..(*listed).clone() }
     };
     let (found, items) = (found.len(), found.iter().take(FOUND_MAX).map(item).collect());
-    Ok(Json(DirectoryJson { companies: directory.companies.len(), date: directory.date, found, items }))
+    Ok(Json(DirectoryJson { companies: directory.companies.len(), date: directory.date.clone(), found, items }))
 }
 
 /// Fetches the public list, or reads it or the CNIL's from a file.
@@ -249,8 +249,8 @@ async fn companies_find(api: Api, parameters: Parameters) -> Reply<DirectoryJson
     responses((status = 200, body = DirectoryJson)))]
 async fn companies_update(api: Api, Body(request): Body<DirectoryRequest>) -> Reply<DirectoryJson> {
     Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
-    let Directory { date, companies } = Directory::load(&api).await?;
-    Ok(Json(DirectoryJson { companies: companies.len(), date, found: 0, items: Vec::new() }))
+    let Directory { date, companies } = &*Directory::load(&api).await?;
+    Ok(Json(DirectoryJson { companies: companies.len(), date: date.clone(), found: 0, items: Vec::new() }))
 }
 
 /// Which public lists are here, and which were here before a restore.
