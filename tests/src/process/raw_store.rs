@@ -1,7 +1,11 @@
 //! Reads the rows of a stopped node's store directly from its files.
 
 use allod_crypto::Vault;
-use allod_protocol::step::{store::Row, table::Table, tx::open_row};
+use allod_protocol::step::{
+    store::{Row, Store},
+    table::Table,
+    tx::open_row,
+};
 use allod_store::EngineName;
 
 use super::{Engine, Node};
@@ -16,12 +20,20 @@ pub fn rows(node: &Node, engine: Engine, table: Table) -> usize {
 }
 
 fn stored(node: &Node, engine: Engine, table: Table) -> Vec<Row> {
+    open(node, engine).scan(&[table.byte()], None, 100_000).expect("it reads")
+}
+
+/// The store itself.
+///
+/// # Panics
+/// When it does not open.
+#[must_use]
+pub fn open(node: &Node, engine: Engine) -> Box<dyn Store> {
     let engine = match engine {
         Engine::Sled => EngineName::Sled,
         Engine::Redb => EngineName::Redb,
     };
-    let opened = allod_store::open(engine, &node.home.join("store"), true).expect("the store opens");
-    opened.scan(&[table.byte()], None, 100_000).expect("it reads")
+    allod_store::open(engine, &node.home.join("store"), true).expect("the store opens")
 }
 
 /// The rows of a table as its node reads them, behind the two bytes of their version.

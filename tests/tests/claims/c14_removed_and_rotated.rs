@@ -58,6 +58,38 @@ fn after_a_removal_no_byte_ever_written_opens_the_value() {
 }
 
 #[test]
+fn so_it_is_with_values_and_names_that_shared_their_packs_with_others() {
+    let mut world = World::seeded(14_400);
+    let alice = world.person("alice");
+    world.expose(alice);
+    let records: Vec<String> = world.inspect(alice, |tx| {
+        let all = (0..).map(|number| format!("note/{number}"));
+        all.filter(|record| tx.record_tag(&record.parse().unwrap())[0] == 7).take(16).collect()
+    });
+    let canaries = |number: usize| [format!("canary-{number}-name"), format!("CANARY-{number}!")];
+    for (number, record) in records.iter().enumerate() {
+        let [name, value] = canaries(number);
+        world.set(alice, &format!("{record}/text"), &"x".repeat(900));
+        world.set(alice, &format!("{record}/{name}"), &value);
+    }
+    assert!((4..=8).contains(&world.rows(alice, Table::RecordPacks)));
+    let before = world.nodes[alice.0].vault();
+    for (number, record) in records.iter().enumerate().skip(4) {
+        let [name, _] = canaries(number);
+        world.remove(alice, &if number < 8 { format!("{record}/{name}") } else { record.clone() });
+    }
+    world.settle();
+    let mut loot = world.stolen_disk_with_old_bytes(alice);
+    let known = |loot: &Loot| {
+        let spoils = plunder(loot, Search::Keys);
+        (0..16).flat_map(canaries).filter(|canary| spoils.knows(canary)).collect::<Vec<_>>()
+    };
+    assert_eq!(known(&loot), (0..4).flat_map(canaries).collect::<Vec<_>>());
+    loot.vaults.push(before);
+    assert_eq!(known(&loot).len(), 32, "the attacker is too weak");
+}
+
+#[test]
 fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
     let mut world = World::seeded(14_300);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));

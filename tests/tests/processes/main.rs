@@ -41,6 +41,7 @@ mod linking;
 mod market;
 mod mirror;
 mod notices;
+mod older_home;
 mod page;
 mod reach;
 mod readers;
