@@ -10,7 +10,8 @@
 //!
 //! The key of a packed row ends in its tag, and the tag begins with its bucket. Rows whose keys differ only behind that
 //! byte form a group. The packs of a group cover all its tags without a gap: each one's key has its last tag, and its
-//! plaintext its first. So a pack that is lost is noticed, and is not taken for rows that never were.
+//! plaintext its first. So a pack that is lost beside another is noticed, and is not taken for rows that never
+//! were. The loss of a group's only pack is left to the store's checksum.
 
 use std::{ops::Range, rc::Rc};
 

@@ -20,7 +20,7 @@ const RECORDS: u64 = 600;
 /// Imports the same records each time, under names that only their identities connect. Returns how many were new.
 fn import(ours: &mut Ours, name: &str) -> u64 {
     let item = |number| {
-        let fields = ["text", "title"].map(|name| (FieldName::known(name), Value::text(&format!("{name} {number}."))));
+        let fields = ["text", "title"].map(|name| (FieldName::known(name), Value::text(format!("{name} {number}."))));
         let item = ImportItem::new(format!("note/{name}{number}").parse().unwrap(), fields.into());
         ImportItem { identity: Identity { given: Some(format!("id:{number}")), likely: Vec::new() }, ..item }
     };
