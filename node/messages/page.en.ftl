@@ -269,7 +269,7 @@ page-write-down = Write it down
 page-remove = Remove
 page-remove-record = Remove all of this
 page-remove-title = Remove “{ $thing }”?
-page-remove-gone = It is gone for good, with all its earlier versions. Copies that you saved by hand are not changed.
+page-remove-gone = It is gone for good, with all its earlier versions. Copies of your data that were saved earlier are not changed.
 page-remove-told = { $count ->
         [one] { $peers } is told to drop its copy.
        *[other] { $peers } are told to drop their copies.

@@ -268,7 +268,7 @@ page-write-down = Notez-le
 page-remove = Supprimer
 page-remove-record = Supprimer tout cela
 page-remove-title = Supprimer « { $thing } » ?
-page-remove-gone = C’est définitif, anciennes versions comprises. Les copies que vous avez enregistrées vous-même ne changent pas.
+page-remove-gone = C’est définitif, anciennes versions comprises. Les copies de vos données déjà enregistrées ne changent pas.
 page-remove-told = { $count ->
         [one] { $peers } doit supprimer sa copie.
        *[other] { $peers } doivent supprimer leurs copies.

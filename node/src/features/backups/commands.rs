@@ -45,6 +45,9 @@ pub async fn backups(session: &Session, args: BackupsArgs) -> Done {
         }
     };
     let Some(shown) = screen.json_or::<BackupsJson>(&answer)? else { return Ok(()) };
+    if let Some(folder) = &shown.before_restore {
+        screen.say("backups-restored", &Facts::none().text("folder", folder))?;
+    }
     let Some(folder) = &shown.folder else { return screen.say("backups-none", &Facts::none()) };
     let facts = || Facts::none().text("folder", folder);
     screen.say("backups-daily", &facts().number("days", shown.keep.unwrap_or_default().into()))?;
@@ -64,6 +67,9 @@ pub async fn backups(session: &Session, args: BackupsArgs) -> Done {
     }
     if shown.same_disk {
         screen.say("backups-same-disk", &Facts::none())?;
+    }
+    if shown.holds_lent {
+        screen.say("backups-lent", &Facts::none())?;
     }
     screen.say("backup-words", &Facts::none())
 }

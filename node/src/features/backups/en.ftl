@@ -19,6 +19,8 @@ backups-daily = Allod saves a copy to { $folder } each day that it is open, and 
 backups-same-disk = That folder is on the same disk as your data. If the disk breaks, the copies are lost too.
 backups-stopped = No more copies are saved by themselves. Those in the folder stay until you remove them.
 backups-hold = Your daily copies may still hold it until { $day }. Allod removes them after that, once it has saved a newer one.
+backups-restored = Since your data was restored, no copies are saved by themselves. Choose a folder again. The earlier copies in { $folder } stay until you remove them.
+backups-lent = A copy also holds what customers lend you, and keeps it after they take it back. Keep copies for few days.
 backups-column-file = File
 backups-column-at = Saved
 backups-column-until = Kept until
@@ -37,7 +39,7 @@ backups-page-failing = Your daily copies are not being saved
 ## Help.
 
 help-backups = Saves a copy of your data to a folder each day
-help-backups-set = Saves a copy to this folder now, and each day while Allod is open
+help-backups-set = Saves a copy to this folder now, and each day while Allod is open; copies in a former folder stay there
 help-backups-set-folder = A folder that exists, best on another disk
 help-backups-set-keep = How many days a copy is kept, from 1 to 90 [default: 7]
 help-backups-stop = Saves no more copies; those in the folder stay

@@ -19,6 +19,8 @@ backups-daily = Allod enregistre une copie dans { $folder } chaque jour où il e
 backups-same-disk = Ce dossier est sur le même disque que vos données. Si le disque tombe en panne, les copies sont perdues aussi.
 backups-stopped = Plus aucune copie ne s’enregistre toute seule. Celles du dossier restent jusqu’à ce que vous les retiriez.
 backups-hold = Vos copies quotidiennes peuvent encore contenir cela jusqu’au { $day }. Allod les retire ensuite, dès qu’il en a enregistré une plus récente.
+backups-restored = Depuis la restauration de vos données, aucune copie ne s’enregistre toute seule. Choisissez de nouveau un dossier. Les anciennes copies dans { $folder } restent jusqu’à ce que vous les retiriez.
+backups-lent = Une copie contient aussi ce que vos clients vous prêtent, et le garde après qu’ils l’ont repris. Gardez les copies peu de jours.
 backups-column-file = Fichier
 backups-column-at = Enregistrée
 backups-column-until = Gardée jusqu’au
@@ -37,7 +39,7 @@ backups-page-failing = Vos copies quotidiennes ne s’enregistrent plus
 ## Help.
 
 help-backups = Enregistre chaque jour une copie de vos données dans un dossier
-help-backups-set = Enregistre une copie dans ce dossier maintenant, puis chaque jour où Allod est ouvert
+help-backups-set = Enregistre une copie dans ce dossier maintenant, puis chaque jour où Allod est ouvert ; celles d’un ancien dossier y restent
 help-backups-set-folder = Un dossier qui existe, de préférence sur un autre disque
 help-backups-set-keep = Combien de jours une copie est gardée, de 1 à 90 [par défaut : 7]
 help-backups-stop = N’enregistre plus de copie ; celles du dossier restent

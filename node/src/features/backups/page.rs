@@ -27,6 +27,10 @@ fn problem(locale: &Locale, backups: &BackupsJson) -> Option<Markup> {
     Some(locale.say("node-backup-folder", [("folder", folder.into()), ("why", why.clone().into())]))
 }
 
+fn restored(locale: &Locale, backups: &BackupsJson) -> Option<Markup> {
+    Some(locale.say("backups-restored", [("folder", backups.before_restore.as_ref()?.into())]))
+}
+
 pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
     let locale = &context.locale;
     let choose = html! {
@@ -37,17 +41,21 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
     };
     let days = ("days", u64::from(backups.keep.unwrap_or(KEEP_DAYS)).into());
     html! {
+        @if let Some(restored) = restored(locale, backups) { p.late { (restored) } }
+        @if backups.holds_lent { p { (locale.word("backups-lent")) } }
         @if let Some(folder) = &backups.folder {
             p { (locale.say("backups-daily", [("folder", folder.into()), days])) }
             @if let Some(problem) = problem(locale, backups) { p.late { (problem) } }
             @if backups.same_disk { p.soft { (locale.word("backups-same-disk")) } }
             details { summary { (locale.word("backups-page-change")) } (choose) }
-            form method="post" action=(context.to("/settings/copies/stop")) {
-                button.plain { (locale.word("backups-page-stop")) }
-            }
         } @else {
             p { (locale.say("backups-page-offer", [days])) }
             details { summary.button.second { (locale.word("backups-page-choose")) } (choose) }
+        }
+        @if backups.folder.is_some() || backups.before_restore.is_some() {
+            form method="post" action=(context.to("/settings/copies/stop")) {
+                button.plain { (locale.word("backups-page-stop")) }
+            }
         }
     }
 }
@@ -74,10 +82,10 @@ pub async fn holding(context: &PageContext) -> Option<Markup> {
     Some(context.locale.say("backups-hold", [("day", day.into())]))
 }
 
-/// Returns a news item if the daily backups have failed for some days.
+/// Returns a news item if the daily backups have failed for some days, or were ended by a restore.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (backups, locale) = (reader.get::<BackupsJson>(&Url::new("/v1/backups")).await?, &reader.locale);
     let is_old = backups.last.as_ref().and_then(time).is_none_or(|at| time_text::now().since(at) > DAY * QUIET_DAYS);
     let item = |why| Item::new(Rank::Waits, locale.word("backups-page-failing"), HERE.to_owned(), why);
-    Ok(Vec::from_iter(problem(locale, &backups).filter(|_| is_old).map(item)))
+    Ok(Vec::from_iter(problem(locale, &backups).filter(|_| is_old).or_else(|| restored(locale, &backups)).map(item)))
 }

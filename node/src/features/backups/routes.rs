@@ -2,8 +2,12 @@
 
 use std::{path::Path, sync::PoisonError};
 
-use allod_core::{daemon::node::blocking, failure::NodeRefusal};
-use allod_platform::disk;
+use allod_core::{
+    config::KindWord,
+    daemon::node::blocking,
+    failure::{Failure, NodeRefusal},
+};
+use allod_platform::{disk, home::replace_file};
 use axum::Json;
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
@@ -51,6 +55,10 @@ pub struct BackupsJson {
     pub problem: Option<String>,
     /// Whether the folder is on the same disk as the home, and would be lost with it.
     pub same_disk: bool,
+    /// Whether this is a company's home, whose backups keep what customers lent also after they took it back.
+    pub holds_lent: bool,
+    /// The folder that was used until this home was restored. No backups are made until one is chosen again.
+    pub before_restore: Option<String>,
 }
 
 /// One backup in the folder.
@@ -66,8 +74,12 @@ pub struct BackupFileJson {
 #[utoipa::path(get, path = "/v1/backups", responses((status = 200, body = BackupsJson)))]
 async fn backups_show(api: Api) -> Reply<BackupsJson> {
     let schedule: Schedule = api.row().await?;
-    let mut shown = BackupsJson { last: schedule.last.map(known_time), ..BackupsJson::default() };
-    let Some(folder) = schedule.folder(&api).cloned() else { return Ok(Json(shown)) };
+    let holds_lent = api.node().settings().kind == KindWord::Vendor;
+    let mut shown = BackupsJson { last: schedule.last.map(known_time), holds_lent, ..BackupsJson::default() };
+    let Some(folder) = schedule.folder(&api).cloned() else {
+        let before = schedule.chosen.filter(|_| schedule.last_saved.is_some());
+        return Ok(Json(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown }));
+    };
     shown.holds_until = schedule::holds_until(&api).await.map(known_time);
     shown.problem = api.kept::<Work>().failure.lock().unwrap_or_else(PoisonError::into_inner).clone();
     let home = api.node().home().to_owned();
@@ -98,9 +110,8 @@ async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<Bac
     }
     let refused = |why: &str| NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() };
     let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
-    let (path, home) = (path.and_then(|path| path.canonicalize().ok()), schedule::home(&api));
-    let path = path.ok_or_else(|| refused("missing"))?;
-    if path.starts_with(&home) {
+    let path = path.and_then(|path| path.canonicalize().ok()).ok_or_else(|| refused("missing"))?;
+    if api.node().home().canonicalize().is_ok_and(|home| path.starts_with(home)) {
         return Err(refused("inside").into());
     }
     let own = api.clone();
@@ -109,10 +120,12 @@ async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<Bac
         let _turn = work.turn.lock().await;
         let former = api.row::<Schedule>().await?;
         // The mark stays, so that a folder that is chosen again is pruned of its older backups.
-        let mark = former.chosen.as_ref().filter(|(_, chooser)| *chooser == home).map(|(folder, _)| folder.mark);
+        let mark = former.chosen_here(api).map(|folder| folder.mark);
         let folder = Folder { path, keep_days, mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()) };
         let at = schedule::save(api, &folder).await.inspect_err(|_| schedule::remember(api, None))?;
-        let chosen = Schedule { chosen: Some((folder.clone(), home)), last: Some(at), last_saved: Some(at) };
+        let (file, mark) = (schedule::mark_file(api), folder.mark.to_be_bytes());
+        blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error))).await?;
+        let chosen = Schedule { chosen: Some(folder.clone()), last: Some(at), last_saved: Some(at) };
         api.change_row(move |row| *row = chosen).await?;
         schedule::wake(api);
         schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await

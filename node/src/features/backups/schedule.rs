@@ -1,6 +1,6 @@
 //! Makes the daily backup, and remembers where it goes.
 
-use std::{io, path::PathBuf, sync::Mutex, time::Duration};
+use std::{fs, io, path::PathBuf, sync::Mutex, time::Duration};
 
 use allod_core::{
     daemon::node::{blocking, reached},
@@ -19,8 +19,7 @@ const PAUSE: Duration = Duration::from_secs(600);
 /// It is a sealed row, so a program that can only write files cannot send the backups elsewhere.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Schedule {
-    /// The folder, with the home that chose it. A backup that is restored beside that home must leave its files alone.
-    pub(super) chosen: Option<(Folder, PathBuf)>,
+    pub(super) chosen: Option<Folder>,
     /// The time of the last backup that was handed out whole, to the folder or to the person.
     pub(super) last: Option<Timestamp>,
     /// The time of the last one that may have gone to the chosen folder. It is `None` once they are stopped.
@@ -35,13 +34,21 @@ impl Row for Schedule {
 
 impl Schedule {
     pub(super) fn folder(&self, api: &Api) -> Option<&Folder> {
-        let (folder, home) = self.chosen.as_ref()?;
-        (self.last_saved.is_some() && *home == self::home(api)).then_some(folder)
+        self.chosen_here(api).filter(|_| self.last_saved.is_some())
+    }
+
+    /// The folder, unless this home was restored since it was chosen. A restored home must leave the folder alone: the
+    /// person may still need another of its backups, and the first home may still use it.
+    pub(super) fn chosen_here(&self, api: &Api) -> Option<&Folder> {
+        self.chosen
+            .as_ref()
+            .filter(|folder| fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes()))
     }
 }
 
-pub(super) fn home(api: &Api) -> PathBuf {
-    api.node().home().canonicalize().unwrap_or_else(|_| api.node().home().to_owned())
+/// The file in the home that repeats the folder's mark. No backup holds it.
+pub(super) fn mark_file(api: &Api) -> PathBuf {
+    api.node().home().join("backups-mark")
 }
 
 /// What the routes share with the background work.
