@@ -19,6 +19,7 @@ use crate::{
     model::{
         limits::{IMPORT_LOOKUPS_MAX, IMPORT_STEPS_MIN, STEP_WRITES_MAX},
         path::Kind,
+        schema::Schema,
     },
     peer::about,
     record::{
@@ -102,7 +103,11 @@ impl Task for Tagging {
             plan.givens.extend(marks.given);
             let record = Settled { kind, tag: tx.record_tag(&item.record) };
             // An item with only former keys is not known by its path, and leaves no mark by which it would be.
-            let is_open = item.record == me || (marks.kept.is_empty() && !item.identity.likely.is_empty());
+            let has_no_mark = marks.kept.is_empty() && !item.identity.likely.is_empty();
+            // A path that is made of a name may go to a namesake before the record is written, and a stored mark would
+            // then lead to that other person.
+            let is_named = Schema::of(&item.record.kind).is_some_and(|schema| !schema.key.is_empty());
+            let is_open = item.record == me || has_no_mark || is_named;
             plan.items.push(Item { record, given, is_used: false, is_open });
         }
         Ok(plan)

@@ -20,6 +20,8 @@ const METERED: [&str; 2] = ["energy", "phone"];
 const BILLED: [&str; 6] = ["energy", "phone", "insurance", "taxes", "loans", "education"];
 /// In these categories a direct debit of a changing amount is a purchase or another policy, and no bill.
 const PRICED: [&str; 5] = ["groceries", "restaurants", "shopping", "travel", "insurance"];
+/// Below this amount, a repeated price is a coffee or a loaf rather than a box of food or a yearly fee.
+const PRICE_MIN: u8 = 15;
 /// A series is sought from the payments of this many days before the latest.
 const STARTS_DAYS: i64 = 400;
 /// After this many long series that did not count, the payee is a habit. This bounds the work.
@@ -107,8 +109,13 @@ fn may_vary(payment: &Payment) -> bool {
     METERED.contains(&payment.category) || (is_debit && !PRICED.contains(&payment.category))
 }
 
+fn is_by_card(payment: &Payment) -> bool {
+    matches!(payment.means, Some(Means::Card | Means::Unknown))
+}
+
 fn may_be_contract(payment: &Payment) -> bool {
-    let is_visit = VISITS.contains(&payment.category) && matches!(payment.means, Some(Means::Card | Means::Unknown));
+    let is_box = payment.category == "groceries" && payment.amount >= PRICE_MIN.into();
+    let is_visit = VISITS.contains(&payment.category) && is_by_card(payment) && !is_box;
     !is_visit && !NEVER.contains(&payment.category)
 }
 
@@ -218,6 +225,7 @@ impl<'p> Series<'p> {
         let (is_bill, is_steady) = (is_bill(last), self.is_steady());
         let slots = self.rhythm.count(self.payments[0].1.day, last.day) + 1;
         let length_min = match self.rhythm {
+            _ if last.category == "groceries" && is_by_card(last) => 6,
             Weeks(1 | 2) if is_bill => 4,
             Weeks(1 | 2) => 6,
             Months(12) => 2,
@@ -257,6 +265,11 @@ impl<'p> Series<'p> {
         let near = |percent| all.iter().filter(|paid| is_within(paid.payment.amount, last.amount, percent)).count();
         let is_billed = BILLED.contains(&last.category);
         match self.amounts().all(|amount| amount == last.amount) {
+            true if !is_billed
+                && (last.amount < PRICE_MIN.into() || (is_by_card(last) && last.category == "other")) =>
+            {
+                false
+            }
             true => {
                 near(0) == self.payments.len()
                     && (is_billed || (!VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3))

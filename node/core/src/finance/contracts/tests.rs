@@ -144,6 +144,17 @@ fn habits_are_no_contracts() {
 }
 
 #[test]
+fn a_box_of_food_at_one_price_is_a_contract_and_the_weekly_shopping_is_none() {
+    Payee::new(Card, "groceries").pays("25-01-06", Weeks(1), |_| 5_990).has("52 x 59.90");
+    for seed in 0..40 {
+        let basket = |week| 4_000 + noise(1_000 * seed + week, 3_000);
+        assert_eq!(Payee::new(Card, "groceries").pays("25-01-04", Weeks(1), basket).contracts(None), "", "{seed}");
+        let cafe = Payee::new(Card, "other").visits(seed, (2, 9), |count| 250 + noise(count, 400));
+        assert_eq!(cafe.contracts(None), "", "{seed}");
+    }
+}
+
+#[test]
 fn only_a_bill_may_differ_each_time_and_it_has_no_rise() {
     Payee::new(Transfer, "energy")
         .pays("25-03-12", Months(6), |half| 21_000 + 3_150 * (half % 2) + half)

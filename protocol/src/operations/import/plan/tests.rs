@@ -71,6 +71,19 @@ fn rows(ours: &mut Ours) -> Vec<(Key, RecordRow)> {
     })
 }
 
+#[test]
+fn a_plan_that_was_interrupted_leads_nobody_to_a_namesake() {
+    let mut ours = home(NodeKind::Person);
+    let jean = |uid: &str| {
+        let fields = [("name", "Jean Martin".to_owned()), ("email", format!("{uid}@example.org"))];
+        [item("contact/jean-martin", Some(format!("uid:{uid}")), Vec::new(), &fields)]
+    };
+    planned(&mut ours, &jean("a"), false);
+    imports(&mut ours, &jean("b"));
+    assert_eq!(imports(&mut ours, &jean("a")).counts, counts(1, 0));
+    assert_eq!(rows(&mut ours).len(), 2);
+}
+
 /// Items from so few paths, identities and values that they often meet.
 fn any_item() -> impl Strategy<Value = ImportItem> {
     let kind = prop::sample::select(vec!["transaction", "contact"]);
