@@ -15,6 +15,8 @@ use super::{spelling, trades};
 
 /// A name of up to this many letters is likely to mean something else in another country.
 const SHORT_LETTERS: usize = 4;
+/// A strong name of at least this many letters begins no other long word, so `DELIVEROOLUIGIS` is Deliveroo.
+const LONG_LETTERS: usize = 7;
 /// What may follow a brand's name, and what the departments of a large shop sell.
 static TAILS: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
     let entries = spelling::entries(include_str!("brands/tails.txt"));
@@ -88,6 +90,7 @@ fn leading<'w>(
             |alias: &Alias, at_most: Strength| match strength(alias, last + 1, country).map(|own| own.min(at_most)) {
                 None => false,
                 Some(Strength::Weak) => glued.is_empty() && is_branch(alias, words, tail),
+                Some(Strength::Strong) if last == 0 && end >= LONG_LETTERS && glued.len() > SHORT_LETTERS => true,
                 Some(_) if !glued.is_empty() && !may_be_glued(head, glued) => false,
                 Some(Strength::Fair) => !is_other_trade(alias, tail),
                 Some(Strength::Strong) => true,

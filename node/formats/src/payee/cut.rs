@@ -150,11 +150,14 @@ impl Cut {
             || after.iter().take(2).any(|word| word.is(&[Class::Form]))
             || has(&name, &[Class::Firm])
             || name.iter().any(Word::is_domain);
-        let person = person(&name, is_exact).filter(|_| !is_firm && means != Some(Means::DirectDebit));
+        // Few people collect by direct debit, so there it takes a title to make a name a person's.
+        let may_be_person = means != Some(Means::DirectDebit) || (is_exact && first.is(&[Class::Title]));
+        let person = person(&name, is_exact).filter(|_| !is_firm && may_be_person);
         let text = written(&name);
         let brand = || brands::find(first.rest, country).or_else(|| brands::find(&text, country));
         let brand = if is_transfer && person.is_some() { None } else { brand() };
-        let is_fee = || has(&name, &[Class::Fee]) || trades::of_purpose(&text) == Some("bank");
+        let says_fee = if means.is_none() && !is_exact { words } else { &name };
+        let is_fee = || has(says_fee, &[Class::Fee]) || trades::of_purpose(&text) == Some("bank");
         let is_bank_fee = || {
             (!is_card || name.last().is_some_and(|last| last.is(&[Class::Fee])))
                 && is_fee()
@@ -164,6 +167,7 @@ impl Cut {
         let sort = match person {
             _ if brand.is_some_and(|brand| brand.category.is_some()) => Sort::Name,
             _ if name.iter().any(|word| word.key == "atm") && !is_fee() => Sort::Cash,
+            _ if text.len() == 2 && trades::of_purpose(first.rest) == Some("cash") => Sort::Cash,
             _ if !name.is_empty() && !is_firm && !is_shop && is_bank_fee() => Sort::Fee,
             _ if means.is_none()
                 && !is_shop
@@ -185,9 +189,7 @@ impl Cut {
             }
             _ => Sort::Name,
         };
-        let is_printed = name.iter().all(Word::is_in_capitals)
-            && name.iter().any(|word| word.key.len() >= 4)
-            && (name.len() > 1 || !after.is_empty());
+        let is_printed = is_printed(&name, after);
         let brand = brand.filter(|_| sort == Sort::Name);
         Self { sort, name: text, brand, means: is_slashed.then_some(Means::Card), is_firm, is_shop, is_printed }
     }
@@ -281,8 +283,22 @@ fn has_trade(name: &str) -> bool {
 }
 
 fn is_generic(name: &[Word<'_>]) -> bool {
-    use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Small, Transfer};
-    name.iter().all(|word| word.is(&[Generic, Small, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month]))
+    name.iter().all(|word| is_banks(word) || word.is(&[Class::Small]))
+}
+
+fn is_banks(word: &Word<'_>) -> bool {
+    use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Transfer};
+    word.is(&[Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month])
+}
+
+/// Whether a name looks as on a card's statement. Banks write their own notices in capitals too.
+fn is_printed(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
+    let next = after.iter().find(|word| !is_small(word));
+    let is_notice = name.iter().filter(|word| is_banks(word)).count() * 2 >= name.len();
+    name.iter().all(Word::is_in_capitals)
+        && name.iter().any(|word| word.key.len() >= 4)
+        && (!is_notice || next.is_some_and(|next| next.text.starts_with('#')))
+        && (name.len() > 1 || next.is_some_and(|next| next.gap > Gap::Space || !is_banks(next)))
 }
 
 /// The words that name a person, without titles. Unless the name `is_exact`, a purpose may follow them.

@@ -140,6 +140,8 @@ impl Guess {
         if is_shop_behind(&first, &ultimate) || (ultimate.sort == Sort::Name && first.sort == Sort::Processor) {
             first = ultimate;
         }
+        // The terminal's name for a shop may tell the trade that the name of its account lacks.
+        let at_terminal = second.is_shop.then(|| trades::of_name(&second.name)).flatten();
         let (mut cut, is_field) = chosen(first, second);
         cut.sort = sort_by_type(&cut, &type_words);
         let is_transfer = matches!(told, Some(Means::Transfer | Means::Rent));
@@ -148,7 +150,8 @@ impl Guess {
         let trade = description.split_once("  ").filter(|(number, _)| is_field && number.parse::<u64>().is_ok());
         let guessed = by_evidence(&cut, told, texts.code)
             .or_else(|| by_words(&cut, told, &whole))
-            .or_else(|| trades::of_name(trade?.1));
+            .or_else(|| trades::of_name(trade?.1))
+            .or(at_terminal.filter(|_| cut.sort == Sort::Name && told == Some(Means::Card)));
         let is_sent = is_transfer || cut.sort == Sort::Person;
         let fallback = if is_sent && !cut.is_firm { category::TRANSFERS } else { category::OTHER };
         let category = category::of_heading(texts.heading).or(guessed).unwrap_or(fallback);
@@ -255,8 +258,8 @@ fn kind(cut: &Cut, told: Option<Means>, is_field: bool, has_account: bool) -> Op
         _ if cut.brand.is_some() || cut.is_firm || cut.is_shop => true,
         Some(Means::Card | Means::DirectDebit) => true,
         Some(_) => has_trade() || (is_field && trades::of_name(&cut.name).is_some()),
-        // Two words with an account may be a person whose given name is not in the table.
-        None if has_account && cut.name.split(' ').count() == 2 => has_trade(),
+        // Two words may be a person whose given name is not in the table.
+        None if cut.name.split(' ').count() == 2 && (has_account || !cut.is_printed) => has_trade(),
         None => is_field || cut.is_printed || has_trade(),
     };
     match cut.sort {

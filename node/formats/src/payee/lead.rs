@@ -60,6 +60,9 @@ impl Lead {
             self.means = Some(Means::Card);
             return 1 + places::at_start(&words[1..]);
         }
+        if let Some(length) = town_between_commas(before, words) {
+            return length;
+        }
         let processor = phrase(words, &[Class::Processor]).map(|(length, _)| length);
         if let Some((length, entry)) = phrase(words, &SKIPPED).filter(|_| processor.is_none()) {
             let is_name = self.begins_brand(word) || self.is_word_of_shop(entry, words, length);
@@ -68,7 +71,12 @@ impl Lead {
         if word.is_code() {
             return self.code(word);
         }
-        let has_star = next.is_some_and(|next| next.gap == Gap::Star);
+        if processor.is_none() && self.is_unknown_code(words) {
+            return 1;
+        }
+        // Some files have a space where the star was.
+        let star = if word.key.len() == 2 && word.is(&[Class::StarProcessor]) { Gap::Wide } else { Gap::Star };
+        let has_star = next.is_some_and(|next| next.gap == Gap::Star || next.gap == star);
         // Many small processors put two or three letters and a star before the shop.
         let is_short = || word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word);
         if let Some(length) = processor.or((has_star && (word.is(&[Class::StarProcessor]) || is_short())).then_some(1))
@@ -83,9 +91,10 @@ impl Lead {
             return usize::from(self.has_form || self.means.is_some() || word.key.is_empty());
         };
         self.has_form |= word.is(&[Class::FirstForm]);
-        // After a card's words, `A` and `DE` begin a French shop's name.
-        let is_french_card =
-            self.means == Some(Means::Card) && word.key.len() <= 2 && self.country == Some(Country::France);
+        // After a card's words, `A`, `DE` and `CHEZ` begin a French shop's name.
+        let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
+        let may_begin = is_chez || (word.key.len() <= 2 && self.country == Some(Country::France));
+        let is_french_card = self.means == Some(Means::Card) && may_begin;
         let is_link =
             word.is(&[Class::Link]) && !is_french_card && (word.key != "a" || self.country == Some(Country::France));
         let is_of_date = (word.is(&[Class::BeforeDate]) && next.is_some_and(|next| next.digits > 2))
@@ -133,6 +142,19 @@ impl Lead {
         length == 1 && goes_on && ((is_common && is_after_card) || entry.is(&[Class::Given]))
     }
 
+    /// Whether a few letters before a number are a code of the bank's that the table lacks.
+    ///
+    /// They are if a brand follows the number, or if the number is a card's last two digits and a comma ends it.
+    fn is_unknown_code(&self, words: &[Word<'_>]) -> bool {
+        let [word, number, rest @ ..] = words else { return false };
+        if word.key.len() != 3 || !word.is_in_capitals() || !number.is_code() {
+            return false;
+        }
+        let is_card = number.digits == 2 && number.rest.get(2..4) == Some(", ");
+        let name = rest.iter().find(|word| !word.is_code()).filter(|name| !brands::is_town(name.text));
+        name.is_some_and(|name| is_card || self.is_brand(name)) && !self.is_brand(word)
+    }
+
     fn is_brand(&self, word: &Word<'_>) -> bool {
         brands::find(word.rest, self.country).is_some()
     }
@@ -144,6 +166,13 @@ impl Lead {
             name.starts_with(&word.key) && (name != word.key || (word.digits > 0 && word.digits < word.text.len()))
         })
     }
+}
+
+/// Santander's cards write `PURCHASE - DOMESTIC, TOWN, NAME`. Gives the number of the town's words.
+fn town_between_commas(before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize> {
+    let (town, rest) = words.split_first()?;
+    before.last().filter(|last| last.key == "domestic" && town.gap == Gap::Wide)?;
+    Some(1 + rest.iter().position(|word| word.gap == Gap::Wide)?)
 }
 
 /// Crédit Mutuel and CIC write `PAIEMENT CB 1203 TOWN NAME`.

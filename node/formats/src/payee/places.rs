@@ -19,7 +19,9 @@ pub(super) fn is_town(words: &[Word<'_>]) -> bool {
 
 /// How many of the last words are a known town. The first word never is.
 pub(super) fn known_at_end(words: &[Word<'_>]) -> Option<usize> {
-    (1..words.len().min(TOWN_WORDS_MAX + 1)).rev().find(|length| is_town(&words[words.len() - length..]))
+    let is_cut = |end: &[Word<'_>]| phrase(end, &[Class::CutTown]).is_some_and(|(length, _)| length == end.len());
+    let mut ends = (1..words.len().min(TOWN_WORDS_MAX + 1)).rev().map(|length| &words[words.len() - length..]);
+    ends.find(|end| is_town(end) || is_cut(end)).map(<[_]>::len)
 }
 
 /// How many of the last words are the town, where the label's shape says that it ends with one.

@@ -144,6 +144,48 @@ fn american_labels_lose_their_towns_and_states() {
 }
 
 #[test]
+fn a_banks_own_words_are_no_company() {
+    check(
+        "Card||XPY 27, Oak Books LEEDS => Oak Books
+        QRT 0312 000417 LIDL 2210 => Lidl, groceries
+        JDK 1204 LEEDS GB => JDK
+        PURCHASE - DOMESTIC, LITTLE ASHBY, OAK BOOKS => Oak Books
+        IN  OAK PRINTING => Oak Printing, services
+        RUNNING YOUR ACCOUNT - QUARTERLY FEE => ?Running Your, bank
+        COURTESY ADJUSTMENT => ?Courtesy Adjustment
+        SWEEP TO ACCOUNT => ?Sweep
+        ASSURANCE HABITATION BQ1234567 => ?Assurance Habitation, insurance
+        PRELVT SEPA RECU D/O CONFRERE PRLV SEPA ONDELLE => Ondelle
+        GA NR00001234 BLZ12345678 1|12.03/09.10UHR AM MARKT => -, cash
+        PAYPAL *PYPL PAYIN4 => PayPal
+        OAK STORE #12 => Oak Store
+        PAYPAL *Spaeter bezahlen => PayPal",
+    );
+}
+
+#[test]
+fn a_name_that_may_be_a_persons_is_no_company() {
+    check(
+        "Oksana Wrobel| => ?Oksana Wrobel
+        Wrobel Bakery| => Wrobel Bakery, groceries
+        Lastschrift|Dr. Lena Vogt|Urlaub => ?Lena Vogt, transfers",
+    );
+}
+
+#[test]
+fn a_shop_is_told_from_the_brand_that_it_resembles() {
+    check(
+        "MARKET STREET INN => Market Street Inn, other
+        WALGREEN 0412 => Walgreens, health
+        DELIVEROOLUIGIS => Deliveroo, restaurants
+        CB CHEZ ODETTE => Chez Odette, restaurants
+        ACHAT CHEZ DECATHLON => Decathlon
+        CB CINELUNE CLERMONT FERR => Cinelune
+        Kartenzahlung|Lenz|Lenz Tankstelle 4//Kassel/DE => Lenz, transport",
+    );
+}
+
+#[test]
 fn payments_with_the_same_pattern_differ_only_in_numbers_and_references() {
     let pattern = |description| {
         let mut pattern = Vec::new();

@@ -13,6 +13,8 @@ pub(super) const OWN: &str = include_str!("own.txt");
 pub(super) const OPEN: &str = include_str!("open.txt");
 /// These may stand before a name without being part of it.
 const OPENINGS: [&str; 9] = ["the", "www", "sa", "sas", "sarl", "snc", "ets", "ste", "fa"];
+/// A name of the open list that ends with one of these is also an address, after which other businesses are named.
+const PLACES: [&str; 9] = ["street", "road", "avenue", "lane", "square", "park", "hill", "bridge", "valley"];
 /// Companies that give their customers addresses at their own domain, so that a mail from it proves nothing.
 const MAILBOXES: [&str; 12] = [
     "orange.fr",
@@ -60,12 +62,13 @@ pub(super) struct Alias {
 
 impl Alias {
     fn new(entry: &str, brand: Brand, origin: Origin, countries: &'static str) -> Self {
+        let words = spelling::words(entry);
         let strength = match origin {
             _ if entry.starts_with('?') => Strength::Weak,
+            Origin::Open if words.last().is_some_and(|last| PLACES.contains(&last.as_str())) => Strength::Weak,
             Origin::Own if !entry.starts_with('~') => Strength::Strong,
             _ => Strength::Fair,
         };
-        let words = spelling::words(entry);
         let words = without_opening(&words);
         let last_word_bytes = words.last().map_or(0, String::len);
         Self { key: words.concat(), brand, origin, strength, words: words.len(), countries, last_word_bytes }
