@@ -91,6 +91,7 @@ page-for-VendorSelectionAssessment = to make you an offer
 page-for-RightsFulfilment = to answer a request of yours
 
 page-your = your { $thing }
+page-their = their { $thing }
 page-thing-address = Address
 page-thing-exists = That it exists
 page-thing-of = { $thing } ({ $record })
@@ -181,7 +182,7 @@ page-happened-read = { $peer } read { $things }.
 page-happened-lent = You lent { $things } to { $peer } { $purpose }.
 page-happened-lent-you = { $peer } told you something: { $things }.
 page-happened-taken-back = You took back { $things } from { $peer }.
-page-happened-took-back = { $peer } no longer tells you { $things }.
+page-happened-took-back = { $peer } took back { $things }.
 page-happened-dropped = { $peer } says that it dropped its copy of { $things }.
 page-happened-asked = { $peer } asked for { $things } { $purpose }.
 page-happened-said-no = You said no to { $peer }.

@@ -91,6 +91,7 @@ page-for-VendorSelectionAssessment = pour vous faire une offre
 page-for-RightsFulfilment = pour répondre à une demande de votre part
 
 page-your = votre { $thing }
+page-their = { $thing }
 page-thing-address = Adresse
 page-thing-exists = Son existence
 page-thing-of = { $thing } ({ $record })
@@ -180,7 +181,7 @@ page-happened-read = { $peer } a lu { $things }.
 page-happened-lent = Vous avez prêté { $things } à { $peer } { $purpose }.
 page-happened-lent-you = { $peer } vous a dit quelque chose : { $things }.
 page-happened-taken-back = Vous avez repris { $things } à { $peer }.
-page-happened-took-back = { $peer } ne vous dit plus { $things }.
+page-happened-took-back = { $peer } a repris son prêt : { $things }.
 page-happened-dropped = { $peer } dit avoir supprimé sa copie de { $things }.
 page-happened-asked = { $peer } a demandé { $things } { $purpose }.
 page-happened-said-no = Vous avez dit non à { $peer }.

@@ -60,6 +60,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::mirror::routes::start(api.clone()));
     tokio::spawn(features::customers::roster::follow(api.clone()));
     tokio::spawn(features::offers::keep_selling(api.clone()));
+    tokio::spawn(features::agents::summary::sweep(api.clone()));
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());

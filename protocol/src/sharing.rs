@@ -26,6 +26,7 @@ pub mod mirror;
 pub mod reading;
 pub(crate) mod reassign;
 pub(crate) mod revocation;
+pub mod summary;
 pub(crate) mod suspended;
 pub mod systems;
 pub mod terms;

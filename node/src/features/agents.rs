@@ -11,6 +11,7 @@ pub mod question;
 pub mod routes;
 pub mod shown;
 pub mod sockets;
+pub mod summary;
 pub mod tools;
 
 use self::routes::AgentJson;

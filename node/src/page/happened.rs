@@ -141,7 +141,14 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     let is_held = is_use || matches!(id, "page-happened-lent" | "page-happened-rule-lent");
     let things = if is_held {
         mention(locale, &selectors)
-    } else if matches!(id, "page-happened-lent-you" | "page-happened-took-back" | "page-happened-you-gave-back") {
+    } else if id == "page-happened-took-back" {
+        let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
+        let name = |thing: &things::Thing| match thing.selectors.iter().all(|selector| things::is_mine(selector)) {
+            true => bdi(&things::theirs(locale, &thing.label)),
+            false => bdi(&thing.label),
+        };
+        locale.some_of(&Vec::from_iter(things.iter().map(name)))
+    } else if matches!(id, "page-happened-lent-you" | "page-happened-you-gave-back") {
         mention_theirs(locale, &selectors)
     } else if id == "page-happened-gift" && selectors.iter().all(|selector| things::parts(selector).1 == "*") {
         // A standing gift names each column of a kind.

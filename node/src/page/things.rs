@@ -2,10 +2,13 @@
 //!
 //! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
 
-use allod_protocol::model::{
-    market::ComputedAnswer,
-    path::{FieldName, Kind, Selector},
-    schema::Schema,
+use allod_protocol::{
+    model::{
+        market::ComputedAnswer,
+        path::{FieldName, Kind, Selector},
+        schema::Schema,
+    },
+    sharing::summary::Summary,
 };
 use maud::Markup;
 use serde_json::Value;
@@ -136,6 +139,15 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
     if let Some(answer) = ComputedAnswer::parse(selector) {
         return answers::unproven_label(locale.lang(), answer);
     }
+    match selector.parse().ok().as_ref().and_then(Summary::at) {
+        Some(Summary::Regular) => return locale.text("agent-label-regular", []),
+        Some(Summary::Months) => return locale.text("agent-label-months", []),
+        Some(Summary::Month { year, month }) => {
+            let name = crate::letter::month_name(jiff::civil::date(year, month, 1), locale.lang());
+            return locale.text("agent-label-month", [("month", format!("{name} {year}").into())]);
+        }
+        None => {}
+    }
     let (kind, id, field) = parts(selector);
     let label = if field == "id" { locale.text("page-thing-exists", []) } else { field_label(locale, kind, field) };
     match id {
@@ -148,9 +160,18 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
 /// Words one of the person's own details for a sentence, such as "your address".
 #[must_use]
 pub fn yours(locale: &Locale, label: &str) -> String {
+    locale.text("page-your", [("thing", in_sentence(label).into())])
+}
+
+/// Words one of the other side's own details for a sentence, such as "their address".
+#[must_use]
+pub fn theirs(locale: &Locale, label: &str) -> String {
+    locale.text("page-their", [("thing", in_sentence(label).into())])
+}
+
+fn in_sentence(label: &str) -> String {
     let mut letters = label.chars();
-    let lower = letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect());
-    locale.text("page-your", [("thing", lower.into())])
+    letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }
 
 /// A field's value as people read it.

@@ -67,7 +67,7 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
     let agents = assistants::all(&context).await?;
     names.retain(|name| agents.iter().all(|agent| agent.agent != *name));
     let lent_to = holdings.len() - agents.iter().filter(|agent| holdings.contains_key(&agent.agent)).count();
-    let agents = assistants::section(&context, &agents).await?;
+    let (has_agents, agents) = (!agents.is_empty(), assistants::section(&context, &agents).await?);
     let mut others = register::without_allod(&context).await?;
     let known = names.len() + others.len();
     let sought = key(&words);
@@ -136,10 +136,12 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
                 }
             }
         }
+        // The register can be many screens long.
+        @if has_agents { (agents) }
         (without_allod)
         (context.pager(names.len().max(others.len())))
         @if known > 0 { div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } } }
-        (agents)
+        @if !has_agents { (agents) }
     };
     Ok(context.screen(Tab::Companies, &locale.text("page-place-companies", []), &content))
 }

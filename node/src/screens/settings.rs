@@ -127,6 +127,7 @@ async fn settings(context: PageContext) -> Shown {
                 }
             }
         }
+        (crate::features::agents::page::setting(locale))
         (crate::features::markets::page::setting(locale, &status.reach))
         section.part {
             h2 { (locale.word("page-settings-in")) }

@@ -1,6 +1,7 @@
 //! Tests of an assistant that borrows through `allod mcp`, while the person answers at a terminal or on the page.
 
 mod gate;
+mod summary;
 
 use std::{fs, io::Write};
 

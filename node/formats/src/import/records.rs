@@ -99,6 +99,12 @@ impl Records {
         self.retain_where(&kept);
     }
 
+    /// Keeps the records for which `keep` holds. It decodes each, so it is slower than [`Self::retain`].
+    pub fn retain_items(&mut self, keep: impl Fn(&ImportItem) -> bool) {
+        let kept: Vec<bool> = (0..self.len()).map(|index| keep(&self.get(index))).collect();
+        self.retain_where(&kept);
+    }
+
     /// Keeps only the last of the records with the same kind, subject and identifier. For example, a payment may appear
     /// first as pending and again as booked.
     pub fn keep_newest(&mut self) {

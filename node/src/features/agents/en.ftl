@@ -91,6 +91,25 @@ agent-asks = { $peer } asks for { $count } { $count ->
         [1] a minute
        *[other] { $minutes } minutes
     }
+agent-label-regular = Regular payments
+agent-label-months = Spending and income by month
+agent-label-month = Spending by category, { $month }
+agent-summary-regular = Regular payments as of { $day }, guessed from the imported payments, the dearest first:
+agent-summary-months = Spending and income of the last 24 months as of { $day }, from the imported payments. A month may be incomplete, and transfers between own accounts are left out by a guess:
+agent-summary-month = Spending in { $month } as of { $day }, from the imported payments. The month may be incomplete, and categories may be guessed:
+agent-summary-none = None found.
+agent-summary-more = and { $count } more.
+agent-summary-sums = { $month } spent { $spent }, received { $earned }
+agent-summary-weekly = “{ $name }” { $amount } { $every ->
+        [1] a week
+       *[other] every { $every } weeks
+    }, next { $day }
+agent-summary-paused = “{ $name }” { $amount } a month, { $every } times a year, next { $day }
+agent-summary-monthly = “{ $name }” { $amount } { $every ->
+        [1] a month
+        [12] a year
+       *[other] every { $every } months
+    }, next { $day }
 agent-exactly = Exactly this would go there
 agent-stays = <b>Stays with you.</b> It has to do without.
 agent-missing = You have not saved this. It has to do without.

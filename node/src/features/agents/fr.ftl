@@ -91,6 +91,25 @@ agent-asks = { $peer } vous demande { $count } { $count ->
         [1] une minute
        *[other] { $minutes } minutes
     }
+agent-label-regular = Paiements réguliers
+agent-label-months = Dépenses et revenus par mois
+agent-label-month = Dépenses par catégorie, { $month }
+agent-summary-regular = Paiements réguliers au { $day }, devinés d’après les paiements importés, les plus chers d’abord :
+agent-summary-months = Dépenses et revenus des 24 derniers mois au { $day }, d’après les paiements importés. Un mois peut être incomplet, et les virements qui semblent internes sont écartés :
+agent-summary-month = Dépenses du mois { $month } au { $day }, d’après les paiements importés. Le mois peut être incomplet, et les catégories devinées :
+agent-summary-none = Rien n’a été trouvé.
+agent-summary-more = et { $count } de plus.
+agent-summary-sums = { $month } dépensé { $spent }, reçu { $earned }
+agent-summary-weekly = « { $name } » { $amount } { $every ->
+        [1] par semaine
+       *[other] toutes les { $every } semaines
+    }, prochain le { $day }
+agent-summary-paused = « { $name } » { $amount } par mois, { $every } fois par an, prochain le { $day }
+agent-summary-monthly = « { $name } » { $amount } { $every ->
+        [1] par mois
+        [12] par an
+       *[other] tous les { $every } mois
+    }, prochain le { $day }
 agent-exactly = Voici exactement ce qui partirait
 agent-stays = <b>Reste chez vous.</b> Il devra s’en passer.
 agent-missing = Vous ne l’avez pas enregistré. Il devra s’en passer.

@@ -130,6 +130,17 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
     })
 }
 
+/// The part of Settings that leads to connecting an assistant.
+pub fn setting(locale: &Locale) -> Markup {
+    html! {
+        section.part {
+            h2 { (locale.word("agent-yours")) }
+            p { (locale.word("agent-connect-lead")) }
+            p { a href=(ASSISTANTS) { (locale.word("agent-connect")) } }
+        }
+    }
+}
+
 async fn new(context: PageContext) -> Shown {
     let (locale, name) = (&context.locale, context.locale.text("agent-my", []));
     // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.

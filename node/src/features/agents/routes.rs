@@ -164,5 +164,6 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, Body(request): B
 async fn agent_remove(api: Api, PathPart(name): PathPart) -> Reply<DoneJson> {
     api.run(command::Forget { peer: named(&api, &name).await?.id }).await?;
     sockets::update(&api)?;
+    super::summary::sweep(api).await;
     Ok(Json(DoneJson::done()))
 }

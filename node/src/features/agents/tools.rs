@@ -21,7 +21,10 @@ use allod_protocol::{
         refusal::Code,
     },
     record::SOURCE_TYPED,
-    sharing::agent::{AgentId, Borrowed, Loan, PERSON},
+    sharing::{
+        agent::{AgentId, Borrowed, Loan, PERSON},
+        summary::Renew,
+    },
     step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
 };
 use axum::{
@@ -34,6 +37,7 @@ use axum::{
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::summary;
 use crate::{
     api::{Api, input::Whole, reply::known_time},
     messages::plain,
@@ -43,7 +47,7 @@ use crate::{
 pub const FIELDS_MAX: usize = 20;
 pub const REASON_MAX_CHARS: usize = 200;
 /// The limit for one value, about a page of text.
-const VALUE_MAX_CHARS: usize = 2_000;
+pub const VALUE_MAX_CHARS: usize = 2_000;
 /// Each ask stays in the log for good and may interrupt the person.
 const ASKS_PER_HOUR: usize = 30;
 /// How many recent asks `lent` lists even if they have ended.
@@ -65,7 +69,8 @@ const BAD_ARGUMENTS: Denied =
 const BAD_FIELDS: Denied = Denied(
     Code::Usage,
     "Name 1 to 20 fields, each by its exact path. There are no wildcards.",
-    "Write kind/id/field, such as contact/me/city.",
+    "Write kind/id/field, such as contact/me/city. For payments, ask for summary/payments/regular, \
+    summary/payments/months or summary/payments/month_YYYY_MM.",
 );
 const TOO_MANY: Denied =
     Denied(Code::Conflict, "You have asked or read too often.", "Use what you have, or try again in an hour.");
@@ -157,6 +162,7 @@ async fn call(
 ) -> Result<Json<Value>, Denied> {
     check_passphrase_is_typed(&caller.api)?;
     caller.api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).insert(caller.id);
+    summary::sweep(caller.api.clone()).await;
     let answer = match uri.path() {
         "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
         "/lent" => caller.lent().await,
@@ -178,9 +184,10 @@ impl Caller {
         if span.is_zero() || span > AGENT_LOAN_MAX || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count()) {
             return Err(BAD_ARGUMENTS);
         }
+        let paths = paths(&ask.fields)?;
         let lending = Lending {
             peer: PERSON.to_owned(),
-            selectors: paths(&ask.fields)?.into_iter().map(Selector::Field).collect(),
+            selectors: paths.iter().cloned().map(Selector::Field).collect(),
             purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service")).map_err(|_| BAD_ARGUMENTS)?,
             until: Some(now.after(span)),
             mode: Mode::Reference,
@@ -189,6 +196,11 @@ impl Caller {
         let (asks, _) = self.run(Borrowed).await?;
         if asks.get(ASKS_PER_HOUR - 1).is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
             return Err(TOO_MANY);
+        }
+        let (summaries, turn) = (summary::texts(&self.api, &paths).await?, self.api.kept::<summary::Turn>());
+        let _turn = turn.0.lock().await;
+        if !summaries.is_empty() {
+            self.api.run(Renew(summaries)).await?;
         }
         let command = command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
         let ask = self.run(command).await?;
@@ -231,7 +243,8 @@ impl Caller {
                 SOURCE_COMPUTED
             } else {
                 let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
-                if own.iter().all(|field| field.source == SOURCE_TYPED) { SOURCE_TYPED } else { "imported" }
+                let is_of_all = |source: &&str| own.iter().all(|field| field.source == *source);
+                [SOURCE_TYPED, SOURCE_COMPUTED].into_iter().find(is_of_all).unwrap_or("imported")
             };
             values.extend(fields.iter().map(|field| {
                 let value = handed(&allod_formats::json::to_json(&field.value));
@@ -259,6 +272,7 @@ impl Caller {
                 None => self.run(command::WithdrawAsk { ask: ask.ask }).await?,
             }
         }
+        summary::sweep(self.api.clone()).await;
         Ok(json!({ "given_back": fields }))
     }
 }
@@ -280,7 +294,7 @@ fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
 }
 
 /// Returns the text on one line, without characters that a model reads but a person cannot see.
-fn visible(text: &str) -> String {
+pub fn visible(text: &str) -> String {
     let is_hidden = |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
     plain(text).replace(is_hidden, "")
 }

@@ -365,6 +365,10 @@ fn leave_out_kinds(records: &mut Records, kinds: &BTreeSet<Kind>, wants_reserved
     if !unwanted.is_empty() {
         records.retain(|kind, _| unwanted.iter().all(|(other, _)| *other != kind));
     }
+    // A summary of payments that is lent must stay what the person saw, and Allod writes it anew for each ask.
+    if kinds.iter().any(|kind| kind.as_str() == "summary") {
+        records.retain_items(|item| !allod_protocol::sharing::summary::Summary::is_record(&item.record));
+    }
     unwanted.into_iter().map(|(kind, reason)| Skipped { place: Position::List(kind.to_owned()), reason }).collect()
 }
 

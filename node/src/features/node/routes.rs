@@ -271,6 +271,7 @@ async fn unlock(api: Api, Body(request): Body<UnlockRequest>) -> Reply<VaultJson
     crate::features::collect::watcher::wake(&api);
     crate::features::backups::schedule::wake(&api);
     tokio::spawn(crate::features::customers::roster::prepare(api.clone()));
+    tokio::spawn(crate::features::agents::summary::sweep(api.clone()));
     tokio::spawn(crate::features::records::search::prepare(api));
     Ok(Json(VaultJson { vault: "open" }))
 }

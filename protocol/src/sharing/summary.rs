@@ -1,0 +1,95 @@
+//! Summaries of the person's payments, which an assistant may ask for.
+//!
+//! Each is one text in a field of the record `summary/payments`, so it is shown and lent like any other field. It
+//! exists only while it is asked for or lent, and does not change during that time: a loan is read live, and nothing
+//! may leave that the person has not seen.
+
+use crate::{
+    model::{
+        answer::SOURCE_COMPUTED,
+        path::{FieldName, FieldPath, RecordPath},
+        refusal::Refusal,
+        value::Value,
+    },
+    peer::case::Case,
+    record::{self, writing::take_out},
+    sharing::{
+        ask::Ask,
+        grant::{Grant, covers},
+    },
+    step::{
+        command::{AskDirection, AskState, Direction},
+        job::Job,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+/// What a summary is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Summary {
+    /// `regular`: the running contracts.
+    Regular,
+    /// `months`: the spending and income of each recent month.
+    Months,
+    /// `month_YYYY_MM`: one month's spending by category.
+    Month { year: i16, month: i8 },
+}
+
+impl Summary {
+    /// Whether this is the record of the summaries.
+    #[must_use]
+    pub fn is_record(record: &RecordPath) -> bool {
+        (record.kind.as_str(), record.id.as_str()) == ("summary", "payments")
+    }
+
+    /// The summary at this path.
+    #[must_use]
+    pub fn at(path: &FieldPath) -> Option<Self> {
+        match Self::is_record(&path.record).then(|| path.field.as_str())? {
+            "regular" => Some(Self::Regular),
+            "months" => Some(Self::Months),
+            name => {
+                let (year, month) = name.strip_prefix("month_")?.split_once('_')?;
+                let (year, month) = (year.parse().ok()?, month.parse().ok()?);
+                let is_month = (1900..2200).contains(&year) && (1..=12).contains(&month);
+                (is_month && name == format!("month_{year}_{month:02}")).then_some(Self::Month { year, month })
+            }
+        }
+    }
+}
+
+/// Removes the summaries that no open ask and no running loan covers, and then writes these texts. A summary that is
+/// covered, for whichever peer, stays as it is.
+#[derive(Debug)]
+pub struct Renew(pub Vec<(FieldPath, Value)>);
+
+impl Task for Renew {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let record: RecordPath = "summary/payments".parse().expect("it is a path");
+        let row = record::row_of(tx, &record)?;
+        if row.is_none() && self.0.is_empty() {
+            return Ok(());
+        }
+        let (mut asks, mut grants) = (Ask::all_open(tx)?, Grant::all_open(tx)?);
+        asks.retain(|ask| ask.direction == AskDirection::Incoming && ask.state == AskState::Open);
+        grants.retain(|grant| grant.direction == Direction::Given && !grant.is_over());
+        let is_free = |path: &FieldPath| {
+            !asks.iter().flat_map(Ask::selectors).any(|selector| selector.covers(path))
+                && !grants.iter().any(|grant| covers(grant, path))
+        };
+        let fields = row.iter().flat_map(|row| &row.fields).filter(|field| field.source == SOURCE_COMPUTED);
+        let stale: Vec<FieldName> = fields.map(|field| field.name.clone()).collect();
+        for name in stale.into_iter().filter(|name| is_free(&record.field(name.clone()))) {
+            take_out(tx, &record, Some(&name))?;
+            Job::reseal(tx, tx.record_tag(&record)[0])?;
+        }
+        for (path, text) in self.0.into_iter().filter(|(path, _)| is_free(path)) {
+            let text = text.checked().map_err(|error| Refusal::bad_value(&path.text(), &error))?;
+            record::write(tx, &path, text, SOURCE_COMPUTED)?;
+        }
+        Ok(())
+    }
+}
