@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use allod_protocol::sharing::usage;
+
 use crate::api::json::UsedJson;
 
 /// The uses in one report. A company may report any number, and sums must not overflow.
@@ -9,13 +11,12 @@ pub fn count(used: &UsedJson) -> u64 {
     used.count.min(u32::MAX.into())
 }
 
-/// Sums the uses of the person's data by month, with keys such as `2027-01`.
+/// Counts the uses of the person's data by month, with keys such as `2027-01`.
 pub fn by_month(used: &[UsedJson]) -> BTreeMap<&str, u64> {
-    let mut months = BTreeMap::new();
-    for one in used.iter().filter(|one| one.direction == "given" && one.count > 0) {
-        *months.entry(one.at.get(..7).unwrap_or_default()).or_default() += count(one);
-    }
-    months
+    usage::by_month(used.iter().filter(|one| one.direction == "given").map(|one| {
+        let reason = one.reason.as_deref().unwrap_or_default();
+        (one.at.get(..7).unwrap_or_default(), [one.path.as_str(), one.purpose.as_str(), reason], count(one))
+    }))
 }
 
 /// The uses of a usual month, if the newest month is far above that.

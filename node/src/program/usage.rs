@@ -95,6 +95,9 @@ fn explain(error: &clap::Error, help: &str) -> CliError {
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
             CliError::usage("wishes-price-missing", facts)
         }
+        ErrorKind::MissingRequiredArgument if option.starts_with("--category <C|own>") => {
+            CliError::usage("companies-set-missing", facts)
+        }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue) {
             value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),

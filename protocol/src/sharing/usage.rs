@@ -239,6 +239,25 @@ pub(crate) fn answered(
     Ok(())
 }
 
+/// Counts the uses of each month, from reports with their month, their path, purpose and reason, and their count.
+///
+/// One look at a name and an address is reported for each field. So the fields of one record that were used for the
+/// same purpose and reason count as often as the most used of them.
+pub fn by_month<'r, M: Copy + Ord>(reports: impl Iterator<Item = (M, [&'r str; 3], u64)>) -> BTreeMap<M, u64> {
+    let mut records = BTreeMap::<_, BTreeMap<&str, u64>>::new();
+    for (month, [path, purpose, reason], count) in reports.filter(|(.., count)| *count > 0) {
+        let (record, field) = path.rsplit_once('/').unwrap_or((path, ""));
+        let sum = records.entry((month, record, purpose, reason)).or_default().entry(field).or_default();
+        *sum = sum.saturating_add(count);
+    }
+    let mut months = BTreeMap::<M, u64>::new();
+    for ((month, ..), fields) in records {
+        let sum = months.entry(month).or_default();
+        *sum = sum.saturating_add(fields.into_values().max().unwrap_or(0));
+    }
+    months
+}
+
 /// Flags a month with more than three times the median use of earlier months. This starts three months after the first
 /// use.
 fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
@@ -254,24 +273,14 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
     let mut views = Vec::new();
     let reports = tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)?;
     // The peer dates its own reports, so each date is clamped to the lifetime of the relationship.
-    let month = |report: &Report| month_of(report.at.max(relationship.since).min(tx.wall()).day());
-    let mut months = BTreeMap::<i32, u64>::new();
-    for (_, report) in
-        reports.iter().filter(|(_, report)| report.direction == Direction::Given && report.line.count > 0)
-    {
-        let sum = months.entry(month(report)).or_default();
-        *sum = sum.saturating_add(report.line.count);
-    }
+    let month = |view: &UsedView| month_of(view.at.max(relationship.since).min(tx.wall()).day());
     let unmarked_bytes = Key::use_report(relationship.id, relationship.my_log, 0, 0).as_bytes().len();
     for (key, report) in reports {
         let downloaded = key.as_bytes().len() > unmarked_bytes;
-        if of.is_some_and(|of| of != report.line.grant) {
-            continue;
-        }
         let Some(grant) = Grant::find(tx, relationship.id, report.line.grant)? else { continue };
         let Some(lent) = grant.lent(report.line.selector) else { continue };
-        views.push(UsedView {
-            unusual: unusual(&months, month(&report)).filter(|_| report.direction == Direction::Given),
+        let view = UsedView {
+            unusual: None,
             at: report.at,
             peer: relationship.petname.clone(),
             direction: report.direction,
@@ -284,8 +293,18 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Re
             reason: Some(report.note.reason).filter(|reason| !reason.is_empty() && !downloaded),
             downloaded,
             kept: report.note.kept,
-        });
+        };
+        views.push((report.line.grant, view));
     }
+    let given = views.iter().map(|(_, view)| view).filter(|view| view.direction == Direction::Given);
+    let months = by_month(given.map(|view| {
+        (month(view), [&view.path, view.purpose.as_str(), view.reason.as_deref().unwrap_or_default()], view.count)
+    }));
+    let wanted = views.into_iter().filter(|(grant, _)| of.is_none_or(|of| of == *grant));
+    let mut views = Vec::from_iter(wanted.map(|(_, view)| UsedView {
+        unusual: unusual(&months, month(&view)).filter(|_| view.direction == Direction::Given),
+        ..view
+    }));
     views.sort_by_key(|view| view.at);
     Ok(views)
 }

@@ -21,6 +21,30 @@ fn in_order(text: &str, parts: &[&str]) {
 }
 
 #[test]
+fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    pair(&shop, &ana);
+    ana.does("set contact/me/street=Glycines contact/me/city=Lyon contact/me/email=ana@example.org");
+    let ad = shop.does("ask ana contact/me/email --purpose marketing")["ask"].as_str().unwrap().to_owned();
+    shop.does("ask ana contact/me/email --purpose delivery");
+    until("both arrive", 60, || ana.items("asks --in").len() == 2);
+    let said = ana.types("rules add refuse --purpose marketing").said();
+    assert_eq!(said.matches("allod decline").count(), 1, "{said}");
+    let (mut hers, waiting) = (page(&ana), ana.items("rules")[0]["waiting"][0]["ask"].as_str().unwrap().to_owned());
+    assert!(waiting.starts_with(&ad));
+    hers.submit("/rules", &format!("/asks/{waiting}/why"), "");
+    assert!(!hers.get("/rules").body.contains("still waits"));
+
+    ana.does("grant shop contact/me/street contact/me/city --purpose delivery --mode reference --yes");
+    until("the shop looks", 60, || shop.tries("get contact/me/street contact/me/city --from ana").is_ok());
+    in_order(&hers.get("/companies/shop").body, &["used your things once"]);
+    ana.does("revoke shop --yes");
+    let mut theirs = page(&shop);
+    until("the shop reads it", 60, || theirs.get("/happened?peer=ana").body.contains("took back <bdi>their address"));
+}
+
+#[test]
 fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));

@@ -38,6 +38,8 @@ pub(super) struct Movement {
     /// Its amount is positive for both debits and credits.
     pub(super) payment: Payment,
     pub(super) is_credit: bool,
+    /// Whether the person gave a category to this very payment, and not to its payee.
+    pub(super) has_own_category: bool,
     pub(super) role: Role,
     pub(super) label: Arc<Label>,
     /// The index of its account or file in [`Movements::ledgers`].
@@ -141,6 +143,7 @@ impl Movements {
                 means: paid_by,
             },
             is_credit,
+            has_own_category: typed.is_some(),
             role,
             label,
             ledger,

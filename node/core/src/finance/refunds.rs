@@ -1,4 +1,6 @@
 //! Distinguishes refunds from income, and gives each refund the company and the category of its purchase.
+//!
+//! A category that the person gave to the refund itself stays.
 
 use std::collections::BTreeMap;
 
@@ -62,8 +64,9 @@ pub(super) fn settle(all: &mut [Movement]) {
             let taken = rest.min(left[place]);
             (rest, left[place]) = (rest - taken, left[place] - taken);
         }
-        let (payee, category) = (all[best].payment.payee.clone(), all[best].payment.category);
-        all[at].payment.is_guessed = all[best].payment.is_guessed;
+        let decisive = &all[if one.has_own_category { at } else { best }].payment;
+        let (payee, category, is_guessed) = (all[best].payment.payee.clone(), decisive.category, decisive.is_guessed);
+        all[at].payment.is_guessed = is_guessed;
         let currency = all[best].payment.currency.clone();
         let refund = &mut all[at];
         (refund.role, refund.payment.payee, refund.payment.category) = (Role::Refund, payee, category);

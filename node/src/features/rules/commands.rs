@@ -58,7 +58,12 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         screen.print(&shown::unproven_of(session, &who).await)?;
         screen.say("rules-limits", &Facts::none())?;
     }
-    screen.say("rules-added", &Facts::none().text("id", rule.rule))
+    screen.say("rules-added", &Facts::none().text("id", rule.rule))?;
+    for waiting in &rule.waiting {
+        screen
+            .say("rules-waiting", &Facts::none().text("peer", &waiting.peer).text("id", forms::short(&waiting.ask)))?;
+    }
+    Ok(())
 }
 
 fn row(screen: &Screen, rule: &RuleJson) -> Row {

@@ -11,6 +11,7 @@ rules-nothing-lent = A rule can lend { $peer } nothing. It only repeats single t
 
 rules-none = You have no rules yet.
 rules-added = Allod follows this rule from now on. To end it: allod rules remove { $id }
+rules-waiting = A request from { $peer } still waits, which this rule would have refused. To refuse it: allod decline { $id }
 rules-ended = The rule has ended. What is lent stays lent.
 rules-kept = Allod won't remind you of this loan again.
 rules-limits = It gets only what you lent it yourself, for the same purpose and no longer than before. It never gets your health, papers or account numbers this way.
@@ -78,6 +79,8 @@ page-rules-refuse-do = Always refuse
 page-rules-lend = Choose a company
 page-rules-which = Which company may get the same things again?
 page-rules-lend-do = Lend it again without asking me
+page-rules-waiting = A request from { $peer } still waits, which this rule would have refused.
+page-rules-waiting-no = Say no to { $peer } now
 page-rules-added = Allod follows this rule from now on.
 page-rules-lent = Your rule lent to { $peer } again
 page-rules-lent-what = On { $day } it got { $things }, { $purpose }.

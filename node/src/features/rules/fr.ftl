@@ -11,6 +11,7 @@ rules-nothing-lent = Une règle ne peut rien prêter à { $peer }. Elle ne prêt
 
 rules-none = Vous n’avez pas encore de règle.
 rules-added = Allod suit désormais cette règle. Pour y mettre fin : allod rules remove { $id }
+rules-waiting = Une demande de { $peer } attend encore, que cette règle aurait refusée. Pour la refuser : allod decline { $id }
 rules-ended = La règle a pris fin. Ce qui est prêté reste prêté.
 rules-kept = Allod ne vous rappellera plus ce prêt.
 rules-limits = Elle ne reçoit que ce que vous lui avez prêté vous-même, dans le même but et pas plus longtemps. Jamais votre santé, vos papiers ni vos numéros de compte.
@@ -78,6 +79,8 @@ page-rules-refuse-do = Toujours dire non
 page-rules-lend = Choisir une entreprise
 page-rules-which = Quelle entreprise reçoit de nouveau ce qu’elle avait ?
 page-rules-lend-do = Prêter de nouveau sans me consulter
+page-rules-waiting = Une demande de { $peer } attend encore, que cette règle aurait refusée.
+page-rules-waiting-no = Dire non à { $peer } maintenant
 page-rules-added = Allod suit désormais cette règle.
 page-rules-lent = Votre règle a de nouveau prêté à { $peer }
 page-rules-lent-what = Le { $day }, cette entreprise a reçu { $things }, { $purpose }.

@@ -129,6 +129,14 @@ fn ledger(context: &PageContext, rules: &[&RuleJson]) -> Markup {
                     [("count", rule.answered.into()), ("peer", rule.last_peer.as_text().into()), ("day", day.into())],
                 ))
             }
+            @for waiting in &rule.waiting {
+                @let ask = Url::new("/asks").part(&waiting.ask);
+                p { b { (locale.about("page-rules-waiting", &waiting.peer)) } }
+                form.actions method="post" action=(context.to(ask.clone().word("why").as_str())) {
+                    button { (locale.about("page-rules-waiting-no", &waiting.peer)) }
+                    a href=(ask.as_str()) { (locale.word("page-ask-see")) }
+                }
+            }
         }
     };
     html! { @if !rules.is_empty() { ul.ledger { @for rule in rules { li { (line(rule)) } } } } }

@@ -61,6 +61,16 @@ pub struct RuleJson {
     pub answered: u64,
     pub last: Option<String>,
     pub last_peer: Option<String>,
+    /// The open asks that came before the rule, and that it would have refused.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting: Vec<RuleWaitingJson>,
+}
+
+/// An open ask that a rule would have refused.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RuleWaitingJson {
+    pub ask: String,
+    pub peer: String,
 }
 
 /// A company to which a rule could lend.
@@ -94,7 +104,7 @@ fn texts(selectors: &[Selector]) -> Vec<String> {
     selectors.iter().map(Selector::text).collect()
 }
 
-fn shown(View { id, rule, name, lends }: View, deeds: &[Deed]) -> RuleJson {
+fn shown(View { id, rule, name, lends, waiting }: View, deeds: &[Deed]) -> RuleJson {
     let deeds: Vec<&Deed> = deeds.iter().filter(|deed| deed.rule == id).collect();
     RuleJson {
         rule: id,
@@ -107,6 +117,7 @@ fn shown(View { id, rule, name, lends }: View, deeds: &[Deed]) -> RuleJson {
         answered: deeds.len() as u64,
         last: deeds.first().map(|deed| known_time(deed.at)),
         last_peer: deeds.first().map(|deed| deed.peer.clone()),
+        waiting: waiting.into_iter().map(|(ask, peer)| RuleWaitingJson { ask: ask.long(), peer }).collect(),
     }
 }
 

@@ -15,7 +15,7 @@ use crate::{
     record::{self, SOURCE_TYPED},
     sharing::{ask::Ask, grant::Grant},
     step::{
-        command::NodeKind,
+        command::{AskDirection, AskState, NodeKind, PeerState},
         store::StoreFault,
         table::{Key, Table},
         task::Task,
@@ -32,6 +32,8 @@ pub struct View {
     pub name: Option<String>,
     /// What it would lend now.
     pub lends: Vec<Selector>,
+    /// The open asks that it would have refused if it had been there before them, each with the petname of who asks.
+    pub waiting: Vec<(AskId, String)>,
 }
 
 fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> Result<Vec<Selector>, StoreFault> {
@@ -51,7 +53,21 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, StepError> {
         found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
     };
     let lends = peer.as_ref().filter(|_| rule.lends).map(|peer| lendable(tx, peer, &rule)).transpose()?;
-    Ok(View { id, rule, name: peer.map(|peer| peer.petname), lends: lends.unwrap_or_default() })
+    let waiting = if rule.lends { Vec::new() } else { waiting(tx, &rule)? };
+    Ok(View { id, rule, name: peer.map(|peer| peer.petname), lends: lends.unwrap_or_default(), waiting })
+}
+
+fn waiting(tx: &Tx<'_>, rule: &Rule) -> Result<Vec<(AskId, String)>, StoreFault> {
+    let mut waiting = Vec::new();
+    for ask in Ask::all_open(tx)? {
+        if ask.direction == AskDirection::Incoming && ask.state == AskState::Open && rule.applies_to(&ask) {
+            let peer = Relationship::load(tx, ask.relationship)?;
+            if peer.their_profile.kind != NodeKind::Agent && peer.state == PeerState::Paired {
+                waiting.push((ask.shown, peer.petname));
+            }
+        }
+    }
+    Ok(waiting)
 }
 
 /// Adds a rule, unless an equal one exists. Its `peer` may be a petname here.

@@ -84,7 +84,7 @@ impl Corrections {
         for one in all {
             let payment = &mut one.payment;
             if let Some(category) = singles.get(&*payment.record) {
-                (payment.category, payment.is_guessed) = (category, false);
+                (payment.category, payment.is_guessed, one.has_own_category) = (category, false, true);
             }
             let Some(effect) = payment.payee.as_ref().and_then(|payee| effects.get(payee.key.as_str())) else {
                 continue;

@@ -78,6 +78,19 @@ fn a_payments_own_category_wins_over_its_payees_and_that_over_the_banks() {
 }
 
 #[test]
+fn a_refund_keeps_its_own_category_and_else_has_that_of_its_purchase() {
+    let lines = "03-01;-60;CB ZORVAL 28/02
+        03-09;10;AVOIR CB ZORVAL
+        03-10;11;AVOIR CB ZORVAL;typed:Restaurants
+        03-11;12;AVOIR CB ZORVAL";
+    let changes =
+        [Change::Category("leisure"), Change::Payment("0".into(), "travel"), Change::Payment("1".into(), "home")];
+    let books = books(lines, &in_order(&changes.map(|change| said(&["Zorval"], change))));
+    let expected = ["travel 60", "home -10", "restaurants -11", "travel -12"];
+    assert_eq!(spending(&books), expected.map(|rest| format!("Zorval {rest}")));
+}
+
+#[test]
 fn an_own_account_is_neither_spending_nor_income_and_a_category_brings_a_guessed_one_back() {
     let lines = "03-01;-200;VIR SEPA QUINEL
         03-20;70;VIR SEPA QUINEL
