@@ -41,7 +41,7 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     in_order(&hers.get("/companies/shop").body, &["used your things once"]);
     ana.does("revoke shop --yes");
     let mut theirs = page(&shop);
-    until("the shop reads it", 60, || theirs.get("/happened?peer=ana").body.contains("took back <bdi>their address"));
+    until("the shop reads it", 60, || theirs.get("/").body.contains("took back their <bdi>address"));
 }
 
 #[test]
