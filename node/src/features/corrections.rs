@@ -106,11 +106,15 @@ pub fn category_options(locale: &Locale) -> Markup {
 pub fn category_select(locale: &Locale, label: &str, category: &str, is_guessed: bool) -> Markup {
     let name = category_name(locale, category);
     let is_topic = category == OWN || ALL.contains(&category);
-    let name =
-        if is_guessed && is_topic { locale.text("corrections-guess", [("category", name.into())]) } else { name };
+    let is_marked = is_guessed && is_topic;
+    let label =
+        if is_marked { locale.text("corrections-guess", [("category", label.into())]) } else { label.to_owned() };
     // Saving a guess as it is confirms it.
     let value = if is_topic { category } else { "" };
-    html! { select name="category" aria-label=(label) { option value=(value) { (name) } (category_options(locale)) } }
+    html! {
+        select name="category" aria-label=(label) { option value=(value) { (name) } (category_options(locale)) }
+        @if is_marked { span.guess.soft.small aria-hidden="true" { (locale.word("corrections-guess-mark")) } }
+    }
 }
 
 /// Renders the category of a payee as a control that changes it for all its payments.

@@ -35,6 +35,7 @@ corrections-day = Day
 corrections-what = Correction
 corrections-category = Category
 corrections-guess = { $category } (a guess)
+corrections-guess-mark = a guess
 corrections-own = My own account
 
 ## Help.

@@ -35,6 +35,7 @@ corrections-day = Jour
 corrections-what = Correction
 corrections-category = Catégorie
 corrections-guess = { $category } (supposition)
+corrections-guess-mark = supposition
 corrections-own = Un compte à moi
 
 ## Aide.

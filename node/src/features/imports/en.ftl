@@ -467,7 +467,7 @@ import-skip-more = { $count } more { $count ->
     [one] was
    *[other] were
  } left out for reasons like these
-import-skip-reserved = could change your rules, terms or letters; if you made this file yourself, use allod import with --me or --kind { $kind }
+import-skip-reserved = could change your rules, terms, letters or corrections of payments; if you made this file yourself, bring it in again with allod import and --me or --kind { $kind }
 import-skip-pending = is not booked yet; a later file brings it
 import-skip-cut-off = the file is cut off or damaged here
 import-skip-other-thing = begins a part that Allod does not read ({ $what })

@@ -469,7 +469,7 @@ import-skip-more = { $count } de plus { $count ->
     [one] a été laissée
    *[other] ont été laissées
  } de côté pour des raisons semblables
-import-skip-reserved = pourrait modifier vos règles, vos conditions ou vos lettres ; si ce fichier vient de vous, utilisez allod import avec --me ou --kind { $kind }
+import-skip-reserved = pourrait modifier vos règles, vos conditions, vos lettres ou vos corrections de paiements ; si ce fichier vient de vous, ajoutez-le de nouveau avec allod import et --me ou --kind { $kind }
 import-skip-pending = n’est pas encore comptabilisée ; un prochain fichier l’apportera
 import-skip-cut-off = le fichier est coupé ou abîmé à cet endroit
 import-skip-other-thing = ouvre une partie qu’Allod ne lit pas ({ $what })

@@ -194,7 +194,7 @@ insights-each-by-year = Le paiement moyen à { $name }, année par année
 insights-total-by-year = Ce que vous avez payé à { $name } chaque année
 insights-can-do = Ce que vous pouvez faire
 insights-see-payments = Voir chaque paiement
-insights-see-company = Voir ce que { $name } a sur vous
+insights-see-company = Voir vos données chez { $name }
 
 ## Energy
 

@@ -47,7 +47,7 @@ payments-in-no-sum = Dans aucun total
 payments-guess = { $category } (supposition)
 payments-note = Un remboursement porte un signe moins. Changer une catégorie la change pour tous les paiements à ce nom, même à venir.
 payments-note-income = Les revenus sont ce qui est rentré, sauf ce qui ressemble à un remboursement ou à un virement entre vos comptes. Allod peut se tromper.
-payments-see-income = Voir ce que { $name } vous a versé
+payments-see-income = Voir ce qui vous a été versé par { $name }
 payments-of-company = { $count ->
         [one] Voir votre paiement
        *[other] Voir vos { $count } paiements

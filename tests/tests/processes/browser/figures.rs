@@ -102,7 +102,8 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     browser.click("tbody tr:nth-child(2) option[value=giving]");
     browser.follow("tbody tr:nth-child(2) button");
     browser.find("#said");
-    assert!(!browser.texts("tbody tr:nth-child(2) option")[0].contains('('), "it is no guess any more");
+    let is_guess = browser.run("return document.querySelector('tbody tr:nth-child(2) .guess') !== null");
+    assert_eq!(is_guess, false, "it is no guess any more");
     browser.follow("tbody th a");
     browser.find(".record");
     browser.go("/insights/Darty");
