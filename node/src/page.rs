@@ -77,7 +77,10 @@ pub use self::first_visit::FirstVisit;
 pub(crate) use self::{
     auth::PageContext,
     form::{Choice, Field, search_form},
-    frame::{Shown, Tab, Trouble, back, company, company_path, go, is_refusal, late, lent_row, nothing_there, tally},
+    frame::{
+        Shown, Tab, Trouble, back, charges_path, company, company_path, go, is_refusal, late, lent_row, nothing_there,
+        tally,
+    },
     happened::{mention, mention_own, mention_theirs},
     lent::{Holding, Lent, covers},
     locale::{Locale, bdi, marked, time},

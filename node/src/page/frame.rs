@@ -274,6 +274,14 @@ pub fn company_path(peer: &str) -> String {
     Url::new("/companies").part(&name).as_str().to_owned()
 }
 
+/// The page of what one payee charged. Some names get a leading space, as in [`company_path`].
+#[must_use]
+pub fn charges_path(payee: &str) -> String {
+    let is_taken = matches!(payee, "." | ".." | "renews" | "energy");
+    let name = if is_taken { format!(" {payee}") } else { payee.to_owned() };
+    Url::new("/insights").part(&name).as_str().to_owned()
+}
+
 /// Serves the stylesheet, the script and the icon, which contain nothing personal.
 pub async fn asset(uri: axum::http::Uri) -> Response {
     let (kind, text) = match uri.path() {

@@ -103,6 +103,29 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
 }
 
 #[test]
+fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_payments() {
+    let world = World::new(Engine::Sled);
+    let camille = world.person("Camille");
+    let mut lines = "Date;Payee;Description;Amount;Currency\n".to_owned();
+    lines += "2024-03-02;spend;;-12.00;EUR\n2024-03-03;energy;;-13.00;EUR\n";
+    for month in 1..=6 {
+        lines += &format!("2024-{month:02}-05;Macif;PRLV SEPA COTISATION AUTO;-41.00;EUR\n");
+        lines += &format!("2024-{month:02}-20;Macif;PRLV SEPA COTISATION HABITATION;-17.00;EUR\n");
+    }
+    bring(&world, &camille, "bank.csv", &lines);
+    let mut page = enter(&camille);
+    for (path, total) in [("/insights/spend", "€12.00 since 2024"), ("/insights/%20energy", "€13.00 since 2024")] {
+        let screen = read(&mut page, path);
+        assert!(screen.contains(total), "{total}: {screen}");
+    }
+    let contracts = camille.items("insights renews");
+    let car = contracts.iter().find(|contract| contract["value"] == "41").unwrap();
+    assert!(car["label"].as_str().unwrap().contains("COTISATION AUTO"), "{car}");
+    let screen = read(&mut page, &format!("/payments?contract={}", car["record"].as_str().unwrap()));
+    assert!(screen.contains("€246.00") && !screen.contains("HABITATION"), "{screen}");
+}
+
+#[test]
 fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out() {
     let world = World::new(Engine::Sled);
     let camille = world.person("Camille");

@@ -65,13 +65,15 @@ pub struct Filter {
     pub payees: Option<BTreeSet<String>>,
     /// An empty one means the payments whose file names no currency.
     pub currency: Option<String>,
+    /// Only these places in [`Books::payments`], oldest first, as a contract has them. They win over `payees`.
+    pub only: Option<Vec<usize>>,
 }
 
 impl Filter {
     /// All of a flow on these days.
     #[must_use]
     pub const fn of(flow: Flow, days: RangeInclusive<Date>) -> Self {
-        Self { flow, days, category: None, payees: None, currency: None }
+        Self { flow, days, category: None, payees: None, currency: None, only: None }
     }
 
     fn admits(&self, line: &Line<'_>) -> bool {
@@ -243,8 +245,8 @@ impl Books {
     #[must_use]
     pub fn totals(&self, filter: &Filter, step: Step, group: Group) -> Vec<Total<'_>> {
         let (since, until) = (*filter.days.start(), *filter.days.end());
-        let is_monthly =
-            step != Step::Day && filter.payees.is_none() && since.day() == 1 && until == until.last_of_month();
+        let is_everybody = filter.payees.is_none() && filter.only.is_none();
+        let is_monthly = step != Step::Day && is_everybody && since.day() == 1 && until == until.last_of_month();
         let mut sums: BTreeMap<_, (Decimal, [u64; 2])> = BTreeMap::new();
         for &list in filter.flow.lists() {
             let (payments, monthly) = (list.of(self), &self.sums.0[list as usize]);
@@ -311,6 +313,11 @@ impl Books {
     /// The places of the payments with the filter's days and payees, newest first.
     fn places(&self, list: List, filter: &Filter) -> Box<dyn Iterator<Item = usize>> {
         let range = within(list.of(self), &filter.days, |payment| payment.day);
+        if let Some(only) = &filter.only {
+            let is_listed = |place: &usize| matches!(list, List::Payments) && range.contains(place);
+            let places: Vec<usize> = only.iter().copied().filter(is_listed).collect();
+            return Box::new(places.into_iter().rev());
+        }
         let Some(payees) = &filter.payees else { return Box::new(range.rev()) };
         let known = payees.iter().filter_map(|name| self.sums.0[list as usize].places.get(name));
         let mut places: Vec<usize> =

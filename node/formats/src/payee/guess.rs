@@ -159,8 +159,11 @@ impl Guess {
             .filter(|_| !cut.name.is_empty() || cut.brand.is_some())
             .map(|kind| {
                 let name = cut.brand.filter(|_| kind == Kind::Company).map_or(cut.name, |brand| brand.name.to_owned());
+                // A stranger may have chosen the name, which goes into links and titles.
+                let name = crate::text::plain(&name);
                 Payee { key: key(&name), name, is_transfer, kind }
-            });
+            })
+            .filter(|payee| !payee.name.is_empty());
         let means = payee.as_ref().and_then(|payee| Means::refined(told, texts, payee));
         Self { payee, category, means, told }
     }

@@ -1,20 +1,26 @@
 //! Contracts that the person cancelled, and the warning that a payment followed.
 
+use std::collections::HashMap;
+
 use allod_core::{
     failure::Failure,
     finance::{Books, contracts::Contract},
+    index::Index,
 };
 use maud::html;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    figures::{day, money, number},
+    figures::{day, label, money, number},
     routes::ContractJson,
 };
 use crate::{
     api::Api,
-    features::rights::{letters::cancelling::Cancellation, shown::path},
+    features::{
+        records::search::with_index,
+        rights::{letters::cancelling::Cancellation, shown::path},
+    },
     page::{Item, Locale, Rank},
 };
 
@@ -46,6 +52,7 @@ pub struct LateDebitJson {
 
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
 pub async fn contracts(api: &Api, books: &Books) -> Result<(Vec<ContractJson>, Vec<CancelledJson>), Failure> {
+    let mut labels = labels(api, books).await?;
     let all = Cancellation::all(api, books).await?;
     let described = |one: &Cancellation| CancelledJson {
         request: one.request.clone(),
@@ -60,10 +67,44 @@ pub async fn contracts(api: &Api, books: &Books) -> Result<(Vec<ContractJson>, V
         }),
     };
     let marked = |contract: &Contract| ContractJson {
+        record: last_record(books, contract).to_owned(),
+        label: labels.remove(last_record(books, contract)).filter(|label| !label.is_empty()),
         cancelled: all.iter().find(|one| one.ends(contract)).map(described),
         ..contract.into()
     };
     Ok((books.contracts.iter().map(marked).collect(), all.iter().map(described).collect()))
+}
+
+/// The id of a contract's last payment.
+fn last_record<'b>(books: &'b Books, contract: &Contract) -> &'b str {
+    contract.payments.last().and_then(|place| books.payments.get(*place)).map_or("", |payment| &*payment.record)
+}
+
+/// The bank's texts of the contracts whose payee has several, by the id of their last payment.
+async fn labels(api: &Api, books: &Books) -> Result<HashMap<String, String>, Failure> {
+    let mut counts: HashMap<&str, usize> = HashMap::new();
+    for contract in &books.contracts {
+        *counts.entry(contract.key.as_str()).or_default() += 1;
+    }
+    let mut ids: Vec<String> = Vec::new();
+    for contract in &books.contracts {
+        if counts[contract.key.as_str()] > 1 {
+            ids.push(last_record(books, contract).to_owned());
+        }
+    }
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
+    with_index(api, move |index: &mut Index| {
+        let mut found: HashMap<String, String> = HashMap::new();
+        for id in ids {
+            let record = format!("transaction/{id}");
+            let texts = ["counterparty", "description"].map(|field| index.text(&record, field).unwrap_or_default());
+            found.insert(id, label(texts));
+        }
+        Ok(found)
+    })
+    .await
 }
 
 impl CancelledJson {

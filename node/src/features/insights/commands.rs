@@ -268,7 +268,7 @@ async fn contracts(session: &Session, page: &Page) -> Done {
             .as_ref()
             .map(|one| one.warning(&locale).unwrap_or_else(|| locale.text("insights-cancelled-short", [])));
         vec![
-            ("insights-column-company", contract.group.clone()),
+            ("insights-column-company", contract.full_name()),
             ("insights-column-price", contract.price(&locale)),
             ("insights-column-next", ended.unwrap_or_else(|| locale.date_text(day(&contract.to)))),
             ("insights-column-rose", rise.unwrap_or_default()),

@@ -187,7 +187,9 @@ insights-found-waiting = Allod is still looking for your contracts.
 
 insights-charged = You have paid { $name } { $amount } since { $year }
 insights-you-pay = You pay about { $price }.
-insights-each-by-year = An average payment to { $name }, year by year
+insights-one-regular = One regular payment is about { $price }.
+insights-among-others = Allod takes { $regular } of these { $all } payments for regular ones. The total and the chart count all of them.
+insights-see-these = See these payments
 insights-total-by-year = What you paid { $name } each year
 insights-can-do = What you can do
 insights-see-payments = See each payment

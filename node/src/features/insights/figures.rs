@@ -2,12 +2,17 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_core::finance::days_between;
+use allod_core::finance::{days_between, row};
 use jiff::{Span, civil::Date};
+use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
 use super::routes::{ContractJson, MeterJson, SumJson};
-use crate::{messages::plain, page::Locale};
+use crate::{
+    client::Url,
+    messages::plain,
+    page::{Locale, bdi},
+};
 
 pub fn number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
@@ -36,6 +41,13 @@ pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
     let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
     let unit = if unit == "steps" { locale.text("insights-unit-steps", []) } else { plain(unit) };
     format!("{}\u{a0}{unit}", locale.amount(&rounded.normalize().to_string())).trim_end().to_owned()
+}
+
+/// Joins the two texts that a bank gives a payment.
+pub fn label([counterparty, description]: [String; 2]) -> String {
+    let joined =
+        if description.contains(&counterparty) { description } else { format!("{counterparty} {description}") };
+    row::label(joined.trim()).to_owned()
 }
 
 /// The name of a category, or of what a meter counts.
@@ -119,6 +131,24 @@ impl<'s> Series<'s> {
 }
 
 impl ContractJson {
+    /// The screen of its own payments.
+    pub fn payments_url(&self) -> Url {
+        Url::new("/payments").with("contract", &self.record)
+    }
+
+    /// Renders the bank's text that tells it from the payee's other contracts, if there are any.
+    pub fn hint(&self) -> Markup {
+        html! { @if let Some(label) = &self.label { " " span.hint { (bdi(label)) } } }
+    }
+
+    /// The payee's name with that text, for the terminal.
+    pub fn full_name(&self) -> String {
+        match &self.label {
+            Some(label) => plain(&format!("{} ({label})", self.group)),
+            None => plain(&self.group),
+        }
+    }
+
     /// Converts an amount per billing period into an amount per year.
     pub fn yearly(&self, amount: &str) -> Decimal {
         number(amount) * Decimal::from(self.per_year)

@@ -5,10 +5,7 @@ use std::cmp::Reverse;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
 
-use super::{
-    news::{charges_path, rise},
-    routes::ContractJson,
-};
+use super::{news::rise, routes::ContractJson};
 use crate::{
     api::Items,
     cli::{Done, Screen, Session, Table},
@@ -17,8 +14,7 @@ use crate::{
         corrections::not_a_contract_button,
         imports::{self, batch::ImportArgs},
     },
-    messages::plain,
-    page::{Locale, PageContext, bdi},
+    page::{Locale, PageContext, bdi, charges_path},
 };
 
 /// The dearest contracts that are named.
@@ -76,7 +72,10 @@ impl<'c> Found<'c> {
         let name = |contract: &ContractJson| {
             let name = bdi(&contract.group);
             html! {
-                span.yours { @if is_linked { a href=(charges_path(&contract.group)) { (name) } } @else { (name) } }
+                span.yours {
+                    @if is_linked { a href=(charges_path(&contract.group)) { (name) } } @else { (name) }
+                    (contract.hint())
+                }
             }
         };
         html! {
@@ -110,13 +109,16 @@ impl<'c> Found<'c> {
 
     /// The same for a terminal, with the title.
     pub fn text(&self, screen: &Screen) -> String {
-        let row = |contract: &&ContractJson| vec![plain(&contract.group), contract.price(self.locale)];
+        let row = |contract: &&ContractJson| vec![contract.full_name(), contract.price(self.locale)];
         let titles = ["insights-column-company", "insights-column-price"].map(|id| screen.word(id));
         let table = Table::of(titles.to_vec(), self.contracts.iter().take(NAMED).map(row).collect());
         let mut lines = vec![String::new(), format!("{}.", self.title()), screen.draw(table)];
         lines.extend(self.others());
         for (contract, why) in self.risen() {
-            lines.push(format!("{}. {why}", self.locale.text("insights-dearer", [("name", (&contract.group).into())])));
+            lines.push(format!(
+                "{}. {why}",
+                self.locale.text("insights-dearer", [("name", contract.full_name().into())])
+            ));
         }
         lines.push(screen.word("insights-found-next"));
         lines.join("\n")

@@ -190,7 +190,9 @@ insights-found-waiting = Allod cherche encore vos contrats.
 
 insights-charged = Vous avez payé { $amount } à { $name } depuis { $year }
 insights-you-pay = Vous payez environ { $price }.
-insights-each-by-year = Le paiement moyen à { $name }, année par année
+insights-one-regular = Un paiement régulier est d’environ { $price }.
+insights-among-others = Sur ces { $all } paiements, Allod en estime { $regular } réguliers. Le total et le graphique les comptent tous.
+insights-see-these = Voir ces paiements
 insights-total-by-year = Ce que vous avez payé à { $name } chaque année
 insights-can-do = Ce que vous pouvez faire
 insights-see-payments = Voir chaque paiement

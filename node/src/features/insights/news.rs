@@ -18,7 +18,7 @@ use crate::{
         corrections::{Forms, not_a_contract_button},
         records::search::SortedRecordJson,
     },
-    page::{Item, Locale, Rank, Reader, bdi, things::named},
+    page::{Item, Locale, Rank, Reader, bdi, charges_path, things::named},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -109,10 +109,6 @@ fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<I
     Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")).as_str().to_owned(), line))
 }
 
-pub fn charges_path(name: &str) -> String {
-    Url::new("/insights").part(name).as_str().to_owned()
-}
-
 pub fn end_it(locale: &Locale, contract: &ContractJson) -> Markup {
     if let Some(cancelled) = &contract.cancelled {
         return html! { a href={ "/requests/" (cancelled.request) } { (cancelled.line(locale)) } };
@@ -140,8 +136,8 @@ pub fn renewal(locale: &Locale, contract: &ContractJson) -> Item {
         locale.say(id, [("amount", amount.clone().into()), ("day", locale.date_text(day(date)).into()), months()])
     };
     let title = locale.say("insights-renews", [("name", (&contract.group).into()), months()]);
-    Item::new(Rank::Renews, title, charges_path(&contract.group), on("insights-renews-why", &contract.from))
-        .end(on("insights-renews-on", &contract.to))
+    let line = html! { (on("insights-renews-why", &contract.from)) (contract.hint()) };
+    Item::new(Rank::Renews, title, charges_path(&contract.group), line).end(on("insights-renews-on", &contract.to))
 }
 
 /// Returns the contracts whose price rose in the last `days`, the latest first. `here` is the screen that shows them.
@@ -152,7 +148,8 @@ pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64, here: &s
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = locale.say("insights-dearer", [("name", (&contract.group).into())]);
-        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), html! { (rise(locale, contract)?) });
+        let line = html! { (rise(locale, contract)?) (contract.hint()) };
+        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), line);
         let denial = not_a_contract_button(forms, &contract.group, &contract.value, here);
         let item = item.actions(html! { (compare(locale, contract)) (denial) });
         Some(item.end(locale.say("insights-dearer-by", [("amount", money(locale, more, &contract.unit).into())])))

@@ -4,7 +4,6 @@ mod spending;
 
 use axum::Router;
 use maud::{Markup, Render, html};
-use rust_decimal::Decimal;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
@@ -13,7 +12,7 @@ use super::{
     chart::{Chart, Column, table},
     figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
     found::{Found, RISE_DAYS},
-    news::{self, KEPT, charges_path},
+    news::{self, KEPT},
     period::{Period, opens},
     routes::{By, ContractJson, InsightsJson, MeterJson, SumJson},
 };
@@ -21,8 +20,8 @@ use crate::{
     client::Url,
     features::corrections::{correct_link, not_a_contract_button, unknown_payees},
     page::{
-        Item, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get,
-        get_post, indexed,
+        Item, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, charges_path, company_path, data_places,
+        get, get_post, indexed,
     },
 };
 
@@ -41,8 +40,8 @@ async fn overview(context: &PageContext) -> Result<InsightsJson, Trouble> {
     indexed(context, &Url::new("/v1/insights/overview")).await
 }
 
-async fn sums(context: &PageContext, of: &str, by: By) -> Result<Vec<SumJson>, Trouble> {
-    context.items(&Url::new("/v1/insights").with("of", of).with("by", by.word())).await
+async fn monthly(context: &PageContext, of: &str) -> Result<Vec<SumJson>, Trouble> {
+    context.items(&Url::new("/v1/insights").with("of", of).with("by", By::Month.word())).await
 }
 
 fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
@@ -52,8 +51,8 @@ fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
 async fn year(context: PageContext) -> Shown {
     let InsightsJson { contracts, skipped, .. } = overview(&context).await?;
     let spending = Spending::read(&context).await?;
-    let mut measured = sums(&context, "energy", By::Month).await?;
-    measured.extend(sums(&context, "steps", By::Month).await?);
+    let mut measured = monthly(&context, "energy").await?;
+    measured.extend(monthly(&context, "steps").await?);
     let (locale, here) = (&context.locale, context.here.to_string());
     let unknown = unknown_payees(&context, &here).await?;
     let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
@@ -175,9 +174,10 @@ async fn renews(context: PageContext) -> Shown {
 fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
     let (locale, here) = (&context.locale, context.here.to_string());
     let rows = context.paged(&found.contracts).iter().map(|contract| {
-        let payments = Period::default().payments(&contract.unit).with("payee", &contract.group);
+        let payments = contract.payments_url();
         let name = html! {
             a.yours href=(charges_path(&contract.group)) { (bdi(&contract.group)) }
+            (contract.hint())
             div.meta {
                 a href=(payments.as_str()) { (contract.price(locale)) }
                 (not_a_contract_button(context, &contract.group, &contract.value, &here))
@@ -213,7 +213,8 @@ async fn keep(context: PageContext, sent: Sent) -> Shown {
 
 async fn charges(context: PageContext, name: String) -> Shown {
     let mut contracts = overview(&context).await?.contracts;
-    let paid = sums(&context, &name, By::Year).await?;
+    let url = Url::new("/v1/insights").with("payee", &name).with("by", By::Year.word());
+    let paid: Vec<SumJson> = context.items(&url).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
     let is_registered = context.get::<IgnoredAny>(&Url::new("/v1/companies").part(&name)).await.is_ok();
     let (locale, all) = (&context.locale, Series::by_unit(&paid));
@@ -227,14 +228,7 @@ async fn charges(context: PageContext, name: String) -> Shown {
         (back("/insights/renews", locale.word("insights-all-title")))
         div.top {
             h1 { (locale.say("insights-charged", title)) }
-            @for contract in &contracts {
-                p.lead {
-                    (news::rise(locale, contract).unwrap_or_else(|| {
-                        locale.text("insights-you-pay", [("price", contract.price(locale).into())])
-                    }))
-                }
-                (not_a_contract_button(&context, &contract.group, &contract.value, &context.here.to_string()))
-            }
+            (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum::<u64>()))
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
         section.part {
@@ -258,7 +252,7 @@ async fn charges(context: PageContext, name: String) -> Shown {
             }
             @for contract in &contracts {
                 div.actions {
-                    @if contracts.len() > 1 { b { (contract.price(locale)) } }
+                    @if contracts.len() > 1 { span { b { (contract.price(locale)) } (contract.hint()) } }
                     (news::end_it(locale, contract)) (news::compare(locale, contract))
                 }
             }
@@ -267,23 +261,39 @@ async fn charges(context: PageContext, name: String) -> Shown {
     Ok(context.screen(Tab::Data, &name, &content))
 }
 
-/// A contract's chart shows its price, because a year that has only begun would look cheap. Others show each year's
-/// total.
+/// Renders a payee's contracts, and says so if they are only some of its `count` payments.
+fn regular(context: &PageContext, contracts: &[ContractJson], count: u64) -> Markup {
+    let (locale, here) = (&context.locale, context.here.to_string());
+    let counted: u64 = contracts.iter().map(|contract| contract.count).sum();
+    let is_part = counted > 0 && counted < count;
+    let id = if is_part || contracts.len() > 1 { "insights-one-regular" } else { "insights-you-pay" };
+    let said = |contract: &ContractJson| {
+        news::rise(locale, contract).unwrap_or_else(|| locale.text(id, [("price", contract.price(locale).into())]))
+    };
+    html! {
+        @if is_part {
+            p { (locale.say("insights-among-others", [("regular", counted.into()), ("all", count.into())])) }
+        }
+        @for contract in contracts {
+            p.lead { (said(contract)) (contract.hint()) }
+            div.meta {
+                a href=(contract.payments_url().as_str()) { (locale.word("insights-see-these")) }
+                (not_a_contract_button(context, &contract.group, &contract.value, &here))
+            }
+        }
+    }
+}
+
+/// Draws each year's total. With a contract, a table counts the payments, since a year that has only begun looks cheap.
 fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
     let is_contract = contracts.iter().any(|contract| contract.group == series.group && contract.unit == series.unit);
     let written = |amount| money(locale, amount, series.unit);
     let year = |sum: &SumJson| day(&sum.from).year().to_string();
-    let each = |sum: &SumJson| (number(&sum.value) / Decimal::from(sum.count.max(1))).round_dp(2);
-    let column = |sum: &&SumJson| Column {
-        short: year(sum),
-        long: year(sum),
-        values: vec![Some(if is_contract { each(sum) } else { number(&sum.value) })],
-    };
-    let caption = |id| locale.text(id, [("name", series.group.into())]);
-    let drawn = caption(if is_contract { "insights-each-by-year" } else { "insights-total-by-year" });
+    let column = |sum: &&SumJson| Column { short: year(sum), long: year(sum), values: vec![Some(number(&sum.value))] };
+    let caption = locale.text("insights-total-by-year", [("name", series.group.into())]);
     let chart = Chart {
-        note: Some(drawn.clone()),
-        caption: drawn,
+        note: Some(caption.clone()),
+        caption: caption.clone(),
         titles: titles(locale, &["year", "spent"]),
         columns: series.sums.iter().map(column).collect(),
         average: None,
@@ -298,14 +308,14 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
     html! {
         (chart.draw_linked(locale, &links, &|place| place + 1 == links.len()))
         @if is_contract {
-            (table(&caption("insights-total-by-year"), &titles(locale, &["year", "payments", "spent"]), rows.collect()))
+            (table(&caption, &titles(locale, &["year", "payments", "spent"]), rows.collect()))
         }
     }
 }
 
 async fn energy(context: PageContext) -> Shown {
     let InsightsJson { meters, skipped, .. } = overview(&context).await?;
-    let measured = sums(&context, "energy", By::Month).await?;
+    let measured = monthly(&context, "energy").await?;
     let locale = &context.locale;
     let content = html! {
         (back("/insights", locale.word("insights-place")))

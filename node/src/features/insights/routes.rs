@@ -151,6 +151,8 @@ pub fn days(parameters: &Parameters) -> Result<RangeInclusive<Date>, Failure> {
         ("of" = Option<String>, Query, description = "`spend` (the default), `income`, `energy`, `steps`, a company's \
             name, or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and \
             `future`"),
+        ("payee" = Option<String>, Query,
+            description = "A company's name, in place of `of`. It is never read as one of the words above"),
         ("by" = Option<String>, Query, description = "`day`, `month` (the default), `year`, or `whole` for one period"),
         ("group" = Option<String>, Query, description = "For money: `category`, `payee` or `none`. The default is \
             `payee` for income and for a company, else `category`"),
@@ -159,18 +161,22 @@ pub fn days(parameters: &Parameters) -> Result<RangeInclusive<Date>, Failure> {
         ("since" = Option<String>, Query, description = "The first day"),
         ("until" = Option<String>, Query, description = "The last day")))]
 async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>> {
-    let of = parameters.one("of")?.unwrap_or_else(|| "spend".to_owned());
+    let (of, is_name) = match (parameters.one("of")?, parameters.one("payee")?) {
+        (of, None) => (of.unwrap_or_else(|| "spend".to_owned()), false),
+        (None, Some(name)) => (name, true),
+        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of")),
+    };
     let steps = [("day", Step::Day), ("month", Step::Month), ("year", Step::Year), ("whole", Step::Whole)];
     let groups = [("category", Group::Category), ("payee", Group::Payee), ("none", Group::Nothing)];
     let (step, group) = (parameters.word("by", &steps)?.unwrap_or(Step::Month), parameters.word("group", &groups)?);
     let (days, largest) = (days(&parameters)?, parameters.read::<usize>("largest", "a number")?);
     let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
-    let mut totals = match of.as_str() {
-        "spend" => books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category)),
-        INCOME => books.totals(&all(Flow::Income), step, group.unwrap_or(Group::Payee)),
-        LEFT_OUT => books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category)),
-        "energy" | "steps" => measured(&books, of == "steps", &days, step),
-        name => {
+    let mut totals = match (is_name, of.as_str()) {
+        (false, "spend") => books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category)),
+        (false, INCOME) => books.totals(&all(Flow::Income), step, group.unwrap_or(Group::Payee)),
+        (false, LEFT_OUT) => books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category)),
+        (false, "energy" | "steps") => measured(&books, of == "steps", &days, step),
+        (_, name) => {
             let filter = Filter { payees: Some(books.payees_named(name)), ..all(Flow::Spending) };
             if books.lines(&Filter { days: Date::MIN..=Date::MAX, ..filter.clone() }, 0, 1).is_empty() {
                 return Err(NodeRefusal::NeverPaid { name: of }.into());
@@ -224,6 +230,13 @@ pub struct ContractJson {
     pub before: Option<String>,
     /// The first day of the higher price.
     pub since: Option<String>,
+    /// The id of its last payment, which `/v1/payments` takes as `contract`.
+    pub record: String,
+    /// The number of its payments in the last three years.
+    pub count: u64,
+    /// The bank's text of its last payment, if the company has several contracts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub label: Option<String>,
     /// The cancellation that ends it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cancelled: Option<CancelledJson>,
@@ -248,6 +261,9 @@ impl From<&Contract> for ContractJson {
             per_year: contract.per_year,
             before,
             since,
+            record: String::new(),
+            count: contract.payments.len() as u64,
+            label: None,
             cancelled: None,
         }
     }

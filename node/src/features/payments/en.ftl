@@ -52,6 +52,7 @@ payments-of-company = { $count ->
         [one] See your payment
        *[other] See your { $count } payments
     }
+payments-of-contract = These are only the payments that Allod takes for one contract, from the last three years.
 payments-of-search = See the payments to { $name }, with their total
 payments-choose = Choose other payments
 payments-all-spending = All spending

@@ -52,6 +52,7 @@ payments-of-company = { $count ->
         [one] Voir votre paiement
        *[other] Voir vos { $count } paiements
     }
+payments-of-contract = Voici seulement les paiements qu’Allod attribue à un même contrat, sur les trois dernières années.
 payments-of-search = Voir les paiements à { $name }, avec leur total
 payments-choose = Choisir d’autres paiements
 payments-all-spending = Toutes les dépenses

@@ -9,7 +9,7 @@ use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
-    routes::{PaymentJson, PaymentsJson, PaymentsTotalJson, categories, label},
+    routes::{PaymentJson, PaymentsJson, PaymentsTotalJson, categories},
     table::{ROWS, table},
 };
 use crate::{
@@ -17,17 +17,19 @@ use crate::{
     features::{
         corrections::correct_link,
         insights::{
-            figures::{group_name, number},
-            news::charges_path,
+            figures::{group_name, label, number},
             period::Period,
         },
         records::search::SortedRecordJson,
     },
-    page::{Field, Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, get, indexed, late, records::text_in},
+    page::{
+        Field, Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, charges_path, get, indexed, late,
+        records::text_in,
+    },
 };
 
 /// The parts of the address that choose payments, besides the days.
-const CHOICES: [&str; 4] = ["company", "payee", "category", "currency"];
+const CHOICES: [&str; 5] = ["company", "payee", "contract", "category", "currency"];
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/payments", get(payments))
@@ -63,6 +65,9 @@ async fn payments(context: PageContext) -> Shown {
                     @if category.is_some() && !payees.is_empty() { " · " }
                     span.yours { (locale.some_of(&payees)) }
                 }
+            }
+            @if query.some("contract").is_some() && !found.items.is_empty() {
+                p { (locale.word("payments-of-contract")) }
             }
             (neighbours(&context, period))
         }

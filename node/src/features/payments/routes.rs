@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
-        Books, row,
+        Books,
         sums::{Filter, Flow, Group, Line, NOT_SPENT, Step, Total},
     },
     index::Index,
@@ -21,6 +21,7 @@ use crate::{
     features::{
         companies::register::Register,
         insights::{
+            figures::label,
             period::NO_CURRENCY,
             routes::{days, written},
         },
@@ -87,6 +88,7 @@ pub fn categories() -> impl Iterator<Item = &'static str> {
     params(
         ("company" = Option<String>, Query, description = "A company of the register, or else as `payee`"),
         ("payee" = Option<String>, Query, description = "A payee's name, or words of it"),
+        ("contract" = Option<String>, Query, description = "Only the contract that has the payment with this id"),
         ("category" = Option<String>, Query,
             description = "A category of spending, or `income`, `refunds`, `own`, `repaid` or `future`"),
         ("currency" = Option<String>, Query, description = "Such as `EUR`, or `none` where the file names none"),
@@ -132,7 +134,19 @@ async fn filter(api: &Api, books: &Books, parameters: &Parameters) -> Result<Fil
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
     };
     let flow = category.as_deref().map_or(Flow::Spending, Flow::of);
-    Ok(Filter { flow, days: days(parameters)?, category, payees, currency })
+    let filter = Filter { flow, days: days(parameters)?, category, payees, currency, only: None };
+    let Some(id) = parameters.one("contract")? else { return Ok(filter) };
+    if filter.payees.is_some() {
+        return Err(bad_parameter("contract", "does not go with company or payee"));
+    }
+    let is_named = |place: &usize| books.payments.get(*place).is_some_and(|payment| *payment.record == *id.as_str());
+    // A correction may have ended the contract, which then has no payments.
+    let contract = books.contracts.iter().find(|contract| contract.payments.iter().any(is_named));
+    Ok(Filter {
+        payees: contract.map(|contract| BTreeSet::from([contract.name.clone()])),
+        only: Some(contract.map(|contract| contract.payments.clone()).unwrap_or_default()),
+        ..filter
+    })
 }
 
 fn some(payees: BTreeSet<String>, name: String) -> Result<BTreeSet<String>, Failure> {
@@ -163,13 +177,6 @@ impl PaymentJson {
             guessed: payment.is_guessed,
         }
     }
-}
-
-/// Joins the two texts that a bank gives a payment.
-pub fn label([counterparty, description]: [String; 2]) -> String {
-    let joined =
-        if description.contains(&counterparty) { description } else { format!("{counterparty} {description}") };
-    row::label(joined.trim()).to_owned()
 }
 
 impl From<&Total<'_>> for PaymentsTotalJson {

@@ -50,6 +50,7 @@ fn each_sum_is_the_total_of_the_payments_that_it_opens() {
                     category: (group == Group::Category).then(|| total.group.to_owned()),
                     payees: (group == Group::Payee).then(|| books.payees_named(total.group)),
                     currency: Some(total.currency.to_owned()),
+                    only: None,
                 };
                 let lines = books.lines(&filter, 0, usize::MAX);
                 assert_eq!(lines.iter().map(|line| line.amount).sum::<Decimal>(), total.amount, "{total:?}");

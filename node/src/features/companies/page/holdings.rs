@@ -9,7 +9,7 @@ use crate::{
     client::Url,
     features::companies::{paid::PaidJson, things::answers, who::CompanyJson},
     page::{
-        Field, Locale, PageContext, Trouble, bdi, company_path, marked,
+        Field, Locale, PageContext, Trouble, bdi, charges_path, company_path, marked,
         things::{ME, in_order, of_fields},
         time,
     },
@@ -130,7 +130,7 @@ fn evidence(locale: &Locale, one: &CompanyJson, hold: &HoldJson) -> Markup {
     let charges = |paid: &PaidJson| {
         html! {
             @if paid.payments > 0 {
-                a href=(Url::new("/insights").part(&paid.name).as_str()) { (locale.word("page-register-charges")) }
+                a href=(charges_path(&paid.name)) { (locale.word("page-register-charges")) }
             }
         }
     };
