@@ -1,5 +1,7 @@
 //! Single corrections: how they are stored, listed and undone, and the category of one payment.
 
+use std::collections::BTreeSet;
+
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
@@ -50,6 +52,9 @@ pub struct CorrectionJson {
     pub what: String,
     /// The names that were merged into it, its new name, the category, or the price.
     pub value: Option<String>,
+    /// The currency of the price, if the company was always paid in one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
 }
 
 impl From<&Correction> for CorrectionJson {
@@ -71,11 +76,38 @@ impl From<&Correction> for CorrectionJson {
             Change::Leave => ("leave", None),
         };
         let at = correction.at.map(known_time);
-        Self { correction: correction.id.clone(), at, company: company.clone(), what: what.to_owned(), value }
+        Self {
+            correction: correction.id.clone(),
+            at,
+            company: company.clone(),
+            what: what.to_owned(),
+            value,
+            currency: None,
+        }
     }
 }
 
 impl CorrectionJson {
+    /// Describes a correction of a company that was paid in these currencies. A price is stored without one.
+    pub(super) fn paid_in(correction: &Correction, currencies: &BTreeSet<String>) -> Self {
+        let is_known = matches!(correction.change, Change::NoContractAt(_)) && currencies.len() == 1;
+        Self { currency: currencies.first().filter(|_| is_known).cloned(), ..Self::from(correction) }
+    }
+
+    /// The same with the currencies that the books show.
+    fn of(correction: &Correction, books: &Books) -> Self {
+        let mut currencies = BTreeSet::new();
+        if matches!(correction.change, Change::NoContractAt(_)) {
+            for payment in &books.payments {
+                let payee = payment.payee.as_ref();
+                if payee.is_some_and(|payee| payee.name == correction.called || correction.keys.contains(&payee.key)) {
+                    currencies.insert(payment.currency.clone());
+                }
+            }
+        }
+        Self::paid_in(correction, &currencies)
+    }
+
     /// Says what it does, on the page.
     pub fn sentence(&self, locale: &Locale) -> Markup {
         locale.say(&format!("corrections-did-{}", self.what), self.parts(&self.value_text(locale)))
@@ -95,7 +127,7 @@ impl CorrectionJson {
         let value = self.value.as_deref().unwrap_or_default();
         match self.what.as_str() {
             "category" | "payment" => category_name(locale, value),
-            "no_contract_at" => locale.amount(value),
+            "no_contract_at" => locale.money(value.parse().unwrap_or_default(), self.currency.as_deref().unwrap_or("")),
             _ => value.to_owned(),
         }
     }
@@ -151,7 +183,9 @@ pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Res
 /// All that the person corrected, the newest first.
 #[utoipa::path(get, path = "/v1/corrections", responses((status = 200, body = Items<CorrectionJson>)))]
 async fn corrections_list(api: Api) -> Reply<Items<CorrectionJson>> {
-    Ok(Json(Items::all(books(&api).await?.corrections.all().iter().rev().collect::<Vec<_>>())))
+    let books = books(&api).await?;
+    let items = books.corrections.all().iter().rev().map(|one| CorrectionJson::of(one, &books)).collect();
+    Ok(Json(Items { items, next: None }))
 }
 
 /// Undoes one correction. All others stay.
@@ -163,7 +197,7 @@ async fn corrections_undo(api: Api, PathPart(id): PathPart) -> Reply<CorrectionJ
     let correction = books.corrections.all().iter().find(|correction| correction.id == id);
     let correction = correction.ok_or(NodeRefusal::NoCorrection { id })?;
     undo(&api, correction).await?;
-    Ok(Json(correction.into()))
+    Ok(Json(CorrectionJson::of(correction, &books)))
 }
 
 fn guess_of(books: &Books, id: &str) -> Result<PaymentGuessJson, Failure> {

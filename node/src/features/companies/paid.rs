@@ -48,6 +48,9 @@ pub struct GuessJson {
     /// The price of each regular payment that counts as a contract.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub contracts: Vec<PriceJson>,
+    /// The currencies in which it was paid.
+    #[serde(skip)]
+    pub currencies: BTreeSet<String>,
 }
 
 /// An amount of money.
@@ -75,6 +78,7 @@ struct Counted<'b> {
     spent: Option<(u64, Date, Date)>,
     /// How often each category occurs, guessed or not.
     categories: BTreeMap<(&'static str, bool), u64>,
+    currencies: BTreeSet<&'b str>,
 }
 
 impl Tally {
@@ -84,10 +88,16 @@ impl Tally {
         let mut all: HashMap<&str, Counted<'_>> = HashMap::new();
         let lists = [(&books.payments, true, true), (&books.left_out, false, true), (&books.income, false, false)];
         for (list, is_spent, is_debit) in lists.into_iter().chain([(&books.refunds, false, false)]) {
-            for Payment { payee, day, category, is_guessed, .. } in list {
+            for Payment { payee, day, category, is_guessed, currency, .. } in list {
                 let Some(payee) = payee else { continue };
-                let one = all.entry(&payee.key).or_insert(Counted { payee, spent: None, categories: BTreeMap::new() });
+                let one = all.entry(&payee.key).or_insert(Counted {
+                    payee,
+                    spent: None,
+                    categories: BTreeMap::new(),
+                    currencies: BTreeSet::new(),
+                });
                 if is_spent {
+                    one.currencies.insert(currency.as_str());
                     one.spent = Some(one.spent.map_or((1, *day, *day), |(count, first, _)| (count + 1, first, *day)));
                 }
                 if is_debit {
@@ -138,7 +148,8 @@ impl Tally {
         }
         let commonest = counted.categories.iter().max_by_key(|(_, count)| **count).map(|(category, _)| *category);
         let category = commonest.map(|(category, _)| category.to_owned());
-        let guess = GuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts };
+        let currencies = counted.currencies.iter().map(|currency| (*currency).to_owned()).collect();
+        let guess = GuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts, currencies };
         let keys = [key(&payee.name), short_key(&payee.name)];
         Self { payee: Arc::clone(payee), keys, paid, is_company, guess }
     }

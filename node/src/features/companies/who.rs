@@ -247,7 +247,11 @@ impl CompanyJson {
             bank: paid.clone(),
             guess: entry.guess.clone(),
             unlisted: !entry.is_listed,
-            corrections: entry.corrections.iter().map(Into::into).collect(),
+            corrections: entry
+                .corrections
+                .iter()
+                .map(|one| CorrectionJson::paid_in(one, &entry.guess.currencies))
+                .collect(),
             new: None,
         }
     }

@@ -75,6 +75,7 @@ impl Entry {
             self.guess.category_guessed = more.guess.category_guessed;
         }
         self.guess.contracts.extend(more.guess.contracts.iter().cloned());
+        self.guess.currencies.extend(more.guess.currencies.iter().cloned());
         match (&mut self.paid, more.paid.clone()) {
             (Some(known), Some(more)) => known.add(more),
             (known @ None, more) => *known = more,
