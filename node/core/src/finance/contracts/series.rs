@@ -237,7 +237,8 @@ impl<'p> Series<'p> {
             Months(_) if is_bill => spread <= 2 * self.rhythm.slack(),
             // A person makes a transfer by hand, and less punctually.
             Months(1) if last.means == Some(Means::Transfer) && length > 4 => spread <= 2 * BOOKING_DAYS,
-            Weeks(1) if !is_bill => spread < BOOKING_DAYS - 1,
+            // By the week, each payment falls on the same day of the week, and is booked as quickly.
+            Weeks(_) if !is_bill => spread < BOOKING_DAYS - 1,
             _ => spread <= BOOKING_DAYS,
         };
         if length < length_min || !keeps_day || 4 * length as i64 <= 3 * slots {
@@ -252,10 +253,23 @@ impl<'p> Series<'p> {
         // Some among many payments of one amount always keep a rhythm. Two lines of one supplier may cost the same.
         let is_alike = |at: &usize| self.amounts().any(|amount| amount == all[*at].payment.amount);
         let alike_max = if is_bill && self.rhythm == Months(1) { 2 * length } else { length / 4 };
-        // A present to somebody comes each year too.
-        let is_present = self.rhythm == Months(12) && last.category == "transfers";
-        let is_chance = self.rhythm == Months(12) && others.clone().count() > 3 && !self.is_lone_price(all);
-        others.filter(is_alike).count() <= alike_max && !is_present && !is_chance
+        if self.rhythm == Months(12) {
+            // A present to somebody comes each year too, and a small fee may come twice by chance.
+            let is_present = last.category == "transfers";
+            let is_small = last.amount < PRICE_MIN.into() && !BILLED.contains(&last.category);
+            if is_present || is_small || (others.clone().count() > 3 && !self.is_lone_price(all)) {
+                return false;
+            }
+        } else if !is_bill && length < JUDGED && others.clone().next().is_some() {
+            // A short series among purchases needs one price, at which little else was ever bought.
+            let at_its_price = all.iter().filter(|paid| !paid.is_taken && paid.payment.amount == last.amount).count();
+            let changes = self.amounts().filter(|amount| *amount != last.amount).count();
+            let is_proven = if changes == 0 { at_its_price <= length + length / 4 } else { length >= 6 };
+            if !is_proven {
+                return false;
+            }
+        }
+        others.filter(is_alike).count() <= alike_max
     }
 
     /// Whether payments a year apart stand out among many others to the payee: by their amount and their very day,
@@ -265,11 +279,7 @@ impl<'p> Series<'p> {
         let near = |percent| all.iter().filter(|paid| is_within(paid.payment.amount, last.amount, percent)).count();
         let is_billed = BILLED.contains(&last.category);
         match self.amounts().all(|amount| amount == last.amount) {
-            true if !is_billed
-                && (last.amount < PRICE_MIN.into() || (is_by_card(last) && last.category == "other")) =>
-            {
-                false
-            }
+            true if !is_billed && is_by_card(last) && last.category == "other" => false,
             true => {
                 near(0) == self.payments.len()
                     && (is_billed || (!VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3))
