@@ -216,7 +216,7 @@ fn monthly<'b>(
     let main = lines.into_iter().max_by_key(|(_, (count, _))| *count);
     let (currency, (_, months)) =
         main.filter(|(_, (_, months))| months.len() >= STATEMENT_MONTHS_MIN).ok_or(Lack::Statements)?;
-    let counts = |line: &Payment| line.currency == currency && months.contains(&line.day.first_of_month());
+    let counts = |line: &Payment| &*line.currency == currency && months.contains(&line.day.first_of_month());
     let sum: Decimal = amounts.filter(|(line, _)| counts(line)).map(|(_, amount)| amount).sum();
     // A file may have any text in its column for the currency, and that must not leave.
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());

@@ -69,7 +69,7 @@ pub struct Payment {
     /// Always positive.
     pub amount: Decimal,
     /// Empty if the file names no currency.
-    pub currency: String,
+    pub currency: Arc<str>,
     pub payee: Option<Arc<Payee>>,
     pub category: &'static str,
     /// Whether the category is Allod's guess, and not the person's word.

@@ -89,7 +89,7 @@ fn contract(series: &Series<'_>) -> Option<Contract> {
     Some(Contract {
         key: payee.key.clone(),
         name: payee.name.clone(),
-        currency: last.currency.clone(),
+        currency: last.currency.to_string(),
         category: last.category,
         rhythm: series.rhythm,
         per_year: series.per_year(),

@@ -96,7 +96,7 @@ pub(super) struct Movements {
     pub(super) skipped: u64,
     places: HashMap<String, usize>,
     labels: Labels,
-    currencies: [Vec<String>; 2],
+    currencies: [Vec<Arc<str>>; 2],
 }
 
 impl Movements {
@@ -153,21 +153,22 @@ impl Movements {
         Some(())
     }
 
-    fn currency(&mut self, written: &str, is_foreign: bool) -> Option<String> {
+    fn currency(&mut self, written: &str, is_foreign: bool) -> Option<Arc<str>> {
         let currency = match written.trim() {
             "€" => "EUR".to_owned(),
             "£" => "GBP".to_owned(),
             code => code.to_uppercase(),
         };
         let known = &mut self.currencies[usize::from(is_foreign)];
-        if !known.contains(&currency) {
-            if known.len() == CURRENCIES_MAX {
-                self.skipped += 1;
-                return None;
-            }
-            known.push(currency.clone());
+        if let Some(shared) = known.iter().find(|known| ***known == *currency) {
+            return Some(Arc::clone(shared));
         }
-        Some(currency)
+        if known.len() == CURRENCIES_MAX {
+            self.skipped += 1;
+            return None;
+        }
+        known.push(currency.into());
+        known.last().cloned()
     }
 
     /// Returns the index of a row's ledger. Its account is the owner's, unless a company listed the row.

@@ -78,7 +78,7 @@ impl Filter {
 
     fn admits(&self, line: &Line<'_>) -> bool {
         self.category.as_ref().is_none_or(|category| category == line.category)
-            && self.currency.as_ref().is_none_or(|currency| *currency == line.payment.currency)
+            && self.currency.as_ref().is_none_or(|currency| **currency == *line.payment.currency)
     }
 }
 
@@ -258,7 +258,7 @@ impl Books {
                         Group::Category => line.category,
                         Group::Payee => name(line.payment),
                     };
-                    let key = (step.around(line.payment.day), line.payment.currency.as_str(), group);
+                    let key = (step.around(line.payment.day), &*line.payment.currency, group);
                     let (amount, counts) = sums.entry(key).or_default();
                     *amount += line.amount;
                     counts[usize::from(line.amount.is_sign_negative())] += u64::from(sum.count);

@@ -294,5 +294,5 @@ fn a_giver_makes_only_so_many_currencies_and_never_crowds_out_ones_own() {
     let given: String = (0..200).map(|number| format!("11-05;-1;X;currency=C{number};source=given:Shop\n")).collect();
     let books = books(&format!("{given}11-05;-9;CB MONOPRIX;currency=EUR"));
     assert_eq!((books.payments.len(), books.skipped), (49, 152));
-    assert!(books.payments.iter().any(|paid| paid.currency == "EUR"));
+    assert!(books.payments.iter().any(|paid| &*paid.currency == "EUR"));
 }

@@ -167,10 +167,10 @@ fn cards(all: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
 
 impl Card {
     fn may_be_repaid_by(&self, debit: &Movement) -> bool {
-        let currency = &debit.payment.currency;
+        let currency = &*debit.payment.currency;
         (self.ledger == debit.ledger) == self.is_part
             && !(self.is_part && debit.label.is_issuer)
-            && (self.currency == *currency || self.currency.is_empty() || currency.is_empty())
+            && (self.currency == currency || self.currency.is_empty() || currency.is_empty())
     }
 
     /// Marks one period as repaid if its days add up to exactly `amount`. Unless the card is known to be the right one,

@@ -22,14 +22,32 @@ const RECORD_MAX_BYTES: usize = FILE_MAX_BYTES;
 /// The sandbox job that reads a file into records.
 pub static RECORDS: Job = Job::new("records", READING, work);
 
-/// Reads a file in a child of its own. This blocks.
-pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> {
-    if bytes.len() > FILE_MAX_BYTES {
-        return Err(ImportError::TooLarge { bytes: bytes.len() });
+/// Reads a file in a child of its own. This blocks. The bytes are dropped as soon as the child has them.
+pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, ImportError> {
+    let size_bytes = bytes.as_ref().len();
+    if size_bytes > FILE_MAX_BYTES {
+        return Err(ImportError::TooLarge { bytes: size_bytes });
     }
-    let stream = RECORDS.run(&hints, Cursor::new(bytes), Some(bytes.len() as u64));
-    let outcome = stream.and_then(|stream| receive(stream, bytes.len()));
+    let stream = RECORDS.run(&hints, ReadOnce(Some(Cursor::new(bytes))), Some(size_bytes as u64));
+    let outcome = stream.and_then(|stream| receive(stream, size_bytes));
     outcome.unwrap_or_else(|why| Err(ImportError::Stopped { file: hints.name.to_owned(), why }))
+}
+
+/// Bytes that are dropped when their end has been read. From then on they read as empty.
+struct ReadOnce<B>(Option<Cursor<B>>);
+
+impl<B: AsRef<[u8]>> Read for ReadOnce<B> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.0.as_mut().map_or(Ok(0), |bytes| bytes.read(buffer))?;
+        self.0.take_if(|bytes| count > 0 && bytes.position() >= bytes.get_ref().as_ref().len() as u64);
+        Ok(count)
+    }
+}
+
+impl<B: AsRef<[u8]>> Seek for ReadOnce<B> {
+    fn seek(&mut self, to: io::SeekFrom) -> io::Result<u64> {
+        self.0.as_mut().map_or(Ok(0), |bytes| bytes.seek(to))
+    }
 }
 
 fn work(parent: &Parent) -> io::Result<()> {

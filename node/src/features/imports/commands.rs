@@ -53,7 +53,7 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
         if let Some(count) = all.numbered {
             screen.say("customer-list-numbered", &Facts::none().number("count", count))?;
         }
-        if all.has_payments() && !args.dry_run {
+        if all.has_payments() && !args.dry_run && all.records <= super::routes::SUMMED_RECORDS_MAX {
             after_payments.await?;
         }
     }

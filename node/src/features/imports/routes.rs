@@ -50,6 +50,10 @@ use crate::{
     messages::Lang,
 };
 
+/// After an import of more records than this, index and sums are made only when somebody asks for them. Together they
+/// take more memory than the import.
+pub const SUMMED_RECORDS_MAX: u64 = 200_000;
+
 pub fn routes() -> Routes {
     routes!("records", [import_file, imports, undo])
 }
@@ -308,7 +312,7 @@ async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Re
     let read = move || {
         let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
         Ok(import::confined::read(
-            &file,
+            file,
             Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) },
         )?)
     };

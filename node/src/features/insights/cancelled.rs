@@ -63,7 +63,7 @@ pub async fn contracts(api: &Api, books: &Books) -> Result<(Vec<ContractJson>, V
         debit: one.debit(books).map(|paid| LateDebitJson {
             date: paid.day.to_string(),
             amount: paid.amount.normalize().to_string(),
-            currency: paid.currency.clone(),
+            currency: paid.currency.to_string(),
         }),
     };
     let marked = |contract: &Contract| ContractJson {

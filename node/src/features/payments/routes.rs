@@ -171,7 +171,7 @@ impl PaymentJson {
             record,
             date: payment.day.to_string(),
             amount: written(*amount),
-            currency: payment.currency.clone(),
+            currency: payment.currency.to_string(),
             payee: payment.payee.as_ref().map(|payee| payee.name.clone()),
             category: (*category).to_owned(),
             guessed: payment.is_guessed,

@@ -18,7 +18,7 @@ fn payment(day: Date, cents: i64, means: Means, category: &'static str) -> Payme
         record: Default::default(),
         day,
         amount: Decimal::new(cents, 2),
-        currency: "EUR".to_owned(),
+        currency: "EUR".into(),
         payee: allod_formats::payee::of("Ondelle", "").map(Into::into),
         category,
         is_guessed: true,

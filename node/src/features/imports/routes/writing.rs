@@ -76,7 +76,7 @@ impl Writing {
             process::give_back_memory();
         };
         let _ = tokio::task::spawn_blocking(give_back).await;
-        if !self.dry_run {
+        if !self.dry_run && all.counts.records <= super::SUMMED_RECORDS_MAX {
             tokio::spawn(search::prepare(api.clone()));
         }
         let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
