@@ -30,11 +30,18 @@ use super::{ApiError, shown};
 #[derive(Clone)]
 pub struct Whole(pub Arc<Zeroizing<Vec<u8>>>);
 
+impl AsRef<[u8]> for Whole {
+    fn as_ref(&self) -> &[u8] {
+        &self.0
+    }
+}
+
 impl<S: Sync> FromRequestParts<S> for Whole {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
-        Ok(parts.extensions.get::<Self>().cloned().unwrap_or_else(|| Self(Arc::default())))
+        // It is taken out, so that a handler can free a large body before it answers.
+        Ok(parts.extensions.remove::<Self>().unwrap_or_else(|| Self(Arc::default())))
     }
 }
 

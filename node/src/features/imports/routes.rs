@@ -288,7 +288,7 @@ impl From<Skipped> for SkippedJson {
         ("yes" = Option<bool>, Query, description = "Also changes what others have, which else is held back"),
         ("import" = Option<String>, Query, description = "The whole id of an import that this file belongs to"),
         ("dry_run" = Option<bool>, Query, description = "Says what would happen, and writes nothing")))]
-async fn import_file(api: Api, parameters: Parameters, Whole(file): Whole) -> Reply<ImportedJson> {
+async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<ImportedJson> {
     let (name, from) = (parameters.one("name")?.unwrap_or_default(), parameters.one("from")?);
     let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
     let format = match parameters.one("format")? {

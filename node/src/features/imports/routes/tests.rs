@@ -3,7 +3,7 @@
 use allod_formats::import::{Identity, ImportItem};
 use allod_protocol::model::{path::FieldName, value::Value};
 
-use super::{writing::next_page, *};
+use super::writing::next_page;
 
 fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
     let field = |field| (FieldName::parse(&format!("f{field}")).unwrap(), Value::text("x".repeat(value_bytes)));
