@@ -101,7 +101,7 @@ impl CorrectionJson {
             for payment in &books.payments {
                 let payee = payment.payee.as_ref();
                 if payee.is_some_and(|payee| payee.name == correction.called || correction.keys.contains(&payee.key)) {
-                    currencies.insert(payment.currency.clone());
+                    currencies.insert(payment.currency.to_string());
                 }
             }
         }

@@ -97,7 +97,7 @@ impl Tally {
                     currencies: BTreeSet::new(),
                 });
                 if is_spent {
-                    one.currencies.insert(currency.as_str());
+                    one.currencies.insert(currency);
                     one.spent = Some(one.spent.map_or((1, *day, *day), |(count, first, _)| (count + 1, first, *day)));
                 }
                 if is_debit {

@@ -164,7 +164,7 @@ async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>
     let (of, is_name) = match (parameters.one("of")?, parameters.one("payee")?) {
         (of, None) => (of.unwrap_or_else(|| "spend".to_owned()), false),
         (None, Some(name)) => (name, true),
-        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of")),
+        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of").into()),
     };
     let steps = [("day", Step::Day), ("month", Step::Month), ("year", Step::Year), ("whole", Step::Whole)];
     let groups = [("category", Group::Category), ("payee", Group::Payee), ("none", Group::Nothing)];
