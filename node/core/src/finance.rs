@@ -41,7 +41,7 @@ use self::{
     owner::Owner,
     readings::{Reading, Usage},
     row::Row,
-    sums::Sums,
+    sums::{INCOME, Sums},
     tariff::{Cost, Unpriced, Year},
 };
 
@@ -54,7 +54,8 @@ const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 pub const CARD: &str = category::CARD;
 /// The category of a payment that is left out because it went to the person's own account.
 pub(crate) const OWN: &str = "own";
-/// The category of a card repayment that is left out because the card's own payments are counted.
+/// The category of a card repayment that is left out because the card's own payments are counted, or
+/// predate the statements.
 pub(crate) const REPAID: &str = "repaid";
 /// The category of a payment that is left out because it is dated in the future.
 pub const FUTURE: &str = "future";
@@ -165,7 +166,7 @@ impl Books {
         transfers::settle(&mut all, &ledgers);
         // Matching the two ends of a transfer is a guess too.
         corrections::settle_roles(&mut all);
-        refunds::settle(&mut all);
+        refunds::settle(&mut all, &ledgers);
         let spent = all.into_iter().filter_map(|Movement { payment, role, is_credit, label, .. }| {
             if let (Some(payee), Some(means)) = (&payment.payee, payment.means)
                 && !payment.is_foreign
@@ -175,7 +176,10 @@ impl Books {
             }
             match (role, is_credit) {
                 (Role::Refund, _) => self.refunds.push(payment),
-                (Role::Income, true) if !payment.is_foreign => self.income.push(payment),
+                (Role::Income, true) if !payment.is_foreign => {
+                    // The category of a payee does not say whether its credit is income.
+                    self.income.push(Payment { is_guessed: payment.category != INCOME, ..payment });
+                }
                 (Role::Income, _) | (_, true) => {}
                 (Role::Spent, _) => return Some(payment),
                 (Role::Own, _) => self.left_out.push(Payment { category: OWN, ..payment }),

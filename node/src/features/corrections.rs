@@ -2,6 +2,7 @@
 //!
 //! Their routes and screens are in `companies`, since a correction names a company of the register.
 
+use allod_core::finance::sums::{INCOME, REFUNDS};
 use allod_formats::payee::category::{ALL, OTHER, TRANSFERS};
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
@@ -96,9 +97,14 @@ pub fn category_name(locale: &Locale, category: &str) -> String {
 
 /// Renders an `option` for each category that a person can choose, the topics by their names.
 pub fn category_options(locale: &Locale) -> Markup {
+    options(locale, &[TRANSFERS, OTHER, OWN])
+}
+
+/// Renders an `option` for each topic, and then one for each of `others`.
+fn options(locale: &Locale, others: &[&'static str]) -> Markup {
     let mut topics = ALL.map(|category| (category_name(locale, category), category));
     topics.sort_by_cached_key(|(name, _)| allod_formats::payee::key(name));
-    let others = [TRANSFERS, OTHER, OWN].map(|category| (category_name(locale, category), category));
+    let others: Vec<_> = others.iter().map(|category| (category_name(locale, category), *category)).collect();
     html! { @for (name, category) in topics.iter().chain(&others) { option value=(category) { (name) } } }
 }
 
@@ -126,6 +132,30 @@ pub fn category_control(context: &PageContext, payee: &str, category: &str, is_g
         button.second { (locale.word("page-save")) }
     };
     form(context, payee, back, controls)
+}
+
+/// Renders the controls of a [`form`] that says what the credit with this id is: income, the person's own money, or a
+/// refund of some category.
+pub fn credit_controls(locale: &Locale, id: &str, category: &str, is_guessed: bool) -> Markup {
+    let name = match category {
+        INCOME | REFUNDS => category_name(locale, category),
+        _ => locale.text("corrections-refund", [("category", category_name(locale, category).into())]),
+    };
+    let label = locale.text("corrections-credit", []);
+    let label = if is_guessed { locale.text("corrections-guess", [("category", label.into())]) } else { label };
+    // Saving a guess as it is confirms it.
+    let value = if category == INCOME || ALL.contains(&category) { category } else { "" };
+    let refund_of = locale.text("corrections-refund-of", []);
+    html! {
+        select name="category" aria-label=(label) {
+            option value=(value) { (name) }
+            option value=(INCOME) { (category_name(locale, INCOME)) }
+            option value=(OWN) { (locale.text("corrections-from-own", [])) }
+            optgroup label=(refund_of) { (options(locale, &[TRANSFERS, OTHER])) }
+        }
+        @if is_guessed { span.guess.soft.small aria-hidden="true" { (locale.word("corrections-guess-mark")) } }
+        button.second name="payment" value=(id) { (locale.word("page-save")) }
+    }
 }
 
 /// Renders "This is no contract". `price` tells two contracts of one payee apart.

@@ -26,6 +26,7 @@ struct Lists {
     savings_banks: Vec<String>,
     refund: Set,
     income: Set,
+    borrowed: Set,
     marketplaces: Set,
     funding: Set,
     repayment: Set,
@@ -82,6 +83,8 @@ pub(super) struct Label {
     pub(super) is_wallet: bool,
     pub(super) is_refund: bool,
     pub(super) is_income: bool,
+    /// It is the payout of a loan.
+    pub(super) is_borrowed: bool,
     /// It repays a card, or it is that money's arrival on the card.
     pub(super) is_repayment: bool,
     /// The other side issues cards.
@@ -245,6 +248,7 @@ impl Label {
             is_wallet: if is_credit { has(&said, &lists.funding) } else { said.contains(&"paypal") },
             is_refund: has(&said, &lists.refund),
             is_income: has(&said, &lists.income),
+            is_borrowed: has(&said, &lists.borrowed),
             is_repayment,
             is_issuer,
             marks: if is_repayment { card_marks(&texts.join(" ")) } else { BTreeSet::new() },

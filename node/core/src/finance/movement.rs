@@ -26,7 +26,7 @@ pub(super) enum Role {
     Refund,
     /// A credit that is not a refund.
     Income,
-    /// Either end of a transfer between the owner's accounts.
+    /// Either end of a transfer between the owner's accounts, or the payout of a loan.
     Own,
     /// Either end of a card repayment, unless the card's own payments were imported.
     Repayment,
@@ -40,6 +40,8 @@ pub(super) struct Movement {
     pub(super) is_credit: bool,
     /// Whether the person gave a category to this very payment, and not to its payee.
     pub(super) has_own_category: bool,
+    /// Whether the person said that this very credit is a refund.
+    pub(super) is_said_refund: bool,
     pub(super) role: Role,
     pub(super) label: Arc<Label>,
     /// The index of its account or file in [`Movements::ledgers`].
@@ -120,6 +122,7 @@ impl Movements {
             _ if is_marked && !label::is_not_savings(other) => Role::Own,
             _ if (label.is_repayment || category == CARD) && !is_charge && company.is_none() => Role::Repayment,
             _ if is_own || is_filed_as_savings => Role::Own,
+            true if label.is_borrowed => Role::Own,
             true => Role::Income,
             false => Role::Spent,
         };
@@ -144,6 +147,7 @@ impl Movements {
             },
             is_credit,
             has_own_category: typed.is_some(),
+            is_said_refund: false,
             role,
             label,
             ledger,

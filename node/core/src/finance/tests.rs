@@ -192,6 +192,31 @@ fn income_is_no_refund_even_from_a_shop_that_was_paid() {
 }
 
 #[test]
+fn what_comes_back_to_a_card_is_a_refund_however_late() {
+    for (paid, credit, expected) in [
+        ("CB CINELUNE", "CB CINELUNE", "70"),
+        ("CB CINELUNE", "VIR CINELUNE REMBOURSEMENT", "70"),
+        ("CINELUNE", "CINELUNE;source=import:amex.csv", "70"),
+        ("CINELUNE", "CINELUNE;account=2\n11-21;9;PAYMENT RECEIVED - THANK YOU;account=2", "70"),
+        ("CINELUNE", "CB DARTY", "70"),
+        ("CINELUNE", "CINELUNE", "100"),
+        ("CINELUNE", "CB ZORVAL", "100"),
+        ("CINELUNE", "CINELUNE PAYROLL;source=import:amex.csv", "100"),
+        ("PRLV CINELUNE;source=import:chase.csv", "CINELUNE;source=import:chase.csv", "100"),
+        ("CB VINTED", "CB VINTED", "100"),
+        ("PRLV MACIF", "VIR MACIF REMBOURSEMENT SINISTRE", "100"),
+    ] {
+        assert_eq!(spent(&books(&format!("2024-03-05;-100;{paid}\n11-20;30;{credit}"))), expected, "{paid}, {credit}");
+    }
+}
+
+#[test]
+fn the_payout_of_a_loan_is_no_income() {
+    let books = books("11-05;4000;VIR RECU /DE PRETALIS /MOTIF DEBLOCAGE PRET\n11-06;50;VIR RECU /DE PAUL MARTIN");
+    assert_eq!((books.income.len(), books.refunds.len()), (1, 0));
+}
+
+#[test]
 fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
     let card = "10-03;-100;MONOPRIX;account=4970 1234\n10-20;-200;SNCF;account=4970 1234\n";
     for label in [
@@ -218,7 +243,9 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         ("11-05;-250;PRLV AMERICAN EXPRESS", "550"),
         ("11-05;-250;RELEVE CARTE X1234", "300"),
         ("11-05;-250;VIR 99\n11-06;250;PAYMENT RECEIVED - THANK YOU;account=4970 1234", "300"),
-        ("10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED - THANK YOU;account=4970 1234", "380"),
+        ("08-30;-1;CB LIDL\n10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED;account=4970 1234", "381"),
+        // This period began before the bank's file too, so it is in no month that is shown.
+        ("09-30;-1;CB LIDL\n10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED;account=4970 1234", "301"),
         ("11-05;-900;RELEVE CARTE X1234", "1200"),
         ("11-05;-300;RELEVE CARTE\n11-06;-300;PRLV AMEX", "600"),
         ("11-05;-300;CREDIT CARD PURCHASE BELVOIR", "600"),

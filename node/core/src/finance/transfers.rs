@@ -6,7 +6,7 @@ use jiff::{Span, civil::Date};
 use rust_decimal::Decimal;
 
 use super::{
-    days_between,
+    INCOME, days_between,
     label::{Label, Means, Party, card_marks},
     movement::{Ledger, Movement, Role},
 };
@@ -33,6 +33,10 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
     }
     repayments.drain(..repayments.len().saturating_sub(REPAYMENTS_MAX));
     let mut cards = cards(all, ledgers);
+    let mut first_days: BTreeMap<usize, Date> = BTreeMap::new();
+    for one in all.iter().filter(|one| one.company.is_none()) {
+        first_days.entry(one.ledger).or_insert(one.payment.day);
+    }
     for at in repayments {
         let (debit, arrival) = (&all[at], arrivals.get(&at));
         let is_it = |card: &Card| arrival == Some(&card.ledger) || !card.marks.is_disjoint(&debit.label.marks);
@@ -43,7 +47,12 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             let is_known = is_it(card);
             card.take_period(day, amount, is_known) || (is_known && !card.is_part && card.take_oldest(day, amount))
         });
-        if is_repaid {
+        // What it pays for belongs to no month that the other statements show.
+        let is_early = |card: &usize| {
+            let mut others = first_days.iter().filter(|(ledger, _)| *ledger != card);
+            others.all(|(_, first)| shifted(day, -30) < *first)
+        };
+        if is_repaid || arrival.is_some_and(is_early) {
             all[at].role = Role::Repaid;
         }
     }
@@ -52,7 +61,8 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
 /// Matches debits with credits in other ledgers. Returns the credit's ledger for each matched debit.
 fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     let mut credits: BTreeMap<Decimal, BTreeSet<(Date, usize)>> = BTreeMap::new();
-    for (at, one) in all.iter().enumerate().filter(|(_, one)| one.is_credit && one.company.is_none()) {
+    let is_open = |one: &Movement| one.company.is_none() && !one.is_said_refund && one.payment.category != INCOME;
+    for (at, one) in all.iter().enumerate().filter(|(_, one)| one.is_credit && is_open(one)) {
         credits.entry(one.payment.amount).or_default().insert((one.payment.day, at));
     }
     let mut debits: Vec<usize> =

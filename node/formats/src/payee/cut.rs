@@ -38,6 +38,8 @@ const PARTY_TAGS: [&str; 15] = [
 ];
 /// These end a name even when they touch it.
 const GLUED_ENDS: [&str; 7] = ["kto/iban", "buchungstext:", "eref+", "kref+", "mref+", "cred+", "svwz+"];
+/// The oil companies whose names alone are too short or too common to be sure of.
+const FUEL: [&str; 6] = ["total", "esso", "shell", "avia", "bp", "agip"];
 
 /// What a text names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -156,6 +158,8 @@ impl Cut {
         let text = written(&name);
         let brand = || brands::find(first.rest, country).or_else(|| brands::find(&text, country));
         let brand = if is_transfer && person.is_some() { None } else { brand() };
+        let is_french_card = is_card && (lead.has_french_card || country == Some(Country::France));
+        let brand = brand.or_else(|| is_french_card.then(|| station(&name)).flatten());
         let says_fee = if means.is_none() && !is_exact { words } else { &name };
         let is_fee = || has(says_fee, &[Class::Fee]) || trades::of_purpose(&text) == Some("bank");
         let is_bank_fee = || {
@@ -168,6 +172,7 @@ impl Cut {
             _ if brand.is_some_and(|brand| brand.category.is_some()) => Sort::Name,
             _ if name.iter().any(|word| word.key == "atm") && !is_fee() => Sort::Cash,
             _ if text.len() == 2 && trades::of_purpose(first.rest) == Some("cash") => Sort::Cash,
+            _ if !is_card && is_account_fee(&name) => Sort::Fee,
             _ if !name.is_empty() && !is_firm && !is_shop && is_bank_fee() => Sort::Fee,
             _ if means.is_none()
                 && !is_shop
@@ -198,6 +203,19 @@ impl Cut {
         let fits = |word: &&Word<'_>| word.text.len() <= WORD_MAX_BYTES && !word.is_code();
         Self { sort, name: written(&words[..words.iter().take(WORDS_MAX).take_while(fits).count()]), ..Self::default() }
     }
+}
+
+/// The oil company of a French petrol station, which is named after its village: `TOTAL VIGNEUX`.
+fn station(name: &[Word<'_>]) -> Option<Brand> {
+    let [first, place] = name else { return None };
+    let is_station = FUEL.contains(&first.key.as_str()) && !has_trade(place.text);
+    is_station.then(|| brands::find(first.text, Some(Country::France))).flatten()
+}
+
+/// Whether a name is that of a bank's account, and then a word such as "fee".
+fn is_account_fee(name: &[Word<'_>]) -> bool {
+    name.split_last()
+        .is_some_and(|(last, account)| last.is(&[Class::Fee]) && trades::of_purpose(&written(account)) == Some("bank"))
 }
 
 fn before_glued_end(text: &str) -> &str {
@@ -241,7 +259,12 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
         let is_repeated = at > 1 && word.key == words[0].key && !is_open && !is_small(word);
         let is_purpose = !is_card && !is_open && begins(&words[at..], &[Class::Purpose]);
         let ends = is_apart || is_repeated || is_purpose || begins(&words[at..], &[Class::Form]) || word.is_domain();
-        if (at > 0 && ends) || is_tag || word.text.len() > WORD_MAX_BYTES || begins(&words[at..], &[Class::End]) {
+        // In `CB LIB MOREL`, a French word that elsewhere begins a field begins the shop's name.
+        let is_of_shop = |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !is_banks(next);
+        let is_first = at == 0 && is_card && words.get(1).is_some_and(is_of_shop);
+        let is_end = phrase(&words[at..], &[Class::End])
+            .is_some_and(|(length, entry)| !is_first || length > 1 || entry.country != Some(Country::France));
+        if (at > 0 && ends) || is_tag || word.text.len() > WORD_MAX_BYTES || is_end {
             break;
         }
         // A short number belongs to `Le 17` and to `Pharmacie du 8 Mai`.

@@ -34,6 +34,8 @@ pub(super) struct Lead {
     pub(super) is_cash: bool,
     pub(super) is_cheque: bool,
     pub(super) has_form: bool,
+    /// `CB` or `CARTE` is among them, which alone does not tell the country.
+    pub(super) has_french_card: bool,
     /// Another field says that a card was used.
     is_known_card: bool,
 }
@@ -49,6 +51,7 @@ impl Lead {
             }
             lead.length += skipped;
         }
+        lead.has_french_card = words.iter().take(lead.length).any(|word| matches!(word.key.as_str(), "cb" | "carte"));
         lead
     }
 

@@ -20,6 +20,23 @@ fn check(lines: &str) {
 }
 
 #[test]
+fn a_bookshop_a_petrol_station_and_an_accounts_fee_are_not_mistaken() {
+    check(
+        "CB LIB COIFFET 21/11 => Lib Coiffet, shopping
+        CARTE X1234 21/11 LIB MORVAN => Lib Morvan, shopping
+        CB FACT 120326 => -
+        CB AVOIR DARTY => Darty
+        CB REMBOURSEMENT DARTY => Darty
+        PRLV SEPA ONDELLE LIB FORFAIT => Ondelle
+        CARTE X1234 21/11 TOTAL KERVIGNAC => TotalEnergies, transport
+        CB TOTAL COIFFURE => Total Coiffure, care
+        PAY||CLUB LLOYDS FEE => ?Club Lloyds Fee, bank
+        BLUE REWARDS FEE => ?Blue Rewards Fee, bank
+        DD||ASHDOWN TENNIS CLUB FEE => Ashdown Tennis Club Fee",
+    );
+}
+
+#[test]
 fn french_labels_are_cut_by_their_banks_shape() {
     check(
         "PRLV SEPA SALLE OURCQ ECH/010227 ID EMETTEUR/FR12ZZZ => Salle Ourcq

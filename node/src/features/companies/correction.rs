@@ -7,6 +7,7 @@ use allod_core::{
     finance::{
         Books, Payment,
         corrections::{Change, Correction, Corrections, category_named},
+        sums::INCOME,
     },
 };
 use allod_formats::{
@@ -204,7 +205,7 @@ fn guess_of(books: &Books, id: &str) -> Result<PaymentGuessJson, Failure> {
     let lists = [(&books.payments, false), (&books.left_out, false), (&books.refunds, true), (&books.income, true)];
     let guess = |list: &[Payment], credit| {
         let payment = list.iter().find(|payment| &*payment.record == id)?;
-        let category = if std::ptr::eq(list, &*books.income) { "income" } else { payment.category };
+        let category = if std::ptr::eq(list, &*books.income) { INCOME } else { payment.category };
         let payee = payment.payee.as_ref().map(|payee| payee.name.clone());
         Some(PaymentGuessJson { payee, category: category.to_owned(), guessed: payment.is_guessed, credit })
     };
@@ -218,7 +219,8 @@ async fn payment_guess(api: Api, PathPart(id): PathPart) -> Reply<PaymentGuessJs
     Ok(Json(guess_of(&*books(&api).await?, &id)?))
 }
 
-/// Corrects the category of this payment alone. That wins over the category of its payee.
+/// Corrects the category of this payment alone. That wins over the category of its payee. Money that came in
+/// becomes a refund of that category, unless it is `own` or `income`.
 #[utoipa::path(post, path = "/v1/payments/{id}/category", request_body = PaymentCategoryRequest,
     responses((status = 200, body = CorrectionJson)))]
 async fn payment_category(
@@ -226,11 +228,12 @@ async fn payment_category(
     PathPart(id): PathPart,
     Body(request): Body<PaymentCategoryRequest>,
 ) -> Reply<CorrectionJson> {
-    let (category, turn) = (category(&request.category)?, api.kept::<Turn>());
+    let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
     let sources = Sources::without_peers(&api).await?;
-    let (payee, register, nobody) = (guess_of(&sources.books, &id)?.payee, sources.join(), Entry::default());
-    let entry = payee.and_then(|payee| register.payee(&payee)).unwrap_or(&nobody);
+    let (guess, register, nobody) = (guess_of(&sources.books, &id)?, sources.join(), Entry::default());
+    let category = if guess.credit && request.category == INCOME { INCOME } else { category(&request.category)? };
+    let entry = guess.payee.and_then(|payee| register.payee(&payee)).unwrap_or(&nobody);
     let correction = entry.correction(Change::Payment(id, category));
     Ok(Json(store(&api, &sources.books.corrections, vec![correction]).await?.remove(0)))
 }

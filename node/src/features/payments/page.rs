@@ -190,6 +190,7 @@ pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> 
             payee: known.and_then(|known| known.payee.clone()),
             category: known.map(|known| known.category.clone()).unwrap_or_default(),
             guessed: known.is_some_and(|known| known.guessed),
+            credit: known.is_some_and(|known| known.credit),
             label: label(["counterparty", "description"].map(text)),
         }
     };

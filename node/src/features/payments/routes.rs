@@ -6,7 +6,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
         Books,
-        sums::{Filter, Flow, Group, Line, NOT_SPENT, Step, Total},
+        sums::{Filter, Flow, Group, INCOME, Line, NOT_SPENT, REFUNDS, Step, Total},
     },
     index::Index,
 };
@@ -30,7 +30,7 @@ use crate::{
 };
 
 /// What the path of each payment's record begins with.
-const KIND: &str = "transaction/";
+pub(super) const KIND: &str = "transaction/";
 
 pub fn routes() -> Routes {
     routes!("insights", [list_payments])
@@ -50,6 +50,8 @@ pub struct PaymentJson {
     pub category: String,
     /// False once the person has set the category.
     pub guessed: bool,
+    /// The money came in.
+    pub credit: bool,
     /// The bank's own text.
     pub label: String,
 }
@@ -175,6 +177,7 @@ impl PaymentJson {
             payee: payment.payee.as_ref().map(|payee| payee.name.clone()),
             category: (*category).to_owned(),
             guessed: payment.is_guessed,
+            credit: amount.is_sign_negative() || [INCOME, REFUNDS].contains(category),
         }
     }
 }

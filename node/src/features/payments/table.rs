@@ -4,10 +4,10 @@ use allod_core::finance::sums::Flow;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
 
-use super::routes::{PaymentJson, PaymentsTotalJson};
+use super::routes::{KIND, PaymentJson, PaymentsTotalJson};
 use crate::{
     features::{
-        corrections::{OWN, category_control, correct_link},
+        corrections::{OWN, category_control, correct_link, credit_controls, form},
         insights::figures::{group_name, month_name, number},
     },
     page::{Locale, PageContext, bdi, record_path},
@@ -73,12 +73,17 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
     }
 }
 
-/// Renders a payment's category with the way to correct it. A correction is made for a payee, so it needs one.
+/// Renders a payment's category with the way to correct it. A debit is corrected for its payee, so it needs one.
 fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
     let (locale, back, category) = (&context.locale, context.here.to_string(), payment.category.as_str());
     let (name, is_spent) = (group_name(locale, category), Flow::of(category) == Flow::Spending);
     match &payment.payee {
         _ if category.is_empty() => locale.word("payments-in-no-sum"),
+        payee if payment.credit => {
+            let id = payment.record.strip_prefix(KIND).unwrap_or_default();
+            let controls = credit_controls(locale, id, category, payment.guessed);
+            form(context, payee.as_deref().unwrap_or_default(), &back, controls)
+        }
         Some(payee) if is_spent || category == OWN => {
             category_control(context, payee, category, payment.guessed, &back)
         }

@@ -18,7 +18,7 @@ use rust_decimal::Decimal;
 
 use super::{Change, Corrections, category_named};
 use crate::finance::{
-    OWN,
+    INCOME, OWN,
     contracts::Contract,
     label,
     movement::{Movement, Role},
@@ -57,6 +57,7 @@ pub(in crate::finance) fn settle_roles(all: &mut [Movement]) {
         one.role = match one.role {
             _ if one.payment.category == OWN => Role::Own,
             _ if !one.is_credit => Role::Spent,
+            _ if one.is_said_refund || one.payment.category == INCOME => Role::Income,
             Role::Own => Role::Income,
             role => role,
         };
@@ -83,8 +84,9 @@ impl Corrections {
         let (effects, singles) = (self.effects(&guessed), self.single_payments());
         for one in all {
             let payment = &mut one.payment;
-            if let Some(category) = singles.get(&*payment.record) {
+            if let Some(category) = singles.get(&*payment.record).filter(|said| one.is_credit || **said != INCOME) {
                 (payment.category, payment.is_guessed, one.has_own_category) = (category, false, true);
+                one.is_said_refund = one.is_credit && ![OWN, INCOME].contains(category);
             }
             let Some(effect) = payment.payee.as_ref().and_then(|payee| effects.get(payee.key.as_str())) else {
                 continue;

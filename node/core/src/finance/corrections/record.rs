@@ -19,7 +19,7 @@ use allod_protocol::model::{
 };
 use rust_decimal::Decimal;
 
-use crate::finance::{OWN, amount, row::Row};
+use crate::finance::{INCOME, OWN, amount, row::Row};
 
 /// A `company` record is a correction if it has one of these fields, which lists its keys.
 pub const MARKS: [&str; 3] = [MERGED, REMOVED, PAYEES];
@@ -38,7 +38,7 @@ pub enum Change {
     Rename(String),
     /// All its payments are of this category, which may be `own`.
     Category(&'static str),
-    /// The payment with this record id is of this category.
+    /// The payment with this record id is of this category. A credit is a refund of it, unless it is `own` or `income`.
     Payment(String, &'static str),
     Contract(bool),
     /// Its regular payment of about this amount is no contract.
@@ -80,7 +80,10 @@ impl Correction {
         let change = match mark {
             MERGED => Change::Merge(list("parts").filter(|parts| !parts.is_empty())?),
             REMOVED => Change::NoCompany,
-            _ if some("payment").is_some() => Change::Payment(some("payment")?, category_named(row.text("category"))?),
+            _ if some("payment").is_some() => match row.text("category") {
+                INCOME => Change::Payment(some("payment")?, INCOME),
+                category => Change::Payment(some("payment")?, category_named(category)?),
+            },
             _ if some("category").is_some() => Change::Category(category_named(row.text("category"))?),
             _ if some("contract").is_some() => Change::Contract(row.text("contract") == "yes"),
             _ if some("no_contract").is_some() => Change::NoContractAt(amount(row.label("no_contract"))?),

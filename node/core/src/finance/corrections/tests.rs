@@ -5,7 +5,7 @@ use allod_protocol::model::time::Timestamp;
 
 use super::*;
 use crate::finance::{
-    Books, OWN,
+    Books, INCOME, OWN,
     row::{Cell, Row},
 };
 
@@ -88,6 +88,21 @@ fn a_refund_keeps_its_own_category_and_else_has_that_of_its_purchase() {
     let books = books(lines, &in_order(&changes.map(|change| said(&["Zorval"], change))));
     let expected = ["travel 60", "home -10", "restaurants -11", "travel -12"];
     assert_eq!(spending(&books), expected.map(|rest| format!("Zorval {rest}")));
+}
+
+#[test]
+fn one_credit_can_be_made_a_refund_or_income() {
+    let lines = "03-01;-60;CB ZORVAL 28/02
+        03-09;10;AVOIR CB ZORVAL
+        03-10;25;VIR SEPA QUINEL
+        03-11;26;VIR SEPA QUINEL";
+    assert_eq!(spending(&books(lines, &[])), ["Zorval other? 60", "Zorval other? -10"]);
+    let changes = [("0", INCOME), ("1", INCOME), ("2", "health")];
+    let changes = changes.map(|(id, category)| said(&["Zorval"], Change::Payment(id.into(), category)));
+    let books = books(lines, &in_order(&changes));
+    assert_eq!(spending(&books), ["Zorval other? 60", "Quinel health -25"]);
+    let income: Vec<_> = books.income.iter().map(|one| (&*one.record, one.is_guessed)).collect();
+    assert_eq!(income, [("1", false), ("3", true)]);
 }
 
 #[test]

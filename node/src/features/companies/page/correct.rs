@@ -13,7 +13,7 @@ use crate::{
             register::ID_PREFIX,
             who::CompanyJson,
         },
-        corrections::{OWN, category_select, correct_path, form},
+        corrections::{category_select, correct_path, credit_controls, form},
     },
     page::{PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path},
 };
@@ -184,15 +184,12 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, Troubl
     let (locale, here, payee) = (&context.locale, context.here.to_string(), guess.payee.as_deref());
     let label = locale.text("corrections-payment-category", []);
     let controls = html! {
-        // Income has no categories, and a refund follows its purchase.
-        @if guess.category == "income" {
-            span { (locale.word("corrections-income")) }
-            input type="hidden" name="category" value=(OWN);
-            button.plain name="payment" value=(id) { (locale.word("corrections-from-own")) }
+        @if guess.credit {
+            (credit_controls(locale, id, &guess.category, guess.guessed))
         } @else {
             (category_select(locale, &label, &guess.category, guess.guessed))
             @if payee.is_some() { button.second { (locale.word("corrections-for-all")) } }
-            @if !guess.credit { button.plain name="payment" value=(id) { (locale.word("corrections-for-one")) } }
+            button.plain name="payment" value=(id) { (locale.word("corrections-for-one")) }
         }
     };
     Ok(html! {
