@@ -45,7 +45,7 @@ fn fill_as_format_1(node: &Node, engine: Engine) {
     for number in 0..RECORDS {
         let path: RecordPath = format!("note/{number}").parse().unwrap();
         let key = Key::record(tx.kind_tag(&path.kind), tx.record_tag(&path));
-        let fields = vec![("text".into(), 0, Value::text(&format!("note {number}")), 1, wall, "typed".into())];
+        let fields = vec![("text".into(), 0, Value::text(format!("note {number}")), 1, wall, "typed".into())];
         tx.put(&key, &OlderRow { path, last_version: 1, fields });
     }
     tx.put(&Key::meta("counts"), &Counts { records: RECORDS, fields: RECORDS });
