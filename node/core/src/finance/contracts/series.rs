@@ -214,7 +214,9 @@ impl<'p> Series<'p> {
             _ => {
                 let changes = pairs().filter(|(one, other)| !is_within(*one, *other, wavers)).count();
                 let yearly = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
-                changes <= if length == 2 { 0 } else { yearly.max(length / 6).min((length - 1) / 2) }
+                // Two equal purchases in a row are chance, and three are not.
+                let most = if is_bill(last) { (length - 1) / 2 } else { (length - 1) / 3 };
+                changes <= yearly.max(length / 6).min(most)
             }
         }
     }
