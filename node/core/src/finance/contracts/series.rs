@@ -262,7 +262,7 @@ impl<'p> Series<'p> {
             if is_present || is_small || (others.clone().count() > 3 && !self.is_lone_price(all)) {
                 return false;
             }
-        } else if !is_bill && length < JUDGED && others.clone().next().is_some() {
+        } else if !BILLED.contains(&last.category) && length < JUDGED && others.clone().next().is_some() {
             // A short series among purchases needs one price, at which little else was ever bought.
             let at_its_price = all.iter().filter(|paid| !paid.is_taken && paid.payment.amount == last.amount).count();
             let changes = self.amounts().filter(|amount| *amount != last.amount).count();
