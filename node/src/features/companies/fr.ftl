@@ -325,7 +325,7 @@ page-register-shops = { $count ->
    *[other] { $count } commerces
  } où vous n’avez payé que par carte
 page-register-shops-why = Payer par carte en caisse ne révèle ni votre compte bancaire ni votre adresse.
-page-register-one-shop = Rien n’indique que { $name } ait des informations sur vous
+page-register-one-shop = { $name } ne semble pas avoir d’informations sur vous
 page-register-shop-lead = Vous n’y avez payé que par carte. En caisse, cela ne révèle ni votre compte bancaire ni votre adresse.
 page-register-debit = Elle fait des prélèvements sur votre compte.
 page-register-salary = Elle verse votre salaire sur votre compte.
@@ -340,7 +340,7 @@ page-having-earlier = { $count ->
  }
 page-guess-check = Allod n’a aucune certitude. Vérifiez sur une facture ou sur le site de l’entreprise { $name } avant de choisir une adresse. D’ici là, Allod n’écrit aucune lettre contenant vos informations.
 page-guess-claims = <b>Plusieurs expéditeurs signent { $name } :</b> { $senders }. N’importe qui peut prendre un nom, et Allod n’en préfère aucun.
-page-guess-listed = Une supposition, d’après la liste publique, pour { $name }.
+page-guess-listed = Une supposition, d’après « { $name } » dans la liste publique.
 page-guess-mail = Une supposition, d’après vos e-mails.
 page-guess-do = J’ai vérifié : écrire à cette adresse
 page-guess-done = Vos lettres iront à l’adresse que vous avez choisie.

@@ -138,7 +138,7 @@ insights-price-weeks = { $amount } { $weeks ->
     }
 insights-price-paused = { $amount } a month, { $count } times a year
 insights-end-it = Write to end it
-insights-cancelled = You cancelled { $name }
+insights-cancelled = You cancelled a contract with { $name }
 insights-cancelled-short = cancelled
 insights-cancelled-when = You gave notice on { $sent }.{ $has-last ->
         [yes] { " " }The last day is { $sure ->

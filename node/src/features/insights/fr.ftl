@@ -138,9 +138,9 @@ insights-price-weeks = { $amount } { $weeks ->
     }
 insights-price-paused = { $amount } par mois, { $count } fois par an
 insights-end-it = Écrire pour résilier
-insights-cancelled = Vous avez résilié { $name }
+insights-cancelled = Vous avez résilié un contrat avec { $name }
 insights-cancelled-short = résilié
-insights-cancelled-when = Vous avez résilié le { $sent }.{ $has-last ->
+insights-cancelled-when = Votre résiliation date du { $sent }.{ $has-last ->
         [yes] { " " }Le dernier jour est { $sure ->
             [1] le { $last }
            *[0] sans doute le { $last }
@@ -181,7 +181,7 @@ insights-found-others = { $count ->
         [one] Il y en a un autre.
        *[other] Il y en a { $count } autres.
     }
-insights-found-guessed = Allod le devine d’après le rythme de vos paiements.
+insights-found-guessed = Allod devine ces contrats d’après le rythme de vos paiements.
 insights-found-see = Tout voir, avec les prochaines échéances
 insights-found-next = C’est deviné d’après le rythme de vos paiements. Pour voir les échéances : allod insights renews
 insights-found-waiting = Allod cherche encore vos contrats.

@@ -94,7 +94,7 @@ fn which_kind(context: &PageContext, chosen: &Sent, known: &CancellingJson, card
                         @for (place, one) in known.contracts.iter().enumerate() {
                             (Choice::new("radio", "price", &format!("price{place}"), &one.price)
                                 .required(true)
-                                .label(html! { (locale.amount(&one.price)) " " (one.currency) }))
+                                .label(html! { (locale.money(one.price.parse().unwrap_or_default(), &one.currency)) }))
                         }
                     }
                 }
