@@ -5,6 +5,7 @@
 pub mod brands;
 pub mod category;
 mod cut;
+mod doubt;
 mod guess;
 mod lead;
 pub mod means;
@@ -39,7 +40,7 @@ pub enum Kind {
     Company,
     /// What was paid rather than to whom: a fee, interest, a loan, the rent. It may renew, but it is no company.
     Charge,
-    /// A person, or a name without evidence of a company.
+    /// A person, a name without evidence of a company, or one that was not cut cleanly.
     Unknown,
 }
 

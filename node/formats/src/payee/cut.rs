@@ -5,6 +5,7 @@
 
 use super::{
     brands::{self, Brand, Country},
+    doubt,
     lead::Lead,
     means::{self, Means},
     places::{self, Address},
@@ -71,6 +72,8 @@ pub(super) struct Cut {
     pub(super) is_shop: bool,
     /// The name is in capitals, and has several words or a number behind it, as on a card's statement.
     pub(super) is_printed: bool,
+    /// The name may be words of the bank's that the table lacks.
+    pub(super) is_doubtful: bool,
 }
 
 impl Cut {
@@ -142,11 +145,8 @@ impl Cut {
         let is_shop = is_slashed || (address.is_some() && !is_transfer);
         let is_card = is_shop || means == Some(Means::Card) || (lead.processor.is_some() && !is_transfer);
         let has_town = is_card || (means.is_none() && !is_exact && first.is_in_capitals());
-        let name = taken(
-            &words[..address.filter(|_| is_shop).map_or(words.len(), |address| address.start)],
-            is_card,
-            has_town,
-        );
+        let before_address = &words[..address.filter(|_| is_shop).map_or(words.len(), |address| address.start)];
+        let name = taken(before_address, is_card, has_town);
         let after = &words[name.len()..];
         let is_firm = lead.has_form
             || after.iter().take(2).any(|word| word.is(&[Class::Form]))
@@ -196,7 +196,12 @@ impl Cut {
         };
         let is_printed = is_printed(&name, after);
         let brand = brand.filter(|_| sort == Sort::Name);
-        Self { sort, name: text, brand, means: is_slashed.then_some(Means::Card), is_firm, is_shop, is_printed }
+        let has_shape = is_card || is_exact || means == Some(Means::DirectDebit);
+        let is_doubtful = (sort == Sort::Name && brand.is_none() && !is_firm && lead.processor.is_none())
+            && (doubt::is_named_later(before_address, name.len(), country)
+                || (!has_shape && doubt::may_be_notice(&name, after)));
+        let means = is_slashed.then_some(Means::Card);
+        Self { sort, name: text, brand, means, is_firm, is_shop, is_printed, is_doubtful }
     }
 
     fn charge(sort: Sort, words: &[Word<'_>]) -> Self {
@@ -260,7 +265,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
         let is_purpose = !is_card && !is_open && begins(&words[at..], &[Class::Purpose]);
         let ends = is_apart || is_repeated || is_purpose || begins(&words[at..], &[Class::Form]) || word.is_domain();
         // In `CB LIB MOREL`, a French word that elsewhere begins a field begins the shop's name.
-        let is_of_shop = |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !is_banks(next);
+        let is_of_shop = |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !next.is_banks();
         let is_first = at == 0 && is_card && words.get(1).is_some_and(is_of_shop);
         let is_end = phrase(&words[at..], &[Class::End])
             .is_some_and(|(length, entry)| !is_first || length > 1 || entry.country != Some(Country::France));
@@ -306,22 +311,17 @@ fn has_trade(name: &str) -> bool {
 }
 
 fn is_generic(name: &[Word<'_>]) -> bool {
-    name.iter().all(|word| is_banks(word) || word.is(&[Class::Small]))
-}
-
-fn is_banks(word: &Word<'_>) -> bool {
-    use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Transfer};
-    word.is(&[Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month])
+    name.iter().all(|word| word.is_banks() || word.is(&[Class::Small]))
 }
 
 /// Whether a name looks as on a card's statement. Banks write their own notices in capitals too.
 fn is_printed(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
     let next = after.iter().find(|word| !is_small(word));
-    let is_notice = name.iter().filter(|word| is_banks(word)).count() * 2 >= name.len();
+    let is_notice = name.iter().filter(|word| word.is_banks()).count() * 2 >= name.len();
     name.iter().all(Word::is_in_capitals)
         && name.iter().any(|word| word.key.len() >= 4)
         && (!is_notice || next.is_some_and(|next| next.text.starts_with('#')))
-        && (name.len() > 1 || next.is_some_and(|next| next.gap > Gap::Space || !is_banks(next)))
+        && (name.len() > 1 || next.is_some_and(|next| next.gap > Gap::Space || !next.is_banks()))
 }
 
 /// The words that name a person, without titles. Unless the name `is_exact`, a purpose may follow them.

@@ -269,7 +269,7 @@ fn kind(cut: &Cut, told: Option<Means>, is_field: bool, has_account: bool) -> Op
         Sort::Nothing | Sort::Cash | Sort::Cheque => None,
         Sort::Fee | Sort::Charge => Some(Kind::Charge),
         Sort::Processor => Some(Kind::Company),
-        Sort::Name if has_evidence() => Some(Kind::Company),
+        Sort::Name if !cut.is_doubtful && has_evidence() => Some(Kind::Company),
         Sort::Name | Sort::Person => Some(Kind::Unknown),
     }
 }

@@ -181,6 +181,20 @@ fn a_banks_own_words_are_no_company() {
 }
 
 #[test]
+fn a_name_that_is_not_cut_cleanly_is_shown_but_is_no_company() {
+    check(
+        "POS QRT 0312 000417 OAK BOOKS => ?QRT
+        CARD PAYMENT TO ABROAD, 4029350000, PAYPAL *SONORA => ?Abroad
+        ZORVAT LIDL LEEDS GB => ?Zorvat Lidl
+        ASSURANCE TROTTINETTE BQ1234567 => ?Assurance Trottinette, insurance
+        KEEPING OPEN YOUR ACCOUNT => ?Keeping Open Your
+        CB QRT 12/03 => QRT
+        PRLV SEPA ASSURANCE MOREL => Assurance Morel, insurance
+        OAK LANTERN => Oak Lantern",
+    );
+}
+
+#[test]
 fn a_name_that_may_be_a_persons_is_no_company() {
     check(
         "Oksana Wrobel| => ?Oksana Wrobel

@@ -165,6 +165,12 @@ impl<'t> Word<'t> {
         self.entry.is(classes)
     }
 
+    /// Whether banks use it in their own part of a label.
+    pub(super) fn is_banks(&self) -> bool {
+        use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Transfer};
+        self.is(&[Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month])
+    }
+
     /// Whether it is a number, a date, a reference or a masked card number.
     pub(super) fn is_code(&self) -> bool {
         let is_masked = self.key.len() > 2 && self.key.bytes().all(|letter| letter == b'x');
