@@ -94,6 +94,7 @@ fn german_labels_name_the_shop_behind_a_processor() {
         Lastschrift|PayPal (Europe) S.a.r.l. et Cie., S.C.A.|10442/PP.1.PP/. Tonfeld, Ihr Einkauf bei Tonfeld => Tonfeld
         Lastschrift|PayPal Europe S.a.r.l.|10442 PP.1.PP ABBUCHUNG VOM PAYPAL-KONTO => PayPal, other
         Lastschrift|Klarna Bank AB|Purchase at Tonfeld => Tonfeld
+        Adyen N.V.|Radwerk Au/Markt 1/Kassel/DE 2026-03-12T08:10:00 Folgenr.000 Verfalld.2028-12 => Radwerk Au
         Landesbank Nord|Radwerk Au//Kassel/DE 2026-03-12 => Radwerk Au
         Adyen N.V.|EREF+12MREF+34SVWZ+Bestellung 7ABWA+Tonfeld GmbH => Tonfeld
         Auftraggeber: Funkfeld Online AG Buchungstext: Kd-Nr. 12 Ref. 3 => Funkfeld Online
