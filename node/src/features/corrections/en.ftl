@@ -17,7 +17,7 @@ corrections-did-category = Your payments to { $name } count as { $value }, also 
 corrections-did-own = { $name } is your own account. What goes there is no spending, and what comes from there is no income.
 corrections-did-payment = One payment{ $named ->
     [0] {""}
-   *[other] {" "}to { $name }
+   *[other] {" "}({ $name })
  } counts as “{ $value }”.
 corrections-did-contract = { $name } is a contract.
 corrections-did-no_contract = { $name } is no contract.

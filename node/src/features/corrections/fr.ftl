@@ -17,7 +17,7 @@ corrections-did-category = Vos paiements à { $name } comptent dans { $value }, 
 corrections-did-own = { $name } est un compte à vous. Ce qui y va n’est pas une dépense, et ce qui en vient n’est pas un revenu.
 corrections-did-payment = Un paiement{ $named ->
     [0] {""}
-   *[other] {" "}à { $name }
+   *[other] {" "}({ $name })
  } compte dans « { $value } ».
 corrections-did-contract = { $name } est un contrat.
 corrections-did-no_contract = { $name } n’est pas un contrat.

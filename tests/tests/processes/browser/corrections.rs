@@ -39,7 +39,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         let found = ana.items("search zorval --kind transaction");
         browser.go(&format!("/data/{}", found[0]["path"].as_str().unwrap().rsplit_once('/').unwrap().0));
         browser.click(".correct option[value=health]");
-        step("button[name=payment]", said("One payment to Zorval", "Un paiement à Zorval"));
+        step("button[name=payment]", said("One payment (Zorval", "Un paiement (Zorval"));
         browser.look("payment-corrected");
         step("#said button", said("undone", "annulée"));
 
