@@ -83,7 +83,11 @@ impl Cut {
             return Self::default();
         }
         let small = text.to_ascii_lowercase();
-        let behind = |tags: &[&str]| tags.iter().filter_map(|tag| Some(small.find(tag)? + tag.len())).min();
+        // A German card label ends its place with `/DE`, which is also the French tag for the sender.
+        let is_country =
+            |tag: &str, at: usize| tag == "/de " && small[..at].contains('/') && !small[..at].ends_with(' ');
+        let place = |tag: &&str| small.find(tag).filter(|at| !is_country(tag, *at)).map(|at| at + tag.len());
+        let behind = |tags: &[&str]| tags.iter().filter_map(place).min();
         let words = split(places::before_column(before_glued_end(text)));
         let lead = Lead::read(&words, known, country);
         let means = lead.means.or_else(|| marked(&words[lead.length..], &small));

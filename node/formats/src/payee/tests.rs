@@ -106,6 +106,7 @@ fn german_labels_name_the_shop_behind_a_processor() {
         Überweisung|Müller|Danke => ?Müller, transfers
         BARGELDAUSZAHLUNG|Sparkasse Nord|GA NR0001 => -, cash
         ENTGELTABSCHLUSS||Entgeltabrechnung siehe Anlage => ?Entgeltabrechnung, bank
+        Funkfeld Online//Kassel/DE Vorgang Zwei => Funkfeld Online
         Kd-Nr. 5512 Rechnung 7 => -
         EUR 12,00 => -",
     );
