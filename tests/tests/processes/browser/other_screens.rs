@@ -100,8 +100,8 @@ impl Visit {
         self.see("/data?q=lyon", "data-search");
         assert_eq!(browser.texts(".ledger li").len(), 2);
         self.see("/data/transaction", "data-kind");
-        browser.awaits(".ledger", self.says("1,250.50", "1\u{202f}250,50"));
-        assert_eq!(browser.texts(".name"), ["Boulangerie", "Loyer Lyon"]);
+        browser.awaits("tbody", self.says("1,250.50", "1\u{202f}250,50"));
+        assert_eq!(browser.texts("tbody .yours"), ["Boulangerie", "Loyer Lyon"]);
         self.see("/import", "import");
         browser.go("/import/done");
         browser.follow("a[href$=undo]");
