@@ -47,6 +47,8 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     };
     let line = Vec::from_iter(usage.split_whitespace().map(value)).join(" ");
     let line = if help.contains(", --yes") { line + " --yes" } else { line };
+    // Its usage can't show that one of its options is needed.
+    let line = if line.starts_with("companies set") { line + " --contract no" } else { line };
     let listed = help.lines().take_while(|line| !line.starts_with("Arguments") && !line.starts_with("Options"));
     let listed = listed.filter(|line| line.starts_with("  "));
     let below = listed.filter(|line| !line.starts_with("   ")).filter_map(|line| line.split_whitespace().next());
