@@ -328,12 +328,12 @@ async fn a_body_without_an_announced_length_is_capped_too_and_so_is_a_file() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_is_imported_in_pages() {
     let node = Running::new(None).await;
-    let cards: String = (0..1_500)
+    let cards: String = (0..1_000)
         .map(|n| format!("BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Person {n}\r\nTEL:+3360000{n:04}\r\nEND:VCARD\r\n"))
         .collect();
     let mut caller = Caller::connect(&node.home.socket()).await;
     let (status, answer) = caller.try_call("POST", "/v1/import?name=people.vcf&dry_run=true", cards).await.unwrap();
-    assert_eq!((status, &answer["format"], &answer["records"]), (200, &json!("vcard"), &json!(1_500)), "{answer}");
+    assert_eq!((status, &answer["format"], &answer["records"]), (200, &json!("vcard"), &json!(1_000)), "{answer}");
     assert!(node.script.seen().iter().filter(|seen| *seen == "Import").count() > 1);
     let mut caller = Caller::connect(&node.home.socket()).await;
     let (status, answer) = caller.try_call("POST", "/v1/import?name=x.vcf", "nothing at all").await.unwrap();

@@ -149,7 +149,7 @@ pub fn credit_controls(locale: &Locale, id: &str, category: &str, is_guessed: bo
     html! {
         select name="category" aria-label=(label) {
             option value=(value) { (name) }
-            option value=(INCOME) { (category_name(locale, INCOME)) }
+            @if category != INCOME { option value=(INCOME) { (category_name(locale, INCOME)) } }
             option value=(OWN) { (locale.text("corrections-from-own", [])) }
             optgroup label=(refund_of) { (options(locale, &[TRANSFERS, OTHER])) }
         }

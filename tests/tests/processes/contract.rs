@@ -179,6 +179,10 @@ fn events_are_watched_as_they_happen(engine: Engine) {
         waits.line_now()
     });
     assert!(first.contains("field_changed"), "{first}");
+    eventually("the shop watches", 20, || {
+        shop.does(&format!("set note/tick/count={}", ticks.next().unwrap()));
+        watching.line_now()
+    });
     let given = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
     let granted = watching.line_with("\"granted\"");
     assert!(granted.contains(&given) && granted.contains("contact/me/city"), "{granted}");

@@ -158,8 +158,10 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     });
     assert_eq!(examined(&alice), "doctor-disk-no-reserve");
     // Removing it writes more than the free space inside the store's files.
-    let fields: String = (0..250).map(|number| format!(" thing/large/f{number}=value")).collect();
-    alice.does(&format!("set{fields}"));
+    for version in 0..4 {
+        let fields: String = (0..250).map(|number| format!(" thing/large/f{number}=value{version}")).collect();
+        alice.does(&format!("set{fields}"));
+    }
     let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
     disk.fill();
     let failed = page.submit("/settings", "/remove", "path=thing/large").body;

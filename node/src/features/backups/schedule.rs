@@ -48,7 +48,7 @@ impl Schedule {
 
 /// The file in the home that repeats the folder's mark. No backup holds it.
 pub(super) fn mark_file(api: &Api) -> PathBuf {
-    api.node().home().join("backups-mark")
+    api.node().home().join("backups.mark")
 }
 
 /// What the routes share with the background work.

@@ -279,7 +279,9 @@ impl NewLetterRequest {
             (_, None) => return Ok(None),
             (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
         };
-        let number = if asked.kind.is_tenancy() { self.number.trim().to_owned() } else { self.number_at(company) };
+        // The remembered number may be that of another contract with this company.
+        let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
+        let number = if must_be_typed { self.number.trim().to_owned() } else { self.number_at(company) };
         if number.is_empty() && self.text.trim().is_empty() && asked.by.is_none() {
             return Err(LetterRefusal::NeedsNumber {}.into());
         }

@@ -63,7 +63,8 @@ impl NoticeOptions {
                 screen.note(&screen.word("letter-how-country"));
             }
         }
-        self.number = self.number.take().or(known.company.number.filter(|_| !kind.is_tenancy()));
+        self.number =
+            self.number.take().or(known.company.number.filter(|_| !kind.is_tenancy() && known.contracts.len() <= 1));
         if self.number.is_none() && text.is_empty() && self.by.is_none() && consent == Consent::Asked {
             let question = screen.word(if kind.is_tenancy() { "letter-home" } else { "letter-number" });
             self.number = Some(asking::line(format!("{question}{}", screen.word("label-colon"))).await?);

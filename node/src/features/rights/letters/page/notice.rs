@@ -135,7 +135,8 @@ async fn cancel(context: &PageContext, chosen: &Sent, kind: Kind, known: &Cancel
     let home = format!("{}, {} {}", own(card, "street"), own(card, "postcode"), own(card, "city"));
     let (label, number) = match kind.is_tenancy() {
         true => ("letter-home", Some(home.as_str()).filter(|_| !own(card, "street").is_empty())),
-        false => ("letter-number", company.number.as_deref()),
+        // The remembered number may be that of another contract with this company.
+        false => ("letter-number", company.number.as_deref().filter(|_| known.contracts.len() <= 1)),
     };
     let again = Url::new("/requests/new").with("who", chosen.one("who")).with("right", "cancel");
     let again = again.with_some("price", chosen.some("price")).with_some("draft", chosen.some("draft"));
