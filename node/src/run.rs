@@ -231,6 +231,7 @@ impl Daemon {
             gate,
             event_buffer,
             vault_file,
+            shard: None,
             make_opener,
             stages: Stages::default(),
             turn: Mutex::new(()),

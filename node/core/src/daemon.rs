@@ -82,6 +82,12 @@ impl From<StoreFault> for Failure {
     }
 }
 
+impl From<allod_store::postgres::Fault> for Failure {
+    fn from(fault: allod_store::postgres::Fault) -> Self {
+        NodeRefusal::MirrorFailed { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
+    }
+}
+
 /// Converts a network start error into the failure for a node of this kind.
 pub fn not_listening(error: StartError, kind: KindWord) -> Failure {
     match error {

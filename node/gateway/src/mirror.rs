@@ -5,11 +5,9 @@
 //! and stops the worker, and changes its settings while it stands still.
 
 mod database;
-mod fault;
 mod reader;
 mod rows;
 mod schema;
-mod target;
 mod worker;
 
 use std::{sync::Arc, time::Duration};
@@ -26,10 +24,11 @@ use allod_protocol::{
         systems::{ListSystems, MIRROR},
     },
 };
+pub use allod_store::postgres::Fault;
+use allod_store::postgres::{BadUrl, Target};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
-pub use self::fault::Fault;
-use self::{database::Database, target::Target, worker::Health};
+use self::{database::Database, worker::Health};
 
 /// How long [`Mirror::check`] waits for the database.
 const CHECK_WITHIN: Duration = Duration::from_secs(5);
@@ -97,7 +96,8 @@ impl Mirror {
     pub async fn set(&self, node: &Arc<Node>, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
         let mut worker = self.worker.lock().await;
         let (before, _) = node.engine().run(ReadMirror).await?;
-        let target = Target::parse(&url)?;
+        let target =
+            Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
         let mut database = Database::connect(&target, &before.node).await?;
         database.try_out().await?;
         let is_same = |old: &DatabaseUrl| Target::parse(old).is_ok_and(|old| old.is_same(&target));

@@ -1,4 +1,4 @@
-//! Durable key-value storage for a node, on sled or redb.
+//! Durable key-value storage for a node, on sled, redb or [`postgres`].
 //!
 //! [`open()`] returns the engine that an [`EngineName`] chooses, behind the protocol's [`Store`] trait. A commit is
 //! atomic, and is on the disk when it returns. [`MemoryStore`] implements the same trait for tests.
@@ -26,6 +26,7 @@ mod checksum;
 mod commit_count;
 mod memory;
 mod panic_guard;
+pub mod postgres;
 mod redb;
 mod rollback;
 mod shutdown_mark;

@@ -12,6 +12,7 @@ use allod_crypto::Vault;
 use allod_network::{NetworkCommand, only_here, ports};
 use allod_platform::rng;
 use allod_protocol::model::refusal::Refusal;
+use allod_store::postgres::Shard;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 use zeroize::Zeroizing;
 
@@ -46,6 +47,8 @@ pub struct Node {
     pub gate: Arc<Gate>,
     pub event_buffer: Arc<EventBuffer>,
     pub vault_file: Arc<VaultFile>,
+    /// The hold on a shard, if the store is in PostgreSQL.
+    pub shard: Option<Arc<Shard>>,
     pub make_opener: MakeOpener,
     pub stages: Stages,
     /// Whether the store was created during a locked start, before the vault could say whether one had existed.

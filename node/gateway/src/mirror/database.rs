@@ -4,23 +4,16 @@
 //! database with the expected position has every change. Values are always parameters. Nothing is set or prepared for
 //! longer than a transaction, so a pooler may stand in between.
 
-use std::{
-    future::poll_fn,
-    sync::{
-        Arc,
-        atomic::{AtomicBool, Ordering},
-    },
-    time::Duration,
-};
+use std::time::Duration;
 
-use tokio::{sync::watch, task::JoinHandle, time::timeout};
+use allod_store::postgres::{Connection, Fault, Target, Warnings};
+use tokio::time::timeout;
 use tokio_postgres::{
-    AsyncMessage, Client, IsolationLevel, Transaction,
+    Client, IsolationLevel, Transaction,
     types::{ToSql, Type},
 };
-use tokio_postgres_rustls::MakeRustlsConnect;
 
-use super::{fault::Fault, rows::Person, schema, target::Target};
+use super::{rows::Person, schema};
 
 /// The time after which a database counts as hung. The server ends a slow statement sooner, and says so.
 const ANSWER_WITHIN: Duration = Duration::from_secs(30);
@@ -79,45 +72,24 @@ pub(super) enum Written {
 
 /// An open connection, which is closed on drop.
 pub(super) struct Database {
-    client: Client,
+    connection: Connection,
     node: String,
-    connection: JoinHandle<()>,
-    /// Carries no value, and disconnects when the connection ends.
-    open: watch::Receiver<()>,
-    is_unreplicated: Arc<AtomicBool>,
 }
 
 impl Database {
     /// Connects on behalf of the node with this name.
     pub(super) async fn connect(target: &Target, node: &str) -> Result<Self, Fault> {
-        let connecting = target.config.connect(MakeRustlsConnect::new(target.tls()?));
-        let (client, mut connection) =
-            timeout(target.connect_within(), connecting).await.map_err(|_| Fault::Silent)??;
-        if connection.parameter("server_encoding") != Some("UTF8") {
-            return Err(Fault::Encoding);
-        }
-        let ((is_open, open), is_unreplicated) = (watch::channel(()), Arc::new(AtomicBool::new(false)));
-        let warned = Arc::clone(&is_unreplicated);
-        let connection = tokio::spawn(async move {
-            let _is_open = is_open;
-            while let Some(Ok(message)) = poll_fn(|context| connection.poll_message(context)).await {
-                // A commit that is cancelled while it waits for its replica succeeds, with only this warning.
-                if matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN")) {
-                    warned.store(true, Ordering::SeqCst);
-                }
-            }
-        });
-        Ok(Self { client, node: node.to_owned(), connection, open, is_unreplicated })
+        Ok(Self { connection: Connection::open(target).await?, node: node.to_owned() })
     }
 
     /// Returns when the connection has ended.
     pub(super) async fn closed(&mut self) {
-        let _ = self.open.changed().await;
+        self.connection.closed().await;
     }
 
     /// Creates the schema and runs every kind of statement, and then takes all of that back.
     pub(super) async fn try_out(&mut self) -> Result<(), Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         create(&tx).await?;
         execute(&tx, TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)]).await?;
         make_equal(&tx, &self.node, &[]).await?;
@@ -126,14 +98,14 @@ impl Database {
 
     /// Creates what is missing of the schema. What is there stays as it is, with the rights that were granted on it.
     pub(super) async fn create(&mut self) -> Result<(), Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         create(&tx).await?;
-        commit(tx, &self.is_unreplicated).await
+        commit(tx, &self.connection.warnings).await
     }
 
     /// The fence. It is `None` if this node has no row, or if one of the tables is gone.
     pub(super) async fn position(&mut self) -> Result<Option<i64>, Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         let found = parts(&tx).await?.unwrap_or_default();
         let mut position = None;
         if ["writer", "held", "lent"].iter().all(|table| found.iter().any(|name| name == table)) {
@@ -147,17 +119,17 @@ impl Database {
 
     /// Moves the fence forward to this position, which shuts out every earlier writer of this node's rows.
     pub(super) async fn take_over(&mut self, position: i64) -> Result<(), Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         create(&tx).await?;
         if execute(&tx, TAKE_OVER, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
             return Err(Fault::Fenced);
         }
-        commit(tx, &self.is_unreplicated).await
+        commit(tx, &self.connection.warnings).await
     }
 
     /// The people of this node who have rows, in the database's order.
     pub(super) async fn people_after(&mut self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         let people = people_after(&tx, &self.node, after, limit).await?;
         answer(tx.rollback()).await?;
         Ok(people)
@@ -165,7 +137,7 @@ impl Database {
 
     /// Moves the fence on by one from `position`, and makes these people's rows equal to what they lend.
     pub(super) async fn write(&mut self, position: i64, people: &[Person]) -> Result<Written, Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         if execute(&tx, FENCE, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
             return Err(Fault::Fenced);
         }
@@ -173,7 +145,7 @@ impl Database {
         let written = if people.is_empty() { Ok(()) } else { make_equal(&tx, &self.node, people).await };
         // A company's own constraint may be deferred, and then fails the commit.
         let outcome = match written {
-            Ok(()) => commit(tx, &self.is_unreplicated).await,
+            Ok(()) => commit(tx, &self.connection.warnings).await,
             Err(Fault::Silent) => Err(Fault::Silent),
             Err(fault) => answer(tx.rollback()).await.and(Err(fault)),
         };
@@ -188,7 +160,7 @@ impl Database {
 
     /// Removes all rows of this node, or none. The schema stays, since other nodes may share it.
     pub(super) async fn empty(&mut self) -> Result<(), Fault> {
-        let tx = begin(&mut self.client).await?;
+        let tx = begin(&mut self.connection.client).await?;
         let found = parts(&tx).await?.unwrap_or_default();
         let has = |table: &str| found.iter().any(|name| name == table);
         if has("writer") {
@@ -207,19 +179,13 @@ impl Database {
                 after.clone_from(last);
             }
         }
-        commit(tx, &self.is_unreplicated).await
+        commit(tx, &self.connection.warnings).await
     }
 }
 
 fn is_large(people: &[Person]) -> bool {
     const RECORDS_USUAL: usize = 1_000;
     people.iter().any(|person| person.loans.iter().map(|loan| loan.records.len()).sum::<usize>() > RECORDS_USUAL)
-}
-
-impl Drop for Database {
-    fn drop(&mut self) {
-        self.connection.abort();
-    }
 }
 
 async fn answer<T>(call: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Fault> {
@@ -232,9 +198,9 @@ async fn begin(client: &mut Client) -> Result<Transaction<'_>, Fault> {
     Ok(tx)
 }
 
-async fn commit(tx: Transaction<'_>, is_unreplicated: &AtomicBool) -> Result<(), Fault> {
+async fn commit(tx: Transaction<'_>, warnings: &Warnings) -> Result<(), Fault> {
     answer(tx.commit()).await?;
-    if is_unreplicated.load(Ordering::SeqCst) { Err(Fault::Unreplicated) } else { Ok(()) }
+    warnings.confirm_none()
 }
 
 async fn execute(tx: &Transaction<'_>, statement: &str, values: &[(&(dyn ToSql + Sync), Type)]) -> Result<u64, Fault> {

@@ -26,6 +26,7 @@ use allod_protocol::{
         systems::EXCEPTIONS_MAX,
     },
 };
+use allod_store::postgres::{Fault, Target};
 use futures::FutureExt;
 use tokio::{
     sync::{Notify, watch},
@@ -34,10 +35,8 @@ use tokio::{
 
 use super::{
     database::{Database, Written},
-    fault::Fault,
     reader::{self, Batch, Reader},
     rows::Person,
-    target::Target,
 };
 
 /// The fence moves this often when nothing changes, so that a restored database is noticed soon.

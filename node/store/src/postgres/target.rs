@@ -5,7 +5,6 @@
 
 use std::{net::IpAddr, path::PathBuf, sync::Arc, time::Duration};
 
-use allod_core::failure::NodeRefusal;
 use allod_protocol::sharing::mirror::DatabaseUrl;
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
@@ -31,8 +30,13 @@ const CONNECT_WITHIN: Duration = Duration::from_secs(10);
 const SOCKETS: &str = "/var/run/postgresql";
 const PORT: u16 = 5_432;
 
+/// Which part of a URL is wrong: `shape`, `options`, `sslmode` or `roots`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BadUrl(pub &'static str);
+
 /// A database, and how to reach it.
-pub(super) struct Target {
+#[derive(Clone)]
+pub struct Target {
     pub(super) config: Config,
     /// The file of `sslrootcert`. Without one the platform's roots count.
     roots: Option<PathBuf>,
@@ -41,28 +45,27 @@ pub(super) struct Target {
 
 impl Target {
     /// Parses a URL. A refusal quotes nothing of it, since a password with a stray `@` can end up in any part.
-    pub(super) fn parse(url: &DatabaseUrl) -> Result<Self, NodeRefusal> {
-        let bad = |fault: &str| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() };
+    pub fn parse(url: &DatabaseUrl) -> Result<Self, BadUrl> {
         let url = url.0.trim();
         let has_scheme = url.starts_with("postgresql://") || url.starts_with("postgres://");
         if !has_scheme || url.len() > URL_MAX_BYTES || url.contains(char::is_control) {
-            return Err(bad("shape"));
+            return Err(BadUrl("shape"));
         }
         // The client knows neither `sslrootcert` nor all words of `sslmode`, so these two are taken out first.
         let host_at = url.find('@').unwrap_or(0);
         let (base, query) = url.split_at(url[host_at..].find('?').map_or(url.len(), |at| host_at + at));
         let (mut mode, mut roots, mut others) = (None, None, Vec::new());
         for pair in query.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty()) {
-            let (key, value) = pair.split_once('=').ok_or_else(|| bad("options"))?;
+            let (key, value) = pair.split_once('=').ok_or(BadUrl("options"))?;
             match decoded(key).as_deref() {
-                Some("sslmode") => mode = Some(decoded(value).ok_or_else(|| bad("sslmode"))?),
-                Some("sslrootcert") => roots = Some(decoded(value).ok_or_else(|| bad("roots"))?),
+                Some("sslmode") => mode = Some(decoded(value).ok_or(BadUrl("sslmode"))?),
+                Some("sslrootcert") => roots = Some(decoded(value).ok_or(BadUrl("roots"))?),
                 _ => others.push(pair),
             }
         }
-        base.parse::<Config>().map_err(|_| bad("shape"))?;
+        base.parse::<Config>().map_err(|_| BadUrl("shape"))?;
         let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
-        let mut config: Config = rest.parse().map_err(|_| bad("options"))?;
+        let mut config: Config = rest.parse().map_err(|_| BadUrl("options"))?;
         if config.get_hosts().is_empty() && config.get_hostaddrs().is_empty() {
             config.host_path(SOCKETS);
         }
@@ -71,13 +74,13 @@ impl Target {
         let checks_name = mode.as_deref() != Some("verify-ca");
         // Without the name, a public root would vouch for anybody.
         if roots.as_ref().map_or(!checks_name, |file| file.is_relative()) {
-            return Err(bad("roots"));
+            return Err(BadUrl("roots"));
         }
         let is_encrypted = match mode.as_deref() {
             Some("disable") => false,
             None | Some("allow" | "prefer") => insists || !is_local(&config),
             Some("require" | "verify-ca" | "verify-full") => true,
-            Some(_) => return Err(bad("sslmode")),
+            Some(_) => return Err(BadUrl("sslmode")),
         };
         // PostgreSQL has no TLS on a Unix socket, and libpq ignores `sslmode` there.
         let is_socket =
@@ -96,7 +99,8 @@ impl Target {
     }
 
     /// Hosts, ports and the database's name.
-    pub(super) fn place(&self) -> String {
+    #[must_use]
+    pub fn place(&self) -> String {
         let config = &self.config;
         let named = config.get_hosts().iter().map(|host| match host {
             Host::Tcp(name) => name.clone(),
@@ -110,7 +114,8 @@ impl Target {
     }
 
     /// Whether both are known to lead to the same rows. A pooler may choose the database by the user or the options.
-    pub(super) fn is_same(&self, other: &Self) -> bool {
+    #[must_use]
+    pub fn is_same(&self, other: &Self) -> bool {
         self.place() == other.place()
             && self.config.get_user() == other.config.get_user()
             && self.config.get_options() == other.config.get_options()

@@ -1,12 +1,10 @@
-//! Why the mirror's database could not be written to.
+//! Why a database could not be read or written to.
 //!
 //! A fault keeps nothing of the server's own message, which can quote a lent value or a part of the URL.
 
 use std::{error::Error as _, io};
 
-use allod_core::failure::{Failure, NodeRefusal};
-
-/// Why the database could not be written to.
+/// Why a database, the store's or the mirror's, could not be read or written to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// No connection could be made, or it broke.
@@ -72,12 +70,14 @@ impl Fault {
     }
 
     /// Whether somebody else's transaction was in the way, so that the same statement may work later.
-    pub(super) fn is_contention(&self) -> bool {
+    #[must_use]
+    pub fn is_contention(&self) -> bool {
         matches!(self.sqlstate(), "55P03" | "40P01" | "40001")
     }
 
     /// Whether it is about certain rows: their values, a limit, or a company's own constraint or trigger.
-    pub(super) fn is_about_rows(&self) -> bool {
+    #[must_use]
+    pub fn is_about_rows(&self) -> bool {
         ["09", "21", "22", "23", "27", "2F", "38", "39", "54", "P0"]
             .iter()
             .any(|class| self.sqlstate().starts_with(class))
@@ -102,11 +102,5 @@ impl From<tokio_postgres::Error> for Fault {
             (_, "authentication error" | "invalid configuration") => Self::Login,
             _ => Self::Lost,
         }
-    }
-}
-
-impl From<Fault> for Failure {
-    fn from(fault: Fault) -> Self {
-        NodeRefusal::MirrorFailed { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
     }
 }

@@ -1,0 +1,124 @@
+//! A bounded cache of rows, which also knows the ranges of keys in which it has every row.
+//!
+//! Only the shard's one writer has it, and all writes go through it, so it is never stale. It has two generations. When
+//! the young one is full, the old one is dropped. What is used of the old one moves to the young one.
+
+use std::{collections::BTreeMap, ops::Bound};
+
+use allod_protocol::step::store::Row;
+
+/// What an entry of a map takes besides the bytes of its key and value.
+const ENTRY_BYTES: usize = 96;
+
+pub(super) struct Cache {
+    young: Generation,
+    old: Generation,
+    generation_max_bytes: usize,
+}
+
+#[derive(Default)]
+struct Generation {
+    rows: BTreeMap<Box<[u8]>, Box<[u8]>>,
+    /// From each start to before its end, `rows` has every row. No two ranges touch.
+    ranges: BTreeMap<Box<[u8]>, Box<[u8]>>,
+    size_bytes: usize,
+}
+
+/// The key that follows this one directly.
+pub(super) fn successor(key: &[u8]) -> Vec<u8> {
+    [key, &[0]].concat()
+}
+
+impl Cache {
+    pub(super) fn new(max_bytes: usize) -> Self {
+        Self { young: Generation::default(), old: Generation::default(), generation_max_bytes: max_bytes / 2 }
+    }
+
+    /// Up to `limit` rows from `start` to before `end`, if it knows them.
+    pub(super) fn read(&mut self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
+        self.young.read(start, end, limit).or_else(|| {
+            let rows = self.old.read(start, end, limit)?;
+            // The gaps on either side move too, so that an empty table stays known as a whole.
+            let (from, to) = self.old.range_of(start)?;
+            let before = self.old.rows.range::<[u8], _>((Bound::Included(from), Bound::Excluded(start))).next_back();
+            let after = self.old.within(start, to).nth(rows.len());
+            let from = before.map_or_else(|| from.to_vec(), |(key, _)| successor(key));
+            let to = after.map_or(to, |(key, _)| key).to_vec();
+            self.learn(&from, &to, &rows);
+            Some(rows)
+        })
+    }
+
+    /// Notes that these are all rows from `start` to before `end`. A long listing is not kept, since it would push out
+    /// all that is used often.
+    pub(super) fn learn(&mut self, start: &[u8], end: &[u8], rows: &[Row]) {
+        let size_bytes: usize = rows.iter().map(|(key, value)| key.len() + value.len() + ENTRY_BYTES).sum();
+        if size_bytes <= self.generation_max_bytes / 8 {
+            self.make_room();
+            rows.iter().for_each(|(key, value)| self.young.set(key, Some(value)));
+            self.young.cover(start, end);
+        }
+    }
+
+    /// Notes a committed write. `None` is a deletion.
+    pub(super) fn write(&mut self, key: &[u8], value: Option<&[u8]>) {
+        self.make_room();
+        if self.old.range_of(key).is_some() {
+            self.old.set(key, value);
+        }
+        self.young.set(key, value);
+        self.young.cover(key, &successor(key));
+    }
+
+    fn make_room(&mut self) {
+        if self.young.size_bytes >= self.generation_max_bytes {
+            self.old = std::mem::take(&mut self.young);
+        }
+    }
+}
+
+impl Generation {
+    fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
+        let (_, known_end) = self.range_of(start)?;
+        let rows = self.within(start, end.min(known_end)).take(limit);
+        let rows = Vec::from_iter(rows.map(|(key, value)| (key.to_vec(), value.to_vec())));
+        (rows.len() == limit || end <= known_end).then_some(rows)
+    }
+
+    fn within(&self, start: &[u8], end: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
+        let rows = self.rows.range::<[u8], _>((Bound::Included(start), Bound::Excluded(end)));
+        rows.map(|(key, value)| (&**key, &**value))
+    }
+
+    /// The last range that starts at this key or before it.
+    fn range_before(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
+        let mut before = self.ranges.range::<[u8], _>((Bound::Unbounded, Bound::Included(key)));
+        before.next_back().map(|(start, end)| (&**start, &**end))
+    }
+
+    fn range_of(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
+        self.range_before(key).filter(|(_, end)| key < *end)
+    }
+
+    fn set(&mut self, key: &[u8], value: Option<&[u8]>) {
+        let size_bytes = |value: &[u8]| key.len() + value.len() + ENTRY_BYTES;
+        let former = match value {
+            Some(value) => self.rows.insert(key.into(), value.into()),
+            None => self.rows.remove(key),
+        };
+        self.size_bytes = self.size_bytes + value.map_or(0, size_bytes) - former.as_deref().map_or(0, size_bytes);
+    }
+
+    /// Adds a range, and joins it with those that it touches.
+    fn cover(&mut self, start: &[u8], end: &[u8]) {
+        let (mut start, mut end): (Box<[u8]>, Box<[u8]>) = (start.into(), end.into());
+        while let Some((from, to)) = self.range_before(&end).filter(|(_, to)| **to >= *start) {
+            let (from, to): (Box<[u8]>, Box<[u8]>) = (from.into(), to.into());
+            self.ranges.remove(&from);
+            self.size_bytes -= from.len() + to.len() + ENTRY_BYTES;
+            (start, end) = (start.min(from), end.max(to));
+        }
+        self.size_bytes += start.len() + end.len() + ENTRY_BYTES;
+        self.ranges.insert(start, end);
+    }
+}

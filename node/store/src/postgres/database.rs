@@ -1,0 +1,292 @@
+//! The database as a whole: its schema, its shards, and the rows that all shards share.
+
+use std::{
+    collections::BTreeMap,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    time::{SystemTime, UNIX_EPOCH},
+};
+
+use allod_crypto::Zeroizing;
+use serde::{Deserialize, Serialize};
+use tokio_postgres::Row;
+
+use super::{
+    fault::Fault,
+    schema,
+    secret::Secret,
+    session::{Parameters, Session},
+    target::Target,
+};
+
+/// Most shared rows that one statement reads.
+const COMPANY_PAGE: i64 = 500;
+
+/// Why a call failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DatabaseError {
+    /// The database was not reached, or it refused. A change may have been made or not.
+    Fault(Fault),
+    /// It has no store.
+    NoStore,
+    /// Its schema has another version than this program's.
+    Version { found: i32, wanted: i32 },
+    /// Its store was made with another secret.
+    WrongSecret,
+    /// It has no such shard.
+    NoShard,
+    /// This column does not open under the right secret, so it was changed or damaged.
+    Damaged(&'static str),
+}
+
+impl From<Fault> for DatabaseError {
+    fn from(fault: Fault) -> Self {
+        Self::Fault(fault)
+    }
+}
+
+impl From<tokio_postgres::Error> for DatabaseError {
+    fn from(error: tokio_postgres::Error) -> Self {
+        Self::Fault(error.into())
+    }
+}
+
+/// Whether a shard may be served.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    /// Its first rows are being written.
+    Filling,
+    Ready,
+    /// A node has seen it at a later position. Nobody serves it until it is restored.
+    WentBack,
+    /// The rules of a restore are being applied to it.
+    Restoring,
+}
+
+impl State {
+    /// Its word in the column `state`.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Filling => "filling",
+            Self::Ready => "ready",
+            Self::WentBack => "went_back",
+            Self::Restoring => "restoring",
+        }
+    }
+}
+
+/// What a shard's writer tells the others. It is sealed, since calls are forwarded by it.
+///
+/// It is JSON, so that nodes of different versions read what they know of it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Notice {
+    /// The URL at which the other nodes reach its gateway.
+    pub gateway: Option<String>,
+    /// The SHA-256 of that gateway's certificate.
+    pub certificate: Option<[u8; 32]>,
+    /// The multiaddrs at which customers reach it.
+    pub addresses: Vec<String>,
+    /// How many customers it has.
+    pub customers: u64,
+    /// The [`ShardRow::company_version`] up to which it has taken over the shared rows.
+    pub company_version: i64,
+}
+
+/// One shard, as the database has it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ShardRow {
+    pub shard: u8,
+    pub state: State,
+    /// The id of the last takeover, unless that writer has stopped in order.
+    pub writer: Option<String>,
+    pub position: i64,
+    /// Empty until its writer has told something, or if that does not open.
+    pub notice: Notice,
+    /// The sum of the versions of all shared rows, which grows with each change of one.
+    pub company_version: i64,
+}
+
+/// One of the rows that all shards share. None is ever deleted.
+pub struct CompanyRow {
+    pub name: String,
+    /// It begins at 1.
+    pub version: i64,
+    pub value: Zeroizing<Vec<u8>>,
+}
+
+/// What the leader does to keep a commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Replicas {
+    /// How many follow it now.
+    pub following: i64,
+    /// How many of them a commit waits for. `None` if the role may not see that.
+    pub synchronous: Option<i64>,
+    /// Whether `synchronous_standby_names` names any.
+    pub is_waited_for: bool,
+    /// Whether `fsync` is on.
+    pub is_synced: bool,
+}
+
+/// A database with a store, and the secret that opens it. Each call tries once.
+pub struct Database {
+    pub(super) target: Target,
+    pub(super) secret: Secret,
+    session: Mutex<Session>,
+}
+
+impl Database {
+    /// Connects, and checks the schema's version and the secret. It changes nothing.
+    pub fn open(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
+        let database = Self { session: Mutex::new(Session::new(&target)), target, secret };
+        database.confirm().map(|()| Arc::new(database))
+    }
+
+    /// Like [`Database::open`], but makes the tables if there are none. An empty schema may have been made before.
+    pub fn create(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
+        let database = Self { session: Mutex::new(Session::new(&target)), target, secret };
+        let parts = database.one(schema::PARTS, &[])?;
+        if !parts.try_get::<_, bool>(1)? {
+            let create = if parts.try_get(0)? { "" } else { "CREATE SCHEMA allod_store;" };
+            let proof: String =
+                database.secret.seal("proof", "", &[]).iter().map(|byte| format!("{byte:02x}")).collect();
+            let format =
+                format!("INSERT INTO allod_store.format VALUES ({}, decode('{proof}', 'hex'))", schema::VERSION);
+            database.session().execute(&format!("{create}{}; {format}", schema::TABLES))?;
+        }
+        database.confirm().map(|()| Arc::new(database))
+    }
+
+    /// Its hosts and name, without a password. It does not wait.
+    #[must_use]
+    pub fn place(&self) -> String {
+        self.target.place()
+    }
+
+    /// The company's secret. It does not wait.
+    #[must_use]
+    pub fn secret(&self) -> &Secret {
+        &self.secret
+    }
+
+    /// All shards, by their number.
+    pub fn shards(&self) -> Result<Vec<ShardRow>, DatabaseError> {
+        self.shards_through(&mut self.session())
+    }
+
+    /// Adds a shard without rows, which is [`State::Filling`]. Returns `false` if that number is taken.
+    ///
+    /// `settings` are the caller's own, and are kept for the homes that join it.
+    pub fn add_shard(&self, shard: u8, vault: &[u8], settings: &[u8]) -> Result<bool, DatabaseError> {
+        let row = shard.to_string();
+        let (vault, settings) = (self.secret.seal("vault", &row, vault), self.secret.seal("settings", &row, settings));
+        // A number may have been in use before the database went back. Shard 0 may be moved in from an old copy.
+        let position = if shard == 0 { 0 } else { beyond_all_positions() };
+        Ok(!self.session().query(schema::ADD_SHARD, &[&i32::from(shard), &position, &vault, &settings])?.is_empty())
+    }
+
+    /// The settings that a shard was added with.
+    pub fn settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
+        self.opened("settings", shard, &self.one(schema::SETTINGS, &[&i32::from(shard)])?)
+    }
+
+    /// A shard's vault, as it is now.
+    pub fn vault(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
+        self.opened("vault", shard, &self.one(schema::VAULT, &[&i32::from(shard)])?)
+    }
+
+    /// Up to 500 of the shared rows that are not `known` with their present version.
+    pub fn company_rows(&self, known: &BTreeMap<String, i64>) -> Result<Vec<CompanyRow>, DatabaseError> {
+        let (names, versions): (Vec<_>, Vec<i64>) =
+            known.iter().map(|(name, at)| (self.secret.blind(name), at)).unzip();
+        let rows = self.session().query(schema::COMPANY, &[&names, &versions, &COMPANY_PAGE])?;
+        let opened = |row: &Row| {
+            let (blinded, version): (&str, i64) = (row.try_get(0)?, row.try_get(1)?);
+            let damaged = || DatabaseError::Damaged("company");
+            let plain = self.secret.open("company", &format!("{blinded}/{version}"), row.try_get(2)?);
+            let plain = plain.map_err(|_| damaged())?;
+            let (name, value) = plain.split_at(plain.iter().position(|byte| *byte == 0).ok_or_else(damaged)?);
+            let name = String::from_utf8(name.to_vec()).map_err(|_| damaged())?;
+            Ok(CompanyRow { name, version, value: Zeroizing::new(value[1..].to_vec()) })
+        };
+        rows.iter().map(opened).collect()
+    }
+
+    /// Writes the next version of a shared row, whose name holds no NUL. `former` is 0 for a new one. Returns `false`
+    /// if the row has another version than that.
+    pub fn put_company_row(&self, name: &str, former: i64, value: &[u8]) -> Result<bool, DatabaseError> {
+        let (blinded, version) = (self.secret.blind(name), former + 1);
+        let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
+        let sealed = self.secret.seal("company", &format!("{blinded}/{version}"), &plain);
+        let written = match former {
+            0 => self.session().query(schema::ADD_COMPANY, &[&blinded, &version, &sealed]),
+            _ => self.session().query(schema::CHANGE_COMPANY, &[&blinded, &version, &sealed, &former]),
+        };
+        Ok(!written?.is_empty())
+    }
+
+    /// How the leader replicates.
+    pub fn replicas(&self) -> Result<Replicas, DatabaseError> {
+        let row = self.one(schema::REPLICAS, &[])?;
+        let synchronous = (row.try_get::<_, i64>(2)? == 0).then_some(row.try_get(1)?);
+        let (following, is_waited_for, is_synced) = (row.try_get(0)?, row.try_get(3)?, row.try_get(4)?);
+        Ok(Replicas { following, synchronous, is_waited_for, is_synced })
+    }
+
+    /// The bytes that the rows of all shards take, with their index.
+    pub fn size_bytes(&self) -> Result<u64, DatabaseError> {
+        Ok(self.one(schema::SIZE, &[])?.try_get::<_, i64>(0)?.unsigned_abs())
+    }
+
+    pub(super) fn shards_through(&self, session: &mut Session) -> Result<Vec<ShardRow>, DatabaseError> {
+        let read = |row: &Row| {
+            let shard = u8::try_from(row.try_get::<_, i32>(0)?).map_err(|_| DatabaseError::Damaged("shard"))?;
+            let word: &str = row.try_get(1)?;
+            let states = [State::Filling, State::Ready, State::WentBack, State::Restoring];
+            let state = states.into_iter().find(|one| one.as_str() == word).ok_or(DatabaseError::Damaged("state"))?;
+            let notice = row.try_get::<_, Option<&[u8]>>(4)?;
+            let notice = notice.and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok());
+            let notice = notice.and_then(|plain| serde_json::from_slice(&plain).ok()).unwrap_or_default();
+            let (writer, position, company_version) = (row.try_get(2)?, row.try_get(3)?, row.try_get(5)?);
+            Ok(ShardRow { shard, state, writer, position, notice, company_version })
+        };
+        session.query(schema::SHARDS, &[])?.iter().map(read).collect()
+    }
+
+    /// Opens a row's first column.
+    pub(super) fn opened(&self, name: &'static str, shard: u8, row: &Row) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
+        self.secret.open(name, &shard.to_string(), row.try_get(0)?).map_err(|_| DatabaseError::Damaged(name))
+    }
+
+    fn confirm(&self) -> Result<(), DatabaseError> {
+        if !self.one(schema::PARTS, &[])?.try_get::<_, bool>(1)? {
+            return Err(DatabaseError::NoStore);
+        }
+        let versions = self.session().query(schema::VERSIONS, &[])?;
+        let found = versions.first().ok_or(DatabaseError::NoStore)?.try_get(0)?;
+        if found != schema::VERSION {
+            return Err(DatabaseError::Version { found, wanted: schema::VERSION });
+        }
+        let proof = self.one(schema::PROOF, &[])?;
+        self.secret.open("proof", "", proof.try_get(0)?).map(drop).map_err(|_| DatabaseError::WrongSecret)
+    }
+
+    fn one(&self, sql: &'static str, parameters: Parameters<'_>) -> Result<Row, DatabaseError> {
+        let mut session = self.session();
+        // The connection may have broken while it was idle, and these statements change nothing.
+        let rows = session.query(sql, parameters).or_else(|fault| match fault.word() {
+            "lost" => session.query(sql, parameters),
+            _ => Err(fault),
+        });
+        rows?.into_iter().next().ok_or(DatabaseError::NoShard)
+    }
+
+    fn session(&self) -> MutexGuard<'_, Session> {
+        self.session.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// A position that no shard has reached: the microseconds since 1970. No shard commits a million times a second.
+pub(super) fn beyond_all_positions() -> i64 {
+    SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| i64::try_from(since.as_micros()).unwrap_or(0))
+}

@@ -1,0 +1,64 @@
+//! The highest position that a home has seen of each shard, and the id under which it last wrote.
+//!
+//! The file is a row of little-endian numbers of eight bytes, one for each shard, and then the id's 36 letters. A mark
+//! is written after each commit, so it outlives the process. It is synced about once a second.
+
+use std::{fs::File, io, path::Path};
+
+use allod_platform::{
+    file::{self, Positioned},
+    home,
+};
+
+/// The file's name in the home.
+pub const MARKS_FILE: &str = "positions";
+const WRITER_AT: usize = 256 * 8;
+const FILE_BYTES: usize = WRITER_AT + 36;
+
+pub(super) struct Marks {
+    file: File,
+    bytes: Vec<u8>,
+}
+
+impl Marks {
+    /// Opens the file, or makes it. It gets all its space at once, so that a full disk loses no mark.
+    pub(super) fn open(home: &Path) -> io::Result<Self> {
+        let (file, mut bytes) = (file::private().read(true).open(home.join(MARKS_FILE))?, Vec::new());
+        io::Read::read_to_end(&mut io::Read::take(&file, FILE_BYTES as u64), &mut bytes)?;
+        if bytes.len() < FILE_BYTES {
+            bytes.resize(FILE_BYTES, 0);
+            file.write_all_at(&bytes, 0).and_then(|()| file.sync_all()).and_then(|()| home::sync_directory(home))?;
+        }
+        Ok(Self { file, bytes })
+    }
+
+    pub(super) fn position(&self, shard: u8) -> i64 {
+        self.bytes[usize::from(shard) * 8..].first_chunk().map_or(0, |bytes| i64::from_le_bytes(*bytes))
+    }
+
+    /// Notes a position that the database must never fall below.
+    pub(super) fn raise(&mut self, shard: u8, position: i64) {
+        if position > self.position(shard) {
+            self.write(usize::from(shard) * 8, &position.to_le_bytes());
+        }
+    }
+
+    pub(super) fn is_writer(&self, writer: &str) -> bool {
+        self.bytes[WRITER_AT..] == *writer.as_bytes()
+    }
+
+    pub(super) fn set_writer(&mut self, writer: &str) {
+        self.write(WRITER_AT, writer.as_bytes());
+    }
+
+    /// A handle for syncing, which can take long and needs no lock.
+    pub(super) fn file(&self) -> io::Result<File> {
+        self.file.try_clone()
+    }
+
+    fn write(&mut self, at: usize, bytes: &[u8]) {
+        self.bytes[at..at + bytes.len()].copy_from_slice(bytes);
+        // The commit is durable all the same, and this process still knows the mark.
+        let _ = self.file.write_all_at(bytes, at as u64);
+    }
+}

@@ -1,0 +1,92 @@
+//! The schema `allod_store`, and every statement about it.
+//!
+//! A shard's `position` grows with each commit. A takeover and a commit both change the shard's row, so PostgreSQL puts
+//! them in one order. Each statement about `sealed` names one shard.
+
+/// The version of the schema that this program writes and reads.
+pub(super) const VERSION: i32 = 1;
+
+/// The shard's row changes with each commit, so its page is left mostly empty and the vault lies outside it.
+pub(super) const TABLES: &str = "
+    CREATE TABLE allod_store.format (version int NOT NULL, proof bytea NOT NULL);
+    CREATE TABLE allod_store.shard (
+        shard int PRIMARY KEY CHECK (shard BETWEEN 0 AND 255), state text NOT NULL, writer uuid,
+        position bigint NOT NULL, vault bytea NOT NULL, settings bytea NOT NULL, notice bytea) WITH (fillfactor = 10);
+    CREATE TABLE allod_store.sealed (shard int, key bytea, value bytea NOT NULL, PRIMARY KEY (shard, key))
+        WITH (fillfactor = 90);
+    ALTER TABLE allod_store.sealed ALTER value SET STORAGE EXTERNAL;
+    CREATE TABLE allod_store.company (name text PRIMARY KEY, version bigint NOT NULL, value bytea NOT NULL)";
+
+/// Whether the schema exists, and whether its tables do.
+pub(super) const PARTS: &str = "
+    SELECT EXISTS (SELECT FROM pg_namespace WHERE nspname = 'allod_store'),
+        to_regclass('allod_store.format') IS NOT NULL";
+pub(super) const VERSIONS: &str = "SELECT version FROM allod_store.format";
+pub(super) const PROOF: &str = "SELECT proof FROM allod_store.format";
+
+pub(super) const SHARDS: &str = "
+    SELECT shard, state, writer::text, position, notice,
+        (SELECT coalesce(sum(version), 0) FROM allod_store.company)::bigint
+    FROM allod_store.shard ORDER BY shard";
+pub(super) const VAULT: &str = "SELECT vault FROM allod_store.shard WHERE shard = $1";
+pub(super) const SETTINGS: &str = "SELECT settings FROM allod_store.shard WHERE shard = $1";
+pub(super) const ADD_SHARD: &str = "
+    INSERT INTO allod_store.shard (shard, state, position, vault, settings) VALUES ($1, 'filling', $2, $3, $4)
+    ON CONFLICT DO NOTHING RETURNING shard";
+
+/// `$3` is the position that stood still, and `$4` the next one. It may be sent again.
+pub(super) const TAKE_OVER: &str = "
+    UPDATE allod_store.shard SET writer = $2::text::uuid, position = $4, state = $6, notice = NULL
+    WHERE shard = $1 AND (position = $3 AND state = $5 OR position = $4 AND writer = $2::text::uuid) RETURNING vault";
+
+/// `$3` is the next position. It may be sent again, and returns no row to a writer that is fenced. Each deleted key is
+/// looked up by itself, since without statistics the planner would read the whole shard for `key = ANY(…)`.
+pub(super) const COMMIT: &str = "
+    WITH fence AS (
+        UPDATE allod_store.shard SET position = $3, vault = coalesce($7, vault), notice = coalesce($8, notice),
+            state = coalesce($9, state)
+        WHERE shard = $1 AND writer = $2::text::uuid AND position IN ($3::bigint - 1, $3) RETURNING shard),
+    put AS (
+        INSERT INTO allod_store.sealed SELECT shard, k, v FROM fence, unnest($4::bytea[], $5::bytea[]) x(k, v)
+        ON CONFLICT (shard, key) DO UPDATE SET value = excluded.value),
+    gone AS (
+        DELETE FROM allod_store.sealed WHERE ctid = ANY(ARRAY(
+            SELECT (SELECT ctid FROM allod_store.sealed WHERE shard = $1 AND key = k)
+            FROM fence, unnest($6::bytea[]) k)))
+    SELECT FROM fence";
+
+/// Lets a standby take over at once.
+pub(super) const RELEASE: &str =
+    "UPDATE allod_store.shard SET writer = NULL WHERE shard = $1 AND writer = $2::text::uuid";
+
+/// Up to `$6` rows from `$4` to before `$5`, and the keys on either side. It returns no row to a writer that is fenced.
+pub(super) const READ: &str = "
+    SELECT r.keys, r.values,
+        (SELECT key FROM allod_store.sealed WHERE shard = $1 AND key < $4 ORDER BY key DESC LIMIT 1),
+        (SELECT key FROM allod_store.sealed WHERE shard = $1 AND key >= $5 ORDER BY key LIMIT 1)
+    FROM allod_store.shard, (
+        SELECT array_agg(key) AS keys, array_agg(value) AS values FROM (
+            SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= $4 AND key < $5
+            ORDER BY key LIMIT $6) x) r
+    WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
+
+/// Stops a shard that is behind the position `$2`, for every node. It may be sent again.
+pub(super) const WENT_BACK: &str = "
+    UPDATE allod_store.shard SET state = 'went_back', writer = NULL WHERE shard = $1 AND position < $2";
+
+pub(super) const SIZE: &str = "SELECT pg_total_relation_size('allod_store.sealed')";
+
+pub(super) const COMPANY: &str = "
+    SELECT name, version, value FROM allod_store.company
+    WHERE (name, version) NOT IN (SELECT * FROM unnest($1::text[], $2::bigint[])) ORDER BY name LIMIT $3";
+pub(super) const ADD_COMPANY: &str =
+    "INSERT INTO allod_store.company VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING version";
+pub(super) const CHANGE_COMPANY: &str =
+    "UPDATE allod_store.company SET version = $2, value = $3 WHERE name = $1 AND version = $4 RETURNING version";
+
+/// A role without `pg_monitor` sees the replicas, but not how they follow.
+pub(super) const REPLICAS: &str = "
+    SELECT count(*), count(*) FILTER (WHERE sync_state IN ('sync', 'quorum')),
+        count(*) FILTER (WHERE sync_state IS NULL),
+        current_setting('synchronous_standby_names') <> '', current_setting('fsync')::bool
+    FROM pg_stat_replication";

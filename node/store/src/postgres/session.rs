@@ -1,0 +1,115 @@
+//! Sends single statements to the leader, and waits for their answers.
+//!
+//! Each statement is a transaction of its own, so a node that is frozen holds no lock.
+
+use std::{collections::HashMap, time::Duration};
+
+use tokio::{
+    runtime::{Builder, Runtime},
+    time::timeout,
+};
+use tokio_postgres::{Row, Statement, config::TargetSessionAttrs, types::ToSql};
+
+use super::{connection::Connection, fault::Fault, target::Target};
+
+/// The time after which a database counts as hung. It doubles while that repeats, so that a slow statement gets done.
+const ANSWER_WITHIN: Duration = Duration::from_secs(8);
+const ANSWER_WITHIN_MAX: Duration = Duration::from_secs(256);
+
+/// A commit must be durable, and its warning must be sent. Commits that are sent again must not pile up behind one that
+/// waits for a replica. Before the tables have statistics, the planner would read them whole.
+const SETTINGS: &str = "
+    SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> 'remote_apply';
+    SET client_min_messages = warning;
+    SET default_transaction_isolation = 'read committed';
+    SET lock_timeout = '4s';
+    SET plan_cache_mode = force_generic_plan;
+    SET enable_seqscan = off;
+    SET enable_bitmapscan = off;
+    SET jit = off";
+
+pub(super) type Parameters<'a> = &'a [&'a (dyn ToSql + Sync)];
+
+/// A connection that is made again after each fault.
+pub(super) struct Session {
+    target: Target,
+    open: Option<Open>,
+    answer_within: Duration,
+    /// `None` before the first statement.
+    runtime: Option<Runtime>,
+}
+
+struct Open {
+    connection: Connection,
+    prepared: HashMap<&'static str, Statement>,
+}
+
+impl Session {
+    pub(super) fn new(target: &Target) -> Self {
+        let mut target = target.clone();
+        // A replica's rows may be stale, also where the URL names a single host.
+        target.config.target_session_attrs(TargetSessionAttrs::ReadWrite);
+        Self { target, open: None, answer_within: ANSWER_WITHIN, runtime: None }
+    }
+
+    /// Runs a statement once. After a fault it may have been committed or not.
+    pub(super) fn query(&mut self, sql: &'static str, parameters: Parameters<'_>) -> Result<Vec<Row>, Fault> {
+        self.run(async |Open { connection, prepared }| {
+            if !prepared.contains_key(sql) {
+                prepared.insert(sql, connection.client.prepare(sql).await?);
+            }
+            Ok(connection.client.query(&prepared[sql], parameters).await?)
+        })
+    }
+
+    /// Runs several statements as one transaction.
+    pub(super) fn execute(&mut self, statements: &str) -> Result<(), Fault> {
+        self.run(async |open| Ok(open.connection.client.batch_execute(statements).await?))
+    }
+
+    /// Makes the next statement look for the leader again.
+    pub(super) fn close(&mut self) {
+        self.open = None;
+    }
+
+    fn run<T>(&mut self, work: impl AsyncFnOnce(&mut Open) -> Result<T, Fault>) -> Result<T, Fault> {
+        let runtime = match &mut self.runtime {
+            Some(runtime) => runtime,
+            none => none.insert(Builder::new_current_thread().enable_all().build().map_err(|_| Fault::Lost)?),
+        };
+        let outcome = runtime.block_on(async {
+            let (mut open, is_new) = match self.open.take() {
+                Some(open) => (open, false),
+                None => (Open { connection: Connection::open(&self.target).await?, prepared: HashMap::new() }, true),
+            };
+            let answered = async {
+                if is_new {
+                    open.connection.client.batch_execute(SETTINGS).await?;
+                }
+                work(&mut open).await
+            };
+            let answer = timeout(self.answer_within, answered).await.map_err(|_| {
+                self.answer_within = (self.answer_within * 2).min(ANSWER_WITHIN_MAX);
+                Fault::Silent
+            })??;
+            open.connection.warnings.confirm_none()?;
+            (self.open, self.answer_within) = (Some(open), ANSWER_WITHIN);
+            Ok(answer)
+        });
+        if outcome.is_err() {
+            // The socket is closed when the runtime drops the connection's task.
+            runtime.block_on(tokio::task::yield_now());
+        }
+        outcome
+    }
+}
+
+impl Drop for Session {
+    fn drop(&mut self) {
+        self.open = None;
+        // Its last owner may be asynchronous code, which must not wait for a runtime.
+        if let Some(runtime) = self.runtime.take() {
+            runtime.shutdown_background();
+        }
+    }
+}

@@ -1,0 +1,316 @@
+//! One node's hold on one shard: watching it, taking it over, and the lease.
+//!
+//! The writer commits every second. A standby takes over when it has read the same position for ten seconds. The writer
+//! serves only for five seconds from the beginning of its last confirmed commit, so the two never serve at once. Even
+//! where clocks fail, the fence in each statement keeps the former writer from committing.
+
+mod writing;
+
+use std::{
+    io,
+    path::Path,
+    sync::{
+        Arc, Mutex, MutexGuard, PoisonError, Weak,
+        atomic::{AtomicBool, AtomicU64, Ordering},
+    },
+    thread,
+    time::{Duration, Instant, SystemTime},
+};
+
+use allod_crypto::Zeroizing;
+use allod_protocol::step::store::StoreFault;
+
+use self::writing::Writer;
+pub(super) use self::writing::{Change, Found};
+use super::{
+    database::{Database, DatabaseError, Notice, ShardRow, State},
+    marks::Marks,
+    schema,
+    session::Session,
+};
+
+/// A commit in doubt and a takeover in doubt can be read by others, and still be lost without harm.
+const IN_DOUBT_MAX: i64 = 2;
+
+/// The times of the lease. All nodes of a company must have the same.
+#[derive(Clone, Copy, Debug)]
+pub struct Pace {
+    /// How often the writer commits, if only an empty batch.
+    pub heartbeat: Duration,
+    /// How long the writer serves from the beginning of a confirmed commit.
+    pub lease: Duration,
+    /// How long a position must stand still before another node takes over.
+    pub takeover: Duration,
+}
+
+impl Default for Pace {
+    fn default() -> Self {
+        Self { heartbeat: Duration::from_secs(1), lease: Duration::from_secs(5), takeover: Duration::from_secs(10) }
+    }
+}
+
+/// Why a node will never read or write the shard again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ended {
+    /// Another node has taken over.
+    Fenced,
+    /// The database lacks commits that were confirmed, or it is being restored.
+    WentBack,
+    /// The database reports damage, or this column does not open.
+    Damaged(&'static str),
+    /// [`Shard::give_up`] was called while the database was away, or the shard was released.
+    Stopped,
+}
+
+impl From<Ended> for StoreFault {
+    fn from(ended: Ended) -> Self {
+        match ended {
+            Ended::Fenced => Self::Io { detail: "another node has taken over".to_owned() },
+            Ended::Stopped => Self::Io { detail: "the database did not answer".to_owned() },
+            Ended::WentBack => Self::Damaged { detail: "the database went back in time".to_owned() },
+            Ended::Damaged(what) => Self::Damaged { detail: format!("the database's {what} cannot be read") },
+        }
+    }
+}
+
+/// What a node that does not write has seen of its shard.
+pub enum Watched {
+    /// It writes from now on. These are the bytes of the vault.
+    TakenOver(Zeroizing<Vec<u8>>),
+    /// Another node has committed since the last look.
+    Written,
+    /// The position stands still, but not yet for long enough.
+    Still,
+    /// The shard is [`State::Filling`].
+    Filling,
+    /// The database did not answer, or has no such shard.
+    Unknown(DatabaseError),
+}
+
+/// A shard of the company, as this node last read it.
+#[derive(Clone, Debug)]
+pub struct Member {
+    pub row: ShardRow,
+    /// Whether a writer has committed within a lease's time. At the first look, any writer counts.
+    pub is_up: bool,
+}
+
+/// How many statements a writer has sent.
+#[derive(Default)]
+pub struct Calls {
+    /// Reads that the cache could not answer.
+    pub reads: AtomicU64,
+    /// Confirmed commits, with the empty ones.
+    pub commits: AtomicU64,
+    /// Reads and commits that were sent again.
+    pub retries: AtomicU64,
+}
+
+/// One node's hold on a shard.
+pub struct Shard {
+    database: Arc<Database>,
+    number: u8,
+    pace: Pace,
+    /// Held for the whole of a statement, and while the database is away.
+    writer: Mutex<Writer>,
+    /// A connection of its own, so that looking at the shards never delays a commit.
+    looking: Mutex<Session>,
+    /// Never held during a statement.
+    known: Mutex<Known>,
+    is_given_up: AtomicBool,
+    calls: Calls,
+}
+
+struct Known {
+    marks: Marks,
+    /// When the last confirmed commit began. The monotonic clock may stand still while a machine sleeps.
+    renewed: Option<(Instant, SystemTime)>,
+    ended: Option<Ended>,
+    /// Each shard, and since when its position was read without a change or a fault.
+    members: Vec<(ShardRow, Instant)>,
+    notice: Notice,
+    is_notice_sent: bool,
+}
+
+impl Shard {
+    /// Prepares to watch a shard. The caller holds the lock of `home`, where [`super::MARKS_FILE`] is kept.
+    /// It does not wait for the database.
+    pub fn new(database: Arc<Database>, number: u8, home: &Path, pace: Pace) -> io::Result<Arc<Self>> {
+        let (marks, notice) = (Marks::open(home)?, Notice::default());
+        let synced = marks.file()?;
+        let known = Known { marks, renewed: None, ended: None, members: Vec::new(), notice, is_notice_sent: false };
+        let shard = Arc::new(Self {
+            writer: Mutex::new(Writer::new(&database.target)),
+            looking: Mutex::new(Session::new(&database.target)),
+            known: Mutex::new(known),
+            is_given_up: AtomicBool::new(false),
+            calls: Calls::default(),
+            database,
+            number,
+            pace,
+        });
+        every("heartbeat", Arc::downgrade(&shard), pace.heartbeat / 4, Self::beat)?;
+        every("shards", Arc::downgrade(&shard), pace.heartbeat, move |shard| {
+            if shard.is_writer() {
+                let _ = shard.look();
+            }
+            let _ = synced.sync_data();
+        })?;
+        Ok(shard)
+    }
+
+    /// Looks at the shard once, and takes it over if nobody writes it. Call it about twice a second.
+    ///
+    /// A writer that stopped in order, or that was an earlier process of this home, is not waited for.
+    pub fn watch(&self) -> Result<Watched, Ended> {
+        let before = self.own_row().map(|(row, _)| row.position);
+        if let Err(error) = self.look() {
+            return Ok(Watched::Unknown(error));
+        }
+        let Some((row, since)) = self.own_row() else {
+            let is_gone = self.known().marks.position(self.number) > 0;
+            return if is_gone { Err(self.end(Ended::WentBack)) } else { Ok(Watched::Unknown(DatabaseError::NoShard)) };
+        };
+        let is_own = |writer: &String| {
+            let marks = &self.known().marks;
+            // A copy of a running home has the same id, and falls behind within seconds.
+            marks.is_writer(writer) && row.position <= marks.position(self.number) + 1
+        };
+        match row.state {
+            State::WentBack | State::Restoring => Err(self.end(Ended::WentBack)),
+            State::Filling => Ok(Watched::Filling),
+            State::Ready if row.writer.as_ref().is_none_or(is_own) || since.elapsed() >= self.pace.takeover => {
+                Ok(self.take_over(&row, row.position + 1, State::Ready)?.map_or(Watched::Written, Watched::TakenOver))
+            }
+            State::Ready if before.is_some_and(|before| before != row.position) => Ok(Watched::Written),
+            State::Ready => Ok(Watched::Still),
+        }
+    }
+
+    /// Reads all shards, and stops each one that is behind what this home has seen of it.
+    pub fn look(&self) -> Result<(), DatabaseError> {
+        let mut session = lock(&self.looking);
+        // The marks are taken first, since a commit may raise one while the rows are on their way.
+        let marks = {
+            let known = self.known();
+            Vec::from_iter((0..=u8::MAX).map(|shard| known.marks.position(shard)))
+        };
+        let rows = self.database.shards_through(&mut session).and_then(|rows| {
+            let is_behind = |row: &&ShardRow| row.position < marks[usize::from(row.shard)];
+            let behind = Vec::from_iter(rows.iter().filter(is_behind).filter(|row| row.state != State::WentBack));
+            for row in &behind {
+                // A former leader that is cut off can't confirm this, so its stale rows raise no alarm.
+                session.query(schema::WENT_BACK, &[&i32::from(row.shard), &marks[usize::from(row.shard)]])?;
+            }
+            if behind.is_empty() { Ok(rows) } else { self.database.shards_through(&mut session) }
+        });
+        let (mut known, now) = (self.known(), Instant::now());
+        // The writers could not commit either, and get their time again once the database is back.
+        let before = std::mem::take(&mut known.members);
+        for row in rows? {
+            known.marks.raise(row.shard, row.position - IN_DOUBT_MAX);
+            let same = before.iter().find(|(old, _)| (old.shard, old.position) == (row.shard, row.position));
+            known.members.push((row, same.map_or(now, |(_, since)| *since)));
+        }
+        Ok(())
+    }
+
+    /// All shards at the last look, which a writer takes every second. It is empty while the database is away.
+    /// It does not wait.
+    #[must_use]
+    pub fn members(&self) -> Vec<Member> {
+        let member = |(row, since): &(ShardRow, Instant)| {
+            let is_up = row.state == State::Ready && row.writer.is_some() && since.elapsed() < self.pace.lease;
+            Member { row: row.clone(), is_up }
+        };
+        self.known().members.iter().map(member).collect()
+    }
+
+    /// Changes what this node tells the others with its next commit. It does not wait.
+    pub fn tell(&self, change: impl FnOnce(&mut Notice)) {
+        let mut known = self.known();
+        let before = known.notice.clone();
+        change(&mut known.notice);
+        known.is_notice_sent &= before == known.notice;
+    }
+
+    /// Whether this node may answer a read or send anything now. It does not wait.
+    #[must_use]
+    pub fn holds_lease(&self) -> bool {
+        self.unconfirmed_for().is_some_and(|age| age < self.pace.lease)
+    }
+
+    /// The time since the last confirmed commit began. `None` unless this node is the writer. It does not wait.
+    #[must_use]
+    pub fn unconfirmed_for(&self) -> Option<Duration> {
+        let known = self.known();
+        let (running, wall) = known.renewed.filter(|_| known.ended.is_none())?;
+        Some(running.elapsed().max(wall.elapsed().unwrap_or_default()))
+    }
+
+    /// Whether this node has taken over, and has not learned of its end. It does not wait.
+    #[must_use]
+    pub fn is_writer(&self) -> bool {
+        self.unconfirmed_for().is_some()
+    }
+
+    /// Why this node is done with the shard, if it is. It does not wait.
+    #[must_use]
+    pub fn ended(&self) -> Option<Ended> {
+        self.known().ended.clone()
+    }
+
+    /// Makes calls fail instead of waiting for the database, so that the node can stop. It does not wait.
+    pub fn give_up(&self) {
+        self.is_given_up.store(true, Ordering::SeqCst);
+    }
+
+    /// The shard's number.
+    #[must_use]
+    pub fn number(&self) -> u8 {
+        self.number
+    }
+
+    /// Its database.
+    #[must_use]
+    pub fn database(&self) -> &Arc<Database> {
+        &self.database
+    }
+
+    /// The counts for metrics.
+    #[must_use]
+    pub fn calls(&self) -> &Calls {
+        &self.calls
+    }
+
+    fn own_row(&self) -> Option<(ShardRow, Instant)> {
+        self.known().members.iter().find(|(row, _)| row.shard == self.number).cloned()
+    }
+
+    /// Notes the end. The first reason stays.
+    fn end(&self, ended: Ended) -> Ended {
+        self.known().ended.get_or_insert(ended).clone()
+    }
+
+    fn known(&self) -> MutexGuard<'_, Known> {
+        lock(&self.known)
+    }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Repeats work on a thread of its own, until the shard has ended or is dropped.
+fn every(name: &str, shard: Weak<Shard>, pause: Duration, work: impl Fn(&Shard) + Send + 'static) -> io::Result<()> {
+    let repeat = move || {
+        loop {
+            thread::sleep(pause);
+            match shard.upgrade() {
+                Some(shard) if shard.ended().is_none() => work(&shard),
+                _ => return,
+            }
+        }
+    };
+    thread::Builder::new().name(name.to_owned()).spawn(repeat).map(drop)
+}
