@@ -104,11 +104,24 @@ impl GatewaySettings {
 }
 
 /// The `[store]` table of the settings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, deny_unknown_fields)]
 pub struct StoreSettings {
-    #[serde(default)]
+    /// The engine of a store in the home. It does not count beside `postgres`.
     pub engine: EngineName,
+    /// If there is this table, the rows and the vault are in a database, and not in the home.
+    pub postgres: Option<PostgresSettings>,
+}
+
+/// The `[store.postgres]` table of the settings.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PostgresSettings {
+    /// The file with the database's libpq URL. A relative path begins at the home.
+    pub url_file: PathBuf,
+    /// The file with the company's secret. A relative path begins at the home.
+    pub secret_file: PathBuf,
+    pub shard: u8,
 }
 
 /// Whether a node is a person's or a company's, as the settings write it.
@@ -289,7 +302,7 @@ impl Settings {
         let path = home.join(FILE);
         let shown = path.display().to_string();
         let refusal = match read_small(&path) {
-            Ok(text) => return Self::read(&text, shown),
+            Ok(text) => return Self::read(&text, shown).map(|settings| settings.with_paths_from(home)),
             // "No home" would tell the owner to make a new one, although all the data is still here.
             Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
                 NodeRefusal::SettingsGone { path: shown }
@@ -301,6 +314,13 @@ impl Settings {
             },
         };
         Err(refusal.into())
+    }
+
+    fn with_paths_from(mut self, home: &Path) -> Self {
+        if let Some(PostgresSettings { url_file, secret_file, .. }) = &mut self.store.postgres {
+            (*url_file, *secret_file) = (home.join(&url_file), home.join(&secret_file));
+        }
+        self
     }
 
     fn read(text: &str, path: String) -> Result<Self, Failure> {

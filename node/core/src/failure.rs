@@ -75,6 +75,31 @@ allod_protocol::refusals! {
     Stopping { } = "node-stopping", Failed;
     EngineFault { detail: Text } = "node-engine-fault", Failed;
 
+    // A store in PostgreSQL. None of these has a part of the URL.
+    /// The file of the URL or of the secret can't be read.
+    DatabaseFile { path: Text, detail: Text } = "node-database-file", Usage;
+    /// A URL stands where the name of its file belongs.
+    DatabaseUrlTyped { } = "node-database-url-typed", Usage;
+    /// `fault` is `shape`, `options`, `sslmode` or `roots`.
+    DatabaseBadUrl { fault: Text } = "node-database-bad-url", Usage;
+    /// `fault` is `short` or `long`.
+    DatabaseBadSecret { fault: Text, least: Number, most: Number } = "node-database-bad-secret", Usage;
+    /// `fault` is a word of the database's faults. `sqlstate` is the server's code, or empty.
+    DatabaseFailed { fault: Text, sqlstate: Text } = "node-database-failed", Unreachable;
+    DatabaseEmpty { } = "node-database-empty", NotFound;
+    DatabaseVersion { found: Text, wanted: Text } = "node-database-version", Failed;
+    DatabaseWrongSecret { } = "node-database-wrong-secret", Locked;
+    DatabaseDamaged { column: Text } = "node-database-damaged", Damaged;
+    NoShard { } = "node-shard-unknown", NotFound;
+    /// The move or the join that began this shard has not ended.
+    ShardFilling { shard: Number } = "node-shard-filling", Conflict;
+    ShardFenced { } = "node-shard-fenced", Failed;
+    ShardWentBack { } = "node-shard-went-back", Damaged;
+    /// The node stopped while the database was away.
+    ShardGivenUp { } = "node-shard-given-up", Failed;
+    /// The command is about a passphrase or a vault file, and this home has neither.
+    VaultInDatabase { } = "node-database-has-vault", Conflict;
+
     // Requests.
     NoRoute { path: Text } = "node-no-route", NotFound;
     NoMethod { path: Text } = "node-no-method", Usage;

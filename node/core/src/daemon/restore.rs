@@ -115,7 +115,7 @@ fn settings_of(about: &About, engine: EngineName) -> Settings {
         settings.listen.clone_from(listen);
     }
     settings.announce.clone_from(&about.announce);
-    settings.store = StoreSettings { engine };
+    settings.store = StoreSettings { engine, postgres: None };
     settings
 }
 
