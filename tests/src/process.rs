@@ -14,6 +14,7 @@ use std::{
 
 pub mod browser;
 pub mod canary;
+pub mod company;
 pub mod control;
 pub mod desktop;
 pub mod http;
@@ -31,6 +32,7 @@ pub mod words;
 pub mod world;
 
 pub use self::{
+    company::{Company, Gateway, Member},
     node::Node,
     outcome::{Outcome, Refused},
     pairing::{Paired, pair},
