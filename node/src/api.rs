@@ -18,6 +18,7 @@ use allod_core::{
     failure::Failure,
     index::Index,
 };
+use allod_gateway::shards::Shards;
 use allod_protocol::step::command::{Answer, Command};
 use axum::{
     extract::FromRequestParts,
@@ -57,12 +58,17 @@ macro_rules! routes {
 }
 pub(crate) use routes;
 
+/// Marks a request from another node of the company. It is answered for this shard alone, and never passed on.
+#[derive(Clone, Copy)]
+pub struct FromShard;
+
 /// The state that all handlers share.
 #[derive(Clone)]
 pub struct Api(Arc<Shared>);
 
 struct Shared {
     node: Arc<Node>,
+    shards: Option<Arc<Shards>>,
     kept: Mutex<Extensions>,
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
@@ -73,6 +79,7 @@ struct Shared {
 impl Api {
     pub(crate) fn new(node: Arc<Node>, document: String) -> Self {
         Self(Arc::new(Shared {
+            shards: node.shard.clone().map(Shards::new),
             node,
             kept: Mutex::default(),
             watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
@@ -89,6 +96,11 @@ impl Api {
 
     pub(crate) fn node(&self) -> &Arc<Node> {
         &self.0.node
+    }
+
+    /// The company's shards, if the store is in PostgreSQL.
+    pub(crate) fn shards(&self) -> Option<&Arc<Shards>> {
+        self.0.shards.as_ref()
     }
 
     /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.

@@ -12,6 +12,7 @@ use std::{
 };
 
 use allod_core::daemon::{SOCKET, limits::LONG_POLL};
+use allod_gateway::shards::Shards;
 use allod_platform::local_socket;
 use futures::FutureExt;
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
@@ -97,6 +98,8 @@ enum Way {
     Socket(PathBuf),
     /// In memory from the node's own process, once the node has started.
     Inside(Arc<OnceLock<mpsc::Sender<DuplexStream>>>),
+    /// From a node to the writer of a shard.
+    Shard(Arc<Shards>, u8),
 }
 
 trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
@@ -104,25 +107,33 @@ trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
 
 impl Way {
-    async fn open(&self) -> Result<Box<dyn Stream>, ClientError> {
-        let socket = match self {
-            Self::Socket(socket) => socket,
+    async fn send(&self, request: Request<axum::body::Body>) -> Result<Response<Incoming>, ClientError> {
+        let stream: Box<dyn Stream> = match self {
+            Self::Socket(socket) => Box::new(Self::open(socket).await?),
             Self::Inside(node) => {
                 let (ours, theirs) = tokio::io::duplex(INSIDE_BUFFER_BYTES);
                 node.get().ok_or(ClientError::NotRunning)?.send(theirs).await.map_err(|_| ClientError::NotRunning)?;
-                return Ok(Box::new(ours));
+                Box::new(ours)
+            }
+            Self::Shard(shards, shard) => {
+                let away = |failure| ClientError::Answered(Box::new(ErrorJson::of(&failure).error));
+                return shards.control(*shard, request).await.map_err(away);
             }
         };
-        let stream = timeout(CONNECT_DEADLINE, connect(socket))
-            .await
-            .map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?
-            .map_err(|error| match error.kind() {
+        let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(broken)?;
+        tokio::spawn(connection);
+        sender.send_request(request).await.map_err(broken)
+    }
+
+    async fn open(socket: &Path) -> Result<local_socket::Stream, ClientError> {
+        timeout(CONNECT_DEADLINE, connect(socket)).await.map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?.map_err(
+            |error| match error.kind() {
                 io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused | io::ErrorKind::NotADirectory => {
                     ClientError::NotRunning
                 }
                 _ => ClientError::Refused(error),
-            })?;
-        Ok(Box::new(stream))
+            },
+        )
     }
 }
 
@@ -154,6 +165,12 @@ impl Client {
     #[must_use]
     pub fn inside() -> Self {
         Self::by(Way::Inside(Arc::default()))
+    }
+
+    /// A node's client of the writer of a shard. It reaches only the routes that concern customers.
+    #[must_use]
+    pub fn of_shard(shards: &Arc<Shards>, shard: u8) -> Self {
+        Self::by(Way::Shard(Arc::clone(shards), shard))
     }
 
     fn by(way: Way) -> Self {
@@ -240,8 +257,6 @@ impl Client {
 
     /// Sends one request. A refusal comes back as an error.
     async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response<Incoming>, ClientError> {
-        let (mut sender, connection) = http1::handshake(TokioIo::new(self.way.open().await?)).await.map_err(broken)?;
-        tokio::spawn(connection);
         let mut builder = builder.uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
             builder = builder.header(gate::PASSPHRASE, passphrase.as_str());
@@ -257,7 +272,7 @@ impl Client {
             }
             Body::Raw(body) => body,
         };
-        let response = sender.send_request(builder.body(body).map_err(broken)?).await.map_err(broken)?;
+        let response = self.way.send(builder.body(axum::body::Body::new(body)).map_err(broken)?).await?;
         let status = response.status();
         if status.is_success() {
             return Ok(response);

@@ -255,7 +255,13 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     let absolute = |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
     RunOptions {
-        gateway: GatewaySettings { address: args.gateway, tls_cert, tls_key, private_webhooks: false },
+        gateway: GatewaySettings {
+            address: args.gateway,
+            tls_cert,
+            tls_key,
+            announce: args.gateway_announce,
+            private_webhooks: false,
+        },
         home: session.home.clone(),
         listen: args.listen,
         announce: args.announce,

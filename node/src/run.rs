@@ -254,7 +254,7 @@ impl Daemon {
         let (router, state) = crate::control::router(Arc::clone(&node), page.clone());
         let gateway = gateway.map(|listener| {
             let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
-            (url, tokio::spawn(door::serve(listener, state)))
+            (url, tokio::spawn(door::serve(listener, state, router.clone())))
         });
         page.set_company(node.settings().kind == allod_core::config::KindWord::Vendor);
         page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));

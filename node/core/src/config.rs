@@ -86,6 +86,8 @@ pub struct GatewaySettings {
     pub tls_cert: Option<PathBuf>,
     /// Its private key, as PEM.
     pub tls_key: Option<PathBuf>,
+    /// The `HOST:PORT` at which the company's other nodes reach it, if that is not what it listens on.
+    pub announce: Option<String>,
     /// Whether webhooks may go to this machine and to private networks, and without TLS.
     pub private_webhooks: bool,
 }
@@ -98,6 +100,7 @@ impl GatewaySettings {
             address: typed.address.or(self.address),
             tls_cert: typed.tls_cert.or(self.tls_cert),
             tls_key: typed.tls_key.or(self.tls_key),
+            announce: typed.announce.or(self.announce),
             private_webhooks: typed.private_webhooks || self.private_webhooks,
         }
     }

@@ -137,6 +137,8 @@ allod_protocol::refusals! {
     GatewayNoRoute { path: Text } = "node-gateway-no-route", NotFound;
     /// The node is locked, busy or stopping. `cause` is the id of that refusal.
     GatewayAway { cause: Text } = "node-gateway-away", Unreachable;
+    /// `cause` is `down`, `no-gateway`, `no-answer`, `certificate`, `in-doubt` or `unknown`.
+    ShardAway { shard: Number, cause: Text } = "node-gateway-shard-away", Unreachable;
     LacksScope { scope: Text } = "node-gateway-lacks-scope", Forbidden;
     /// The call is for a key that belongs to a system.
     NeedsSystem { } = "node-gateway-needs-system", Forbidden;

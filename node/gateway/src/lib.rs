@@ -3,6 +3,7 @@
 //! The routes themselves are in `allod-node`, under `features/gateway`.
 //!
 //! - [`listener`] opens the gateway's port, with TLS, and [`seats`] decides which connections may stay.
+//! - [`shards`] calls the gateways of the company's other nodes.
 //! - [`webhook`] tells a company's systems that the feed moved.
 //! - [`mirror`] keeps lent values in a company's PostgreSQL.
 //! - [`metrics`] writes counts as OpenMetrics.
@@ -24,4 +25,5 @@ pub mod listener;
 pub mod metrics;
 pub mod mirror;
 pub mod seats;
+pub mod shards;
 pub mod webhook;

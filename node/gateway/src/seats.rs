@@ -2,7 +2,7 @@
 //!
 //! A connection is a stranger until it has shown a key. Strangers have seats of their own, so they take none from the
 //! holders of keys. When these are full, a newcomer replaces the oldest stranger of the address that has most, so that
-//! silent connections keep nobody out.
+//! silent connections keep nobody out. The company's other nodes have a third kind of seats.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
@@ -16,6 +16,8 @@ use tokio::sync::Notify;
 const STRANGERS_MAX: usize = 128;
 /// Connections that have shown one. Each may wait for the engine, which lets 1,024 commands wait.
 const HOLDERS_MAX: usize = 512;
+/// Connections of the company's other nodes. One of them may pass on the calls of all its holders.
+const NODES_MAX: usize = HOLDERS_MAX;
 
 /// All seats of one gateway.
 #[derive(Clone, Default)]
@@ -27,6 +29,7 @@ struct Taken {
     /// By their numbers, so the oldest is first.
     strangers: BTreeMap<u64, (IpAddr, Arc<Notify>)>,
     holders: BTreeSet<u64>,
+    nodes: BTreeSet<u64>,
 }
 
 /// One connection's seat, which is free again when this is dropped.
@@ -72,6 +75,16 @@ impl Seat {
         taken.holders.contains(&self.number)
     }
 
+    /// Moves it among the company's other nodes. Returns `false` if their seats are full.
+    #[must_use]
+    pub fn keep_for_node(&self) -> bool {
+        let mut taken = self.seats.taken();
+        if taken.nodes.len() < NODES_MAX && taken.strangers.remove(&self.number).is_some() {
+            taken.nodes.insert(self.number);
+        }
+        taken.nodes.contains(&self.number)
+    }
+
     /// Whether it has shown a key.
     #[must_use]
     pub fn is_kept(&self) -> bool {
@@ -89,6 +102,7 @@ impl Drop for Seat {
         let mut taken = self.seats.taken();
         taken.strangers.remove(&self.number);
         taken.holders.remove(&self.number);
+        taken.nodes.remove(&self.number);
     }
 }
 

@@ -12,6 +12,7 @@ pub mod commands;
 mod connect;
 pub mod door;
 mod feed;
+mod inner;
 mod metrics;
 mod people;
 mod rights;

@@ -12,6 +12,7 @@ use allod_core::{
 use allod_gateway::{
     listener::{Arrival, Listener},
     seats::{Seat, Seats},
+    shards::{CONTROL, CREDENTIAL, RECOGNISED},
     webhook,
 };
 use allod_protocol::{
@@ -29,7 +30,7 @@ use axum::{
 use hyper::body::Incoming;
 use tokio::{sync::Semaphore, task::JoinSet, time::timeout};
 
-use super::{caller::Caller, calls};
+use super::{caller::Caller, calls, inner};
 use crate::api::{
     Api, ApiError,
     server::{self, ACCEPT_PAUSE, Pace},
@@ -43,15 +44,17 @@ const RETRY_AFTER: &str = "5";
 struct Door {
     api: Api,
     router: Router,
+    control: Router,
     guesses: Semaphore,
     pace: Pace,
 }
 
 /// Answers calls and rings webhooks until the node stops, then gives open calls a moment to finish.
-pub async fn serve(listener: Listener, api: Api) {
+pub async fn serve(listener: Listener, api: Api, control: Router) {
+    api.shards().inspect(|shards| shards.announce(&listener));
     let ringing = tokio::spawn(webhook::keep_ringing(Arc::clone(api.node()), api.kept()));
     let (router, pace) = (calls::router(api.clone()), Pace { file_max_bytes: 0, ..Pace::default() });
-    let door = Arc::new(Door { api, router, guesses: Semaphore::new(GUESSES_AT_ONCE), pace });
+    let door = Arc::new(Door { api, router, control, guesses: Semaphore::new(GUESSES_AT_ONCE), pace });
     let (seats, mut connections, mut kept_out) = (Seats::default(), JoinSet::new(), Seldom::default());
     loop {
         tokio::select! {
@@ -92,19 +95,33 @@ impl Door {
         }
     }
 
-    async fn answer(self: Arc<Self>, mut request: Request<Incoming>, seat: Arc<Seat>) -> Result<Response, Infallible> {
+    async fn answer(self: Arc<Self>, request: Request<Incoming>, seat: Arc<Seat>) -> Result<Response, Infallible> {
+        let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL)) else {
+            return self.answer_program(request, seat).await;
+        };
+        // A call that was meant for another process must not be passed on, or it might come back.
+        if !shards.recognises(credential) {
+            return Ok(closing(refusal(Refusal::Unauthorized {}.into(), None)));
+        }
+        let mut response = if !seat.keep_for_node() {
+            closing(refusal(Refusal::Busy {}.into(), None))
+        } else if request.uri().path().starts_with(CONTROL) {
+            inner::answer(request, self.control.clone(), self.pace).await
+        } else {
+            self.answer_program(request, seat).await?
+        };
+        response.headers_mut().insert(RECOGNISED, HeaderValue::from_static("true"));
+        Ok(response)
+    }
+
+    async fn answer_program(&self, mut request: Request<Incoming>, seat: Arc<Seat>) -> Result<Response, Infallible> {
         let path = request.uri().path();
         let person = path.split('/').find_map(RelationshipId::whole);
         let is_open = request.method() == Method::GET && path == calls::DOCUMENT;
         if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
             match self.admit(secret_of(request.headers()), &seat).await {
                 Ok(caller) => request.extensions_mut().insert(caller),
-                Err(failure) => {
-                    // The body is not read, so the connection must end.
-                    let mut response = refusal(failure, None);
-                    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
-                    return Ok(response);
-                }
+                Err(failure) => return Ok(closing(refusal(failure, None))),
             };
         }
         let mut response = server::answer(request, self.router.clone(), self.pace).await?;
@@ -123,6 +140,12 @@ impl Door {
         let (key, _) = self.api.run(UseKey(hash)).await?;
         if seat.keep() { Ok(Caller { key, hash }) } else { Err(Refusal::Busy {}.into()) }
     }
+}
+
+/// Ends the connection after a response, since the request's body was not read.
+fn closing(mut response: Response) -> Response {
+    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    response
 }
 
 fn secret_of(headers: &HeaderMap) -> Option<SecretHash> {

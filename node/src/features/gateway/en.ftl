@@ -48,6 +48,20 @@ node-gateway-away = { $cause ->
         [locked] allod unlock, then call again
        *[other] again in a few seconds
     }
+node-gateway-shard-away = { $cause ->
+        [down] Shard { $shard } is not running, so its customers can't be reached.
+        [no-gateway] Shard { $shard } runs without a gateway, so the other shards can't reach its customers.
+        [certificate] What answers at the address of shard { $shard } does not have its certificate, so nothing was sent there.
+        [in-doubt] Shard { $shard } got the call and did not answer. It may have carried it out.
+        [unknown] The database does not answer, so Allod can't tell which shards are running.
+       *[other] Shard { $shard } does not answer at the address of its gateway.
+    }
+    .try = { $cause ->
+        [no-gateway] start it with: allod run --gateway HOST:PORT
+        [certificate] check the address that it gives the others: allod run --gateway-announce HOST:PORT
+        [no-answer] again in a few seconds, then check the address that it gives the others: allod run --gateway-announce HOST:PORT
+       *[other] again in a few seconds
+    }
 node-gateway-lacks-scope = This key does not have the scope { $scope }.
     .try = allod keys add NAME --scope { $scope }
 node-gateway-needs-system = Only a key that belongs to a system can make this call.
@@ -107,6 +121,7 @@ help-systems-add-webhook = Tell it at this address when something changed
 help-systems-remove = Removes a system and its keys, which declares that its copies are gone
 help-systems-remove-name = Its name in allod systems
 help-run-gateway = For a company: let its programs call at this address, with a key [default: as in config.toml]
+help-run-gateway-announce = Where the company's other shards reach this gateway [default: where it listens, or this machine's address]
 help-run-tls-cert = The gateway's certificate with its chain, as PEM; needed unless it is on 127.0.0.1
 help-run-tls-key = The private key of that certificate, as PEM
 help-demo-customer = Starts a made-up customer who accepts your invitation and keeps running

@@ -48,6 +48,20 @@ node-gateway-away = { $cause ->
         [locked] allod unlock, puis refaites l’appel
        *[other] recommencez dans quelques secondes
     }
+node-gateway-shard-away = { $cause ->
+        [down] La partition { $shard } est à l’arrêt : ses clients sont injoignables.
+        [no-gateway] La partition { $shard } tourne sans passerelle : les autres n’ont pas accès à ses clients.
+        [certificate] Ce qui répond à l’adresse de la partition { $shard } n’a pas son certificat : rien n’y a été envoyé.
+        [in-doubt] La partition { $shard } a reçu l’appel sans y répondre. Elle l’a peut-être exécuté.
+        [unknown] La base de données ne répond pas : Allod ne sait pas quelles partitions tournent.
+       *[other] La partition { $shard } ne répond pas à l’adresse de sa passerelle.
+    }
+    .try = { $cause ->
+        [no-gateway] démarrez-la avec : allod run --gateway HÔTE:PORT
+        [certificate] vérifiez l’adresse qu’elle donne aux autres : allod run --gateway-announce HÔTE:PORT
+        [no-answer] recommencez dans quelques secondes, puis vérifiez l’adresse qu’elle donne aux autres : allod run --gateway-announce HÔTE:PORT
+       *[other] recommencez dans quelques secondes
+    }
 node-gateway-lacks-scope = Cette clé n’a pas le droit { $scope }.
     .try = allod keys add NOM --scope { $scope }
 node-gateway-needs-system = Seule la clé d’un système peut faire cet appel.
@@ -107,6 +121,7 @@ help-systems-add-webhook = Le prévenir à cette adresse quand quelque chose a c
 help-systems-remove = Retire un système et ses clés, ce qui déclare qu’il ne garde plus aucune copie
 help-systems-remove-name = Son nom dans allod systems
 help-run-gateway = Pour une entreprise : ses logiciels peuvent appeler cette adresse, avec une clé [par défaut : selon config.toml]
+help-run-gateway-announce = L’adresse à laquelle les autres partitions joignent cette passerelle [par défaut : celle où elle écoute, ou celle de la machine]
 help-run-tls-cert = Le certificat de la passerelle et sa chaîne, en PEM ; nécessaire ailleurs que sur 127.0.0.1
 help-run-tls-key = La clé privée de ce certificat, en PEM
 help-demo-customer = Lance un client fictif, qui accepte votre invitation et reste en marche

@@ -112,6 +112,8 @@ pub struct RunArgs {
     pub announce: Vec<String>,
     #[arg(long, value_name = "HOST:PORT")]
     pub gateway: Option<String>,
+    #[arg(long, value_name = "HOST:PORT")]
+    pub gateway_announce: Option<String>,
     #[arg(long, value_name = "FILE", requires = "tls_key")]
     pub tls_cert: Option<PathBuf>,
     #[arg(long, value_name = "FILE", requires = "tls_cert")]

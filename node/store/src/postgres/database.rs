@@ -85,6 +85,8 @@ pub struct Notice {
     pub gateway: Option<String>,
     /// The SHA-256 of that gateway's certificate.
     pub certificate: Option<[u8; 32]>,
+    /// What the credential for calls to that gateway is bound to.
+    pub nonce: [u8; 16],
     /// The multiaddrs at which customers reach it.
     pub addresses: Vec<String>,
     /// How many customers it has.

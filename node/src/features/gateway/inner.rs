@@ -1,0 +1,86 @@
+//! The part of the control API that a company's other nodes reach at this gateway, for their page and commands.
+//!
+//! The door has checked their credential. No key opens these paths.
+
+use allod_core::failure::NodeRefusal;
+use allod_gateway::shards::CONTROL;
+use axum::{
+    Router,
+    http::{Request, Uri},
+    response::{IntoResponse, Response},
+};
+use hyper::body::Incoming;
+
+use crate::api::{
+    ApiError, FromShard,
+    server::{self, Pace},
+    shown,
+};
+
+/// The segments after `/v1/` that are open. They concern customers, and never the home as a whole or its keys.
+const OPEN: &[&str] = &[
+    "access",
+    "agreements",
+    "ask-everybody",
+    "asks",
+    "breaches",
+    "changes",
+    "companies",
+    "customer-list",
+    "customers",
+    "downloads",
+    "fields",
+    "gifts",
+    "grants",
+    "history",
+    "invitations",
+    "kinds",
+    "latest",
+    "log",
+    "pairings",
+    "parts",
+    "peers",
+    "preview",
+    "proposals",
+    "records",
+    "remove",
+    "rights",
+    "search",
+    "set",
+    "status",
+    "sync",
+    "terms",
+    "used",
+];
+
+/// Answers a call whose path begins with [`CONTROL`].
+pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace) -> Response {
+    let Some(uri) = opened(request.uri()) else {
+        return ApiError::from(NodeRefusal::GatewayNoRoute { path: shown(request.uri()) }).into_response();
+    };
+    *request.uri_mut() = uri;
+    request.extensions_mut().insert(FromShard);
+    let Ok(response) = server::answer(request, control, pace).await;
+    response
+}
+
+/// The address as the control socket has it, if it is open.
+fn opened(uri: &Uri) -> Option<Uri> {
+    let uri: Uri = uri.path_and_query()?.as_str().strip_prefix(CONTROL)?.parse().ok()?;
+    OPEN.contains(&uri.path().strip_prefix("/v1/")?.split('/').next()?).then_some(uri)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn another_node_reaches_customers_and_never_the_home() {
+        let opened = |path: &str| opened(&format!("{CONTROL}/v1/{path}").parse().unwrap());
+        assert_eq!(opened("peers/ana?limit=1").unwrap(), "/v1/peers/ana?limit=1");
+        for path in "export backup backups stop lock unlock passphrase open query import keys agents mirror".split(' ')
+        {
+            assert_eq!(opened(path), None, "{path}");
+        }
+    }
+}
