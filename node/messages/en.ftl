@@ -124,9 +124,13 @@ node-store-io = The database could not be read or written: { $detail }.
     .try = allod doctor
 node-outcome-unknown = { $cause ->
     [full] The disk is full, and Allod is stopping.
+    [shard] Allod no longer serves its shard, and is stopping.
    *[other] Allod could not write to the disk and is stopping.
     } It does not know whether this change was saved.
-    .try = allod doctor; then start Allod again, and see whether the change is there (allod grants, allod log)
+    .try = { $cause ->
+        [shard] on the machine that serves the shard now, see whether the change is there (allod grants, allod log)
+       *[other] allod doctor; then start Allod again, and see whether the change is there (allod grants, allod log)
+     }
 node-no-room-to-start = Allod cannot start, because the disk is full.
     .try = stop any program that keeps filling the disk, free some space, then allod run
 node-stopped-full = Allod stopped, because the disk is full.
@@ -135,6 +139,16 @@ node-import-cut-short = The disk became full during the import, so only a part o
     .try = free some space, then the same import again; nothing comes in twice
 node-stopping = Allod is stopping.
     .try = allod run
+node-standby = This Allod stands by for shard { $shard }, and answers only once it has taken over.
+    .try = the same on the machine that serves the shard; to see what this one does: allod status
+node-standby-without-shard = Only a home whose store is in PostgreSQL can stand by.
+    .try = allod run; or make a home for a standby: allod store join --url-file FILE --secret-file FILE --shard 0
+node-shard-written = Another Allod is serving shard { $shard } right now.
+    .try = to take over when it stops or fails: allod run --standby
+node-database-awaited = The database has confirmed nothing for { $seconds } seconds. Until it does, Allod answers nobody, since another Allod may have taken over.
+    .try = again in a few seconds; if it lasts, check the database and its replica
+node-shard-left = This Allod no longer serves shard { $shard }, and is stopping.
+    .try = the same on the machine that serves the shard now
 node-engine-fault = Allod stopped because of an internal problem: { $detail }.
     .try = allod doctor
 node-no-route = The control API has nothing at { $path }.

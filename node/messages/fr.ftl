@@ -125,9 +125,13 @@ node-store-io = La base n’a pas pu être lue ou écrite : { $detail }.
     .try = allod doctor
 node-outcome-unknown = { $cause ->
     [full] Le disque est plein, et Allod s’arrête.
+    [shard] Allod ne sert plus sa partition, et s’arrête.
    *[other] Allod n’a pas pu écrire sur le disque et s’arrête.
     } Il ne sait pas si ce changement a été enregistré.
-    .try = allod doctor ; puis relancer Allod, et regarder si le changement est là (allod grants, allod log)
+    .try = { $cause ->
+        [shard] sur la machine qui sert désormais la partition, regarder si le changement est là (allod grants, allod log)
+       *[other] allod doctor ; puis relancer Allod, et regarder si le changement est là (allod grants, allod log)
+     }
 node-no-room-to-start = Allod ne peut pas démarrer, car le disque est plein.
     .try = arrêter tout programme qui remplit le disque, libérer de la place, puis allod run
 node-stopped-full = Allod s’est arrêté, car le disque est plein.
@@ -136,6 +140,16 @@ node-import-cut-short = Le disque s’est rempli pendant l’import, qui n’est
     .try = libérer de la place, puis refaire le même import ; rien n’entre deux fois
 node-stopping = Allod est en train de s’arrêter.
     .try = allod run
+node-standby = Cet Allod est en réserve pour la partition { $shard }, et ne répond qu’après avoir pris le relais.
+    .try = la même chose sur la machine qui sert la partition ; pour voir ce que fait celle-ci : allod status
+node-standby-without-shard = Seul un dossier dont le stockage est dans PostgreSQL peut être mis en réserve.
+    .try = allod run ; ou créer un dossier de réserve : allod store join --url-file FICHIER --secret-file FICHIER --shard 0
+node-shard-written = Un autre Allod sert la partition { $shard } en ce moment.
+    .try = pour prendre le relais quand il s’arrête ou tombe en panne : allod run --standby
+node-database-awaited = La base de données n’a rien confirmé depuis { $seconds } secondes. En attendant, Allod ne répond à personne, car un autre Allod a pu prendre le relais.
+    .try = recommencer dans quelques secondes ; si cela dure, vérifier la base et sa réplique
+node-shard-left = Cet Allod ne sert plus la partition { $shard }, et s’arrête.
+    .try = la même chose sur la machine qui sert désormais la partition
 node-engine-fault = Allod s’est arrêté à cause d’un problème interne : { $detail }.
     .try = allod doctor
 node-no-route = L’interface de commande n’a rien à { $path }.

@@ -50,6 +50,13 @@ page-trouble-gone = That isn’t here any more
 page-trouble-away = The company can’t be reached now
 page-trouble-damaged = Some of your data is damaged, or differs from the other side’s
 page-trouble-refused = Allod couldn’t do that
+page-standby = This Allod stands by
+page-standby-lead = Another machine serves these customers, so open the page there. If it stops or fails, this one takes over by itself.
+page-database-awaited = Allod is waiting for the database
+page-database-awaited-lead = Nothing can be shown or changed until the database answers. Allod then goes on by itself.
+page-shard-left = This Allod is stopping
+page-shard-left-lead = It no longer serves these customers. Open the page on the machine that serves them now.
+page-try-now = Try again
 page-trouble-safe = Everything is as it was before.
 page-trouble-unsure = If you were changing something, it may or may not have been saved. Open Allod again and look.
 

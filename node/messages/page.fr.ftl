@@ -50,6 +50,13 @@ page-trouble-gone = Ce n’est plus ici
 page-trouble-away = L’entreprise est injoignable pour l’instant
 page-trouble-damaged = Une partie de vos données est abîmée, ou diffère de celles d’en face
 page-trouble-refused = Allod n’a pas pu le faire
+page-standby = Cet Allod est en réserve
+page-standby-lead = Une autre machine sert ces clients : ouvrez la page là-bas. Si elle s’arrête ou tombe en panne, celle-ci prend le relais toute seule.
+page-database-awaited = Allod attend la base de données
+page-database-awaited-lead = Rien ne peut être affiché ni modifié tant que la base ne répond pas. Allod reprend ensuite tout seul.
+page-shard-left = Cet Allod s’arrête
+page-shard-left-lead = Il ne sert plus ces clients. Ouvrez la page sur la machine qui les sert désormais.
+page-try-now = Réessayer
 page-trouble-safe = Tout est comme avant.
 page-trouble-unsure = Si vous faisiez un changement, il a peut-être été enregistré, peut-être pas. Rouvrez Allod pour le vérifier.
 

@@ -31,6 +31,7 @@ pub mod errors;
 pub mod gate;
 pub mod input;
 pub mod json;
+pub mod lease;
 pub mod reply;
 pub(crate) mod rows;
 mod rules;

@@ -64,7 +64,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
-    (crate::api::gate::around(router, node), api)
+    let lease = node.lease.clone();
+    (crate::api::lease::around(crate::api::gate::around(router, node), lease), api)
 }
 
 /// This document.

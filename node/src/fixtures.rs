@@ -39,6 +39,8 @@ impl TestHome {
             gateway: Default::default(),
             passphrase: Ways { file, prompt: None },
             locked: false,
+            standby: false,
+            waits: None,
             memory_max_bytes: SHARED_MEMORY_MAX_BYTES,
             make_opener: {
                 let script = Arc::clone(script);

@@ -192,8 +192,9 @@ impl Page {
     }
 
     /// Connects the page with its node, once that has started.
-    pub fn attach(&self, callers: tokio::sync::mpsc::Sender<tokio::io::DuplexStream>, gate: Arc<daemon::gate::Gate>) {
-        self.0.auth.gate.get_or_init(|| gate);
+    pub fn attach(&self, callers: tokio::sync::mpsc::Sender<tokio::io::DuplexStream>, node: &daemon::Node) {
+        self.0.auth.gate.get_or_init(|| Arc::clone(&node.gate));
+        self.0.auth.lease.get_or_init(|| node.lease.clone());
         self.0.client.attach(callers);
     }
 
@@ -277,6 +278,11 @@ impl Page {
     /// Whether the home is a company's. During the first visit, this is what was answered so far.
     pub(crate) fn is_company(&self) -> bool {
         self.0.is_company.load(Ordering::Relaxed)
+    }
+
+    /// Whether the vault is in PostgreSQL, where it has no passphrase and can't be locked.
+    pub(crate) fn is_of_shard(&self) -> bool {
+        self.0.auth.lease.get().is_some_and(daemon::lease::Lease::is_of_shard)
     }
 
     pub(crate) fn set_company(&self, is_company: bool) {

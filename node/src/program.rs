@@ -165,9 +165,15 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         // The daemon watches for signals itself.
         features::CliCommand::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
+            let is_of_shard =
+                allod_core::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             // The runtime waits for its threads, and one of them may be waiting for a reader.
             sandbox::stop_all();
+            if is_of_shard {
+                // Another may be waiting for a database that hangs.
+                threads.shutdown_timeout(std::time::Duration::from_secs(1));
+            }
             match farewell? {
                 Farewell::Interrupted => Err(CliError::Interrupted),
                 Farewell::Asked | Farewell::Terminated => Ok(()),
@@ -268,6 +274,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         passphrase_file: args.passphrase_file,
         prompt: asking::prompt(passphrase_question(session)),
         locked: args.locked,
+        standby: args.standby,
         warn: (!session.screen.is_json()).then(|| warn_in(session.screen.lang())),
         json: session.screen.is_json(),
         lang: session.screen.lang(),

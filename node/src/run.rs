@@ -4,8 +4,15 @@
 //! and the engine's thread, and binds the socket. It then reports readiness on stdout and to systemd. On shutdown the
 //! engine finishes its batch, the store and the connections are closed, callers get their last answers, and the socket
 //! is removed.
+//!
+//! On PostgreSQL the engine is opened, and the network listens, only once the node has taken over its shard. A standby
+//! is ready before that. The shard is released last, when nothing can leave any more.
 
+mod network;
 mod notice;
+mod shard;
+mod store;
+
 use std::{
     io::{self, IsTerminal, Write},
     path::{Path, PathBuf},
@@ -14,33 +21,28 @@ use std::{
 };
 
 use allod_core::{
-    config::{GatewaySettings, KindWord, Ports, Settings, announced},
+    config::{GatewaySettings, KindWord, Settings, announced},
     daemon::{
         LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
         background::Background,
         bridge::{Bridge, Listening},
         clock::{self, Clock},
-        disk_reserve::Reserve,
-        disk_space::{DiskWatch, Space},
         driver::{Driver, ThreadExit},
         engine,
         event_buffer::EventBuffer,
-        gate::{Gate, fingerprint},
         home_watch::Premises,
         init,
+        lease::Lease,
         limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
         logging,
-        node::{Stages, blocking, reached},
-        not_listening,
+        node::{Stages, reached},
         passphrase::Ways,
-        vault_file::{Key, VaultFile},
     },
     failure::{Failure, NodeRefusal},
     market::{clients::Clients, courier::Couriers},
 };
-use allod_crypto::{ProtectionKind, Vault};
 use allod_gateway::listener::Listener;
-use allod_network::{NetworkCommand, NetworkConfig, StartError};
+use allod_network::NetworkCommand;
 use allod_platform::{
     home::{Home, HomeError, own_user},
     local_socket, process, rng, service,
@@ -50,9 +52,11 @@ use allod_protocol::{
     model::refusal::Refusal,
     step::{
         command::{self},
-        store::{Store, StoreFault},
+        store::StoreFault,
     },
 };
+use allod_store::postgres::Ended;
+use futures::future::OptionFuture;
 use serde_json::json;
 use tokio::{
     runtime::Handle,
@@ -61,6 +65,11 @@ use tokio::{
     time::{Instant, sleep, timeout},
 };
 
+use self::{
+    network::{network_config, shut_down, start_network},
+    shard::Takeover,
+    store::{Storage, start_failure},
+};
 use crate::{
     api::{
         self,
@@ -74,9 +83,6 @@ use crate::{
 
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
-
-/// A start writes sled's snapshot, which is smaller than the store's size divided by this.
-const SNAPSHOT_SHARE: u64 = 64;
 
 /// How the daemon is started.
 pub struct RunOptions {
@@ -92,6 +98,8 @@ pub struct RunOptions {
     pub prompt: Option<Prompt>,
     /// Whether the node starts locked and waits for `unlock`.
     pub locked: bool,
+    /// Whether it waits for its turn while another node writes its shard.
+    pub standby: bool,
     /// Tells the person at the terminal which peers know a newer copy of this home.
     pub warn: Option<Warn>,
     pub json: bool,
@@ -113,6 +121,8 @@ pub struct Daemon {
     /// The gateway's URL and its server, if there is one.
     gateway: Option<(String, JoinHandle<()>)>,
     background: Background,
+    /// `None` on a local store.
+    takeover: Option<Takeover>,
     /// Keeps the home locked.
     premises: Premises,
 }
@@ -129,6 +139,10 @@ pub struct Parts {
     pub passphrase: Ways,
     /// Whether it starts without its keys.
     pub locked: bool,
+    /// Whether it waits for its turn while another node writes its shard.
+    pub standby: bool,
+    /// Tells the person at the terminal that the start waits for the shard's last writer.
+    pub waits: Option<Box<dyn FnOnce() + Send + Sync>>,
     /// The page, if it is already open for a first visit.
     pub page: Option<Page>,
     /// While resident memory exceeds this, the network makes and accepts no connection.
@@ -138,7 +152,12 @@ pub struct Parts {
 
 impl From<RunOptions> for Parts {
     fn from(options: RunOptions) -> Self {
+        let lang = options.lang;
+        // Stderr may be closed.
+        let waits = move || drop(writeln!(io::stderr(), "{}", Messages::of(lang).word("run-awaits-writer")));
         Self {
+            standby: options.standby,
+            waits: if options.json { None } else { Some(Box::new(waits)) },
             home: options.home,
             listen: options.listen,
             announce: options.announce,
@@ -155,49 +174,41 @@ impl From<RunOptions> for Parts {
 impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, memory_max_bytes, make_opener } =
-            parts;
+        let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, memory_max_bytes, .. } = parts;
         if init::is_half_made(&dir) {
             return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
         }
         clock::confirm()?;
         let settings = Settings::load(&dir)?;
         let announce = if announce.is_empty() { settings.announce.clone() } else { announced(&announce)? };
-        let make_opener = make_opener(&settings);
+        if parts.standby && settings.store.postgres.is_none() {
+            return Err(NodeRefusal::StandbyWithoutShard {}.into());
+        }
+        let make_opener = (parts.make_opener)(&settings);
         let home = take(&dir).await?;
         let gateway = settings.gateway.clone().overridden_by(gateway);
         if gateway.address.is_some() && settings.kind != KindWord::Vendor {
             return Err(Refusal::OnlyCompanies {}.into());
         }
         let gateway = Listener::bind(&gateway, &dir).await?;
-        let vault_file = Arc::new(VaultFile::of(&dir));
-        let protection = vault_file.read()?.protection();
-        // A vault without a passphrase is always opened.
-        let locked = locked && protection != ProtectionKind::None;
-        let from_file = protection == ProtectionKind::Passphrase && passphrase.has_file();
-        let key = if locked { None } else { Some(passphrase.key(protection)?) };
-        let Opened { vault, store, store_is_new } = {
-            let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.clone());
-            blocking(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
-        };
-        let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
-        let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
-        gate.follow(&*store)?;
-        let store_place = allod_store::place(settings.store.engine, &dir.join(init::STORE))
-            .map_err(|error| Failure::io(&dir, &error))?;
+        let Storage { store, store_is_new, place, shard, vault_file, vault, gate, room, reserve } =
+            match &settings.store.postgres {
+                Some(postgres) => Storage::in_database(&dir, postgres).await?,
+                None => Storage::in_home(&dir, &settings, passphrase, locked).await?,
+            };
+        let lease = shard.clone().map(Lease::of).unwrap_or_default();
 
         let listen = if listen.is_empty() { settings.listens() } else { listen };
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
-        let wanted = network_config(&settings, listen.clone(), memory_max_bytes);
+        let wanted = network_config(&settings, listen, memory_max_bytes);
         let background = Background::start()
             .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
-        let network = start_network(background.handle(), &dir, settings.kind, &wanted, &events_in)?;
-        let reserve = Reserve::of(&dir);
+        let (network, listen) = start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;
         reserve.refill();
         let clock = Clock::start();
         let listening = Listening::announcing(announce);
         let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
-        let (under, markets) = (dir.clone(), Clients::default());
+        let markets = Clients::under(lease.clone());
         let couriers = Couriers::new(background.handle().clone(), markets.clone());
         let driver = Driver {
             gate: Arc::clone(&gate),
@@ -208,7 +219,8 @@ impl Daemon {
             clock,
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
-            room: DiskWatch::new(move || Space::under(&under)),
+            lease: lease.clone(),
+            room,
             reserve,
         };
         let (engine, mut end, _) = driver.start(Handle::current());
@@ -231,13 +243,19 @@ impl Daemon {
             gate,
             event_buffer,
             vault_file,
-            shard: None,
+            shard: shard.clone(),
+            lease,
             make_opener,
             stages: Stages::default(),
             turn: Mutex::new(()),
         });
+        let takeover = shard.map(|shard| Takeover { node: Arc::clone(&node), shard, listen: listen.clone() });
+        let taken = match &takeover {
+            Some(takeover) => takeover.at_start(parts.standby, parts.waits).await,
+            None => Ok(()),
+        };
         let socket = match opened {
-            Ok(()) => Socket::bind(&socket_path),
+            Ok(()) => taken.and_then(|()| Socket::bind(&socket_path)),
             Err(_) => Err(match (&mut end).await.unwrap_or(ThreadExit::Engine("it did not start".to_owned())) {
                 ThreadExit::Store(fault) => start_failure(fault),
                 ended => end_failure(ended),
@@ -246,8 +264,9 @@ impl Daemon {
         let socket = match socket {
             Ok(socket) => socket,
             Err(failure) => {
-                node.engine.stop().await;
+                stop_engine(&node, takeover.as_ref()).await;
                 shut_down(&network).await;
+                node.lease.release().await;
                 return Err(failure);
             }
         };
@@ -256,11 +275,11 @@ impl Daemon {
             let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
             (url, tokio::spawn(door::serve(listener, state, router.clone())))
         });
-        page.set_company(node.settings().kind == allod_core::config::KindWord::Vendor);
-        page.attach(api::server::serve_inside(router.clone(), node.stopping()), Arc::clone(&node.gate));
+        page.set_company(node.settings().kind == KindWord::Vendor);
+        page.attach(api::server::serve_inside(router.clone(), node.stopping()), &node);
         let premises = Premises {
             home,
-            store: store_place,
+            store: place,
             vault_file: Arc::clone(&node.vault_file),
             socket: socket_path,
             socket_gone: socket.gone(),
@@ -268,8 +287,10 @@ impl Daemon {
         let serving = api::server::serve(socket, own_user(), router, Pace::default(), node.stopping());
         let serving = tokio::spawn(serving);
         page.resume().await;
-        node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
-        Ok(Self { node, page, end, network, serving, gateway, background, premises })
+        if takeover.is_none() {
+            node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
+        }
+        Ok(Self { node, page, end, network, serving, gateway, background, takeover, premises })
     }
 
     /// The node.
@@ -284,13 +305,16 @@ impl Daemon {
         &self.premises.socket
     }
 
-    /// Runs until `stop` is called, `told` resolves, or the store or engine fails. Then it shuts down in order.
+    /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is lost. Then it shuts down
+    /// in order.
     pub async fn until(mut self, told: impl Future<Output = Farewell>) -> Result<Farewell, Failure> {
+        let shard_lost = OptionFuture::from(self.takeover.as_ref().map(Takeover::until_lost));
         let ended = tokio::select! {
             farewell = told => Ok(farewell),
             () = reached(self.node.stages.asked.subscribe()) => Ok(Farewell::Asked),
             ended = &mut self.end => Err(end_failure(ended.unwrap_or_else(|_| thread_gone()))),
             failure = self.premises.lost() => Err(failure),
+            Some(failure) = shard_lost => Err(failure),
         };
         // The failure is logged at once, in case the shutdown fails too.
         let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
@@ -301,15 +325,28 @@ impl Daemon {
             let _ = timeout(GOODBYE, self.page.answered()).await;
         }
         self.page.close().await;
-        self.node.engine.stop().await;
+        let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;
         let ended = match ended {
-            Ok(farewell) => match self.end.await.unwrap_or_else(|_| thread_gone()) {
-                ThreadExit::Stopped => Ok(farewell),
-                ended => Err(end_failure(ended)).inspect_err(logged),
-            },
+            Ok(farewell) => {
+                let exit = if has_stopped { self.end.await } else { Ok(ThreadExit::Shard(Ended::Stopped)) };
+                match exit.unwrap_or_else(|_| thread_gone()) {
+                    ThreadExit::Stopped => Ok(farewell),
+                    // All that was acknowledged is durable, so this stop is as good as any.
+                    ThreadExit::Shard(Ended::Stopped) => {
+                        tracing::warn!("the node stops without an answer from its database");
+                        Ok(farewell)
+                    }
+                    ended => Err(end_failure(ended)).inspect_err(logged),
+                }
+            }
             failed => failed,
         };
-        tokio::join!(shut_down(&self.network), self.node.couriers.ended());
+        // The ports are free before the release, since a standby on this machine may want them.
+        let released = async {
+            shut_down(&self.network).await;
+            self.node.lease.release().await;
+        };
+        tokio::join!(released, OptionFuture::from(has_stopped.then(|| self.node.couriers.ended())));
         self.node.stages.engine_stopped.send_replace(Some(ended.clone().map(|_| ())));
         self.node.stages.closing.send_replace(true);
         let _ = self.serving.await;
@@ -403,10 +440,13 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
         if let Some((url, _)) = &daemon.gateway {
             line["gateway"] = url.as_str().into();
         }
-        line["role"] = crate::features::node::routes::ROLE.into();
+        line["role"] = daemon.node().lease.role().into();
         writeln!(out, "{line}")?;
     } else {
         writeln!(out, "{}", Messages::of(lang).word("run-ready"))?;
+        if daemon.node().lease.is_standby() {
+            writeln!(out, "{}", Messages::of(lang).word("run-stands-by"))?;
+        }
         for address in listen {
             writeln!(out, "  {address}")?;
         }
@@ -439,53 +479,17 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
     }
 }
 
-/// The open store, and the vault if a key was given.
-struct Opened {
-    vault: Option<Vault>,
-    store: Box<dyn Store>,
-    store_is_new: bool,
-}
-
-/// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead
-/// of recreated.
-fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
-    let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
-    if let Some(found) = allod_store::kept_by_other(engine, &store_dir) {
-        let path = dir.join(allod_core::config::FILE).display().to_string();
-        return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
+/// Returns whether the engine's thread has ended.
+async fn stop_engine(node: &Node, takeover: Option<&Takeover>) -> bool {
+    match takeover {
+        Some(takeover) => return takeover.stop_engine().await,
+        None => node.engine.stop().await,
     }
-    let attempt = |must_exist| {
-        let _released = Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
-        allod_store::open(engine, &store_dir, must_exist)
-    };
-    // Another program may take the space that was released before the store does.
-    let open = |must_exist| {
-        let again = |fault| if fault == StoreFault::Full { attempt(must_exist) } else { Err(fault) };
-        let store = attempt(must_exist).or_else(again).or_else(again).map_err(start_failure)?;
-        let _released = Reserve::of(dir).release(0);
-        settings.raise_format(dir).map(|()| store)
-    };
-    let Some(key) = key else {
-        let store_is_new = allod_store::is_absent(engine, &store_dir);
-        file.recreate_if_removed()?;
-        return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
-    };
-    let mut vault = file.open(key)?;
-    let store = open(vault.store_created())?;
-    if !vault.store_created() {
-        vault.set_store_created();
-        file.replace(&vault, &mut rng())?;
-    }
-    file.recreate_if_removed()?;
-    Ok(Opened { vault: Some(vault), store, store_is_new: false })
+    true
 }
 
 fn thread_gone() -> ThreadExit {
     ThreadExit::Engine("its thread is gone".to_owned())
-}
-
-fn start_failure(fault: StoreFault) -> Failure {
-    if fault == StoreFault::Full { NodeRefusal::NoRoomToStart {}.into() } else { fault.into() }
 }
 
 fn end_failure(ended: ThreadExit) -> Failure {
@@ -494,65 +498,10 @@ fn end_failure(ended: ThreadExit) -> Failure {
         ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),
         ThreadExit::Store(fault) => fault.into(),
         ThreadExit::Vault(failure) => failure,
+        ThreadExit::Shard(ended) => ended.into(),
         ThreadExit::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
         ThreadExit::Network => NodeRefusal::NetworkFailed { why: "it ended".to_owned() }.into(),
     }
-}
-
-fn network_config(settings: &Settings, listen: Vec<String>, memory_max_bytes: usize) -> NetworkConfig {
-    NetworkConfig { listen, carry_for_others: settings.carries(), memory_max_bytes, ..NetworkConfig::default() }
-}
-
-/// Starts the network on the remembered ports, and saves any that were newly chosen.
-fn start_network(
-    background: &Handle,
-    dir: &Path,
-    kind: KindWord,
-    wanted: &NetworkConfig,
-    events: &mpsc::Sender<allod_network::NetworkEvent>,
-) -> Result<mpsc::Sender<NetworkCommand>, Failure> {
-    const TRIES: u32 = 3;
-    let _there = background.enter();
-    let remembered = Ports::load(dir);
-    let mut ports = remembered.clone();
-    for left in (0..TRIES).rev() {
-        let listen: Vec<_> = match kind {
-            KindWord::Person => wanted.listen.iter().map(|address| ports.choose(address)).collect(),
-            KindWord::Vendor => {
-                let first = allod_network::ports::free(&mut rng());
-                wanted.listen.iter().map(|address| ports.keep(address, first)).collect()
-            }
-        };
-        let may_choose_again = left > 0 && kind == KindWord::Person;
-        let config = NetworkConfig { listen, ..wanted.clone() };
-        match allod_network::start(config, events.clone()) {
-            Ok(network) => {
-                if ports != remembered || !Ports::is_saved(dir) {
-                    let _released = Reserve::of(dir).release(0);
-                    ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
-                }
-                return Ok(network);
-            }
-            // Another process took the port between choosing and binding it.
-            Err(StartError::Listen { address, .. } | StartError::PortTaken { address, .. })
-                if may_choose_again && !wanted.listen.contains(&address) =>
-            {
-                wanted.listen.iter().for_each(|address| ports.forget(address));
-            }
-            Err(error) => return Err(not_listening(error, kind)),
-        }
-    }
-    Err(NodeRefusal::NetworkFailed { why: "no port was free".to_owned() }.into())
-}
-
-async fn shut_down(network: &mpsc::Sender<NetworkCommand>) {
-    let (done, closed) = oneshot::channel();
-    let goodbye = async {
-        if network.send(NetworkCommand::Shutdown { done }).await.is_ok() {
-            let _ = closed.await;
-        }
-    };
-    let _ = timeout(GOODBYE, goodbye).await;
 }
 
 #[cfg(test)]

@@ -17,11 +17,12 @@ pub mod event_buffer;
 #[cfg(test)]
 pub(crate) mod fixtures;
 pub mod gate;
-pub(crate) mod handle;
+pub mod handle;
 pub mod hardening;
 pub mod home_watch;
 pub mod init;
 pub mod keyring;
+pub mod lease;
 pub mod limits;
 pub mod logging;
 pub mod node;

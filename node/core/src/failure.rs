@@ -68,7 +68,7 @@ allod_protocol::refusals! {
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
     StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
     StoreIo { detail: Text } = "node-store-io", Failed;
-    /// The store failed after the engine had handled the command. `cause` is `full` or `other`.
+    /// The store failed after the engine had handled the command. `cause` is `full`, `shard` or `other`.
     OutcomeUnknown { cause: Text } = "node-outcome-unknown", Failed;
     NoRoomToStart { } = "node-no-room-to-start", Failed;
     StoppedFull { } = "node-stopped-full", Failed;
@@ -93,6 +93,13 @@ allod_protocol::refusals! {
     NoShard { } = "node-shard-unknown", NotFound;
     /// The move or the join that began this shard has not ended.
     ShardFilling { shard: Number } = "node-shard-filling", Conflict;
+    /// Another node is the shard's writer, and this one was not started as a standby.
+    ShardWritten { shard: Number } = "node-shard-written", Conflict;
+    StandbyWithoutShard { } = "node-standby-without-shard", Usage;
+    /// With this and the next two, the node is without its shard's lease, and has changed nothing.
+    Standby { shard: Number } = "node-standby", Unreachable;
+    DatabaseAwaited { seconds: Number } = "node-database-awaited", Unreachable;
+    ShardLeft { shard: Number } = "node-shard-left", Unreachable;
     ShardFenced { } = "node-shard-fenced", Failed;
     ShardWentBack { } = "node-shard-went-back", Damaged;
     /// The node stopped while the database was away.

@@ -67,6 +67,8 @@ pub(super) struct SwarmLoop {
     dials_itself: bool,
     /// Whether we listen on loopback only, or not at all.
     listens_locally: bool,
+    /// Whether the listeners were closed for a while.
+    is_hidden: bool,
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
     routes: Routes,
@@ -120,6 +122,7 @@ impl SwarmLoop {
             hints,
             dials_itself: config.dials_itself,
             listens_locally,
+            is_hidden: false,
             expected: Vec::new(),
             routes: Routes::now(),
             watch: Watch::new(Instant::now()),
@@ -240,6 +243,7 @@ impl SwarmLoop {
             NetworkCommand::Expect { addresses } => self.expected = addresses,
             // The caller may have stopped waiting.
             NetworkCommand::Listen { addresses, done } => drop(done.send(self.listen_instead(&addresses))),
+            NetworkCommand::Hide => self.hide(),
             NetworkCommand::Shutdown { .. } => unreachable!("the loop takes it first"),
         }
     }
@@ -260,7 +264,20 @@ impl SwarmLoop {
         self.outbox.must(NetworkEvent::DialFailed { outbound_id, reason });
     }
 
+    fn hide(&mut self) {
+        self.is_hidden = true;
+        for (listener, _) in std::mem::take(&mut self.listening) {
+            self.swarm.remove_listener(listener);
+        }
+        for peer in Vec::from_iter(self.swarm.connected_peers().copied()) {
+            let _ = self.swarm.disconnect_peer_id(peer);
+        }
+    }
+
     fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
+        if self.is_hidden {
+            return listen(&mut self.swarm, addresses, false).map(|_| self.is_hidden = false);
+        }
         if !self.listens_locally {
             // We already listen beyond loopback, so others reach us as soon as this machine has a network.
             return Ok(());

@@ -150,6 +150,8 @@ pub enum NetworkCommand {
     Expect { addresses: Vec<String> },
     /// Replaces the loopback listeners by these addresses. If binding fails, the old listeners stay.
     Listen { addresses: Vec<String>, done: oneshot::Sender<Result<(), StartError>> },
+    /// Closes the listeners and all connections, until the next `Listen`. The listen addresses stay as they were told.
+    Hide,
     /// Flushes answers and closes all connections, then signals `done`.
     Shutdown { done: oneshot::Sender<()> },
 }

@@ -12,6 +12,8 @@ use libp2p::{Multiaddr, multiaddr::Protocol};
 use rand_core::CryptoRng;
 use socket2::{Domain, Socket, Type};
 
+use crate::StartError;
+
 /// The ports that we choose from. They lie above those of well-known services and below the ephemeral range.
 const OWN_PORTS: std::ops::Range<u16> = 10_000..32_000;
 
@@ -47,6 +49,21 @@ pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
     let (at, kind) = bound(address).filter(|(at, _)| at.port() != 0)?;
     let refused = bind_alone(at, kind).err()?;
     (refused.kind() == io::ErrorKind::AddrInUse).then_some(at.port())
+}
+
+/// Checks that this machine could listen at an address if its port were free, without using that port.
+///
+/// # Errors
+/// If the address has no supported form, or names an IP address that this machine lacks.
+pub fn confirm(address: &str) -> Result<(), StartError> {
+    let is_supported = |parsed: &Multiaddr| {
+        let rest = Vec::from_iter(parsed.iter().skip(1));
+        matches!(rest[..], [Protocol::Tcp(_)] | [Protocol::Udp(_), Protocol::QuicV1])
+    };
+    let place = address.parse().ok().filter(is_supported).as_ref().and_then(bound);
+    let (at, kind) = place.ok_or_else(|| StartError::BadAddress { address: address.to_owned() })?;
+    bind_alone(SocketAddr::new(at.ip(), 0), kind)
+        .map_err(|error| StartError::Listen { address: address.to_owned(), reason: error.to_string() })
 }
 
 /// Chooses a random port that is free for both TCP and UDP. If 100 tries find none, it returns the first that it tried.

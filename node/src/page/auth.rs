@@ -13,7 +13,7 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
-use allod_core::daemon::gate::Gate;
+use allod_core::daemon::{gate::Gate, lease::Lease};
 use axum::{
     extract::{FromRequestParts, Path, Request, State},
     http::{
@@ -32,7 +32,7 @@ use subtle::ConstantTimeEq;
 
 use super::{
     Page,
-    document::{bare, come_in_first},
+    document::{bare, come_in_first, not_serving},
     letters,
     locale::Locale,
     locked,
@@ -68,6 +68,7 @@ const PUBLIC: [&str; 2] = ["/link", "/style.css"];
 #[derive(Default)]
 pub struct Auth {
     pub gate: OnceLock<Arc<Gate>>,
+    pub lease: OnceLock<Lease>,
     tickets: Mutex<VecDeque<(String, Instant)>>,
     sessions: Mutex<VecDeque<Session>>,
     /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set
@@ -212,7 +213,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
             Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.0.auth.ticket())).into_response()
         }
         Verdict::Foreign => come_in_first(&page),
-        Verdict::Ours => until_guarded(&page, request, next).await,
+        Verdict::Ours => while_leased(&page, request, next).await,
     };
     let headers = response.headers_mut();
     for (name, value) in [
@@ -224,6 +225,17 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
         headers.insert(name, HeaderValue::from_static(value));
     }
     response
+}
+
+/// Shows one screen in place of all others while the node is without its shard's lease. The page has caches of its own.
+async fn while_leased(page: &Page, request: Request, next: Next) -> Response {
+    let path = request.uri().path();
+    let is_personal = !PUBLIC.contains(&path) && !path.starts_with("/in/");
+    let lease = page.0.auth.lease.get().filter(|lease| lease.is_of_shard() && is_personal);
+    let Some(lease) = lease else { return until_guarded(page, request, next).await };
+    let method = request.method().clone();
+    let answer = crate::api::lease::under(lease, &method, until_guarded(page, request, next)).await;
+    answer.unwrap_or_else(|failure| not_serving(page, &failure, &method))
 }
 
 /// Runs the request, but aborts it if the first assistant is added meanwhile. A program could otherwise start a form

@@ -105,7 +105,9 @@ impl PageContext {
                         }
                     }
                 }
-                form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.word("page-lock")) } }
+                @if !self.page.is_of_shard() {
+                    form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.word("page-lock")) } }
+                }
             }
             main #page tabindex="-1" data-stopped=(locale.text("page-stopped", [])) {
                 @if let Some(said) = &self.said { div.said #said role="status" { (said) } }

@@ -55,6 +55,7 @@ fn a_node_that_a_person_starts_makes_no_connection_over_the_limit_of_memory() {
         passphrase_file: None,
         prompt: None,
         locked: false,
+        standby: false,
         warn: None,
         json: false,
         lang: Lang::English,

@@ -132,9 +132,11 @@ async fn settings(context: PageContext) -> Shown {
         section.part {
             h2 { (locale.word("page-settings-in")) }
             ul.ledger {
-                li {
-                    h3 { (locale.word("page-passphrase")) } p { (locale.word("page-passphrase-what")) }
-                    details { summary { (locale.word("page-change-it")) } (passphrase_form(&context)) }
+                @if !context.page.is_of_shard() {
+                    li {
+                        h3 { (locale.word("page-passphrase")) } p { (locale.word("page-passphrase-what")) }
+                        details { summary { (locale.word("page-change-it")) } (passphrase_form(&context)) }
+                    }
                 }
                 li {
                     h3 { (locale.word("page-words-word")) } p { (locale.word("page-words-what")) }
@@ -146,10 +148,14 @@ async fn settings(context: PageContext) -> Shown {
                     }
                 }
                 @if context.is_protected() { (super::restart::setting(&context)) }
-                li {
-                    h3 { (locale.word("page-lock")) }
-                    p { (locale.word("page-lock-what")) }
-                    form method="post" action=(context.to("/lock")) { button.second { (locale.word("page-lock-now")) } }
+                @if !context.page.is_of_shard() {
+                    li {
+                        h3 { (locale.word("page-lock")) }
+                        p { (locale.word("page-lock-what")) }
+                        form method="post" action=(context.to("/lock")) {
+                            button.second { (locale.word("page-lock-now")) }
+                        }
+                    }
                 }
             }
         }
@@ -320,7 +326,7 @@ impl PageContext {
     /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what is sent.
     fn is_protected(&self) -> bool {
         let vault = allod_core::daemon::vault_file::VaultFile::of(self.page.home()).read();
-        !vault.is_ok_and(|vault| vault.protection() == allod_crypto::ProtectionKind::None)
+        !self.page.is_of_shard() && !vault.is_ok_and(|vault| vault.protection() == allod_crypto::ProtectionKind::None)
     }
 }
 

@@ -29,6 +29,7 @@ pub struct Reserve {
     home: PathBuf,
     /// The home directory as it was at the start, if it could be opened.
     place: Option<Arc<Pinned>>,
+    is_kept: bool,
 }
 
 /// A guard for released space. Dropping it reserves what is left again.
@@ -39,11 +40,20 @@ impl Reserve {
     /// The reserve of this home, whether or not its file exists.
     #[must_use]
     pub fn of(home: &Path) -> Self {
-        Self { home: home.to_owned(), place: Pinned::of(home).ok().map(Arc::new) }
+        Self { home: home.to_owned(), place: Pinned::of(home).ok().map(Arc::new), is_kept: true }
+    }
+
+    /// No reserve, for a home whose rows are not on its disk.
+    #[must_use]
+    pub fn none() -> Self {
+        Self { home: PathBuf::new(), place: None, is_kept: false }
     }
 
     /// Releases enough space for a write of this size, if the disk lacks it.
     pub fn release(&self, size_bytes: u64) -> Released {
+        if !self.is_kept {
+            return Released(None);
+        }
         let needed = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
         let lacking = Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
         if lacking == 0 {
@@ -57,7 +67,10 @@ impl Reserve {
 
     /// Creates or completes the file, if the disk has any free space.
     pub fn refill(&self) {
-        if self.held_bytes() < RESERVE_MAX_BYTES && Space::under(&self.home).is_some_and(|space| space.free_bytes > 0) {
+        if self.is_kept
+            && self.held_bytes() < RESERVE_MAX_BYTES
+            && Space::under(&self.home).is_some_and(|space| space.free_bytes > 0)
+        {
             self.take_what_is_free();
         }
     }

@@ -13,7 +13,11 @@
 //!
 //! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then
 //! refused until `unlock` supplies a new engine.
+//!
+//! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and before each message
+//! leaves. A process can be frozen at any of these points, and most reads come from a cache.
 
+mod exit;
 mod snapshot;
 mod trace;
 
@@ -46,6 +50,7 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
+pub use self::exit::ThreadExit;
 use super::{
     bridge::Bridge,
     clock::Clock,
@@ -55,6 +60,7 @@ use super::{
     event_buffer::EventBuffer,
     gate::Gate,
     handle::{EngineHandle, Order, Reply, StoreState},
+    lease::Lease,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
     vault_file::{self, VaultFile},
 };
@@ -65,52 +71,6 @@ const SLEEP_MAX: Duration = Duration::from_secs(30);
 /// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
 /// which takes a minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
-
-/// Why the thread ended.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ThreadExit {
-    /// It was ordered to stop.
-    Stopped,
-    /// A commit or a read failed.
-    Store(StoreFault),
-    /// The vault's file could not be replaced.
-    Vault(Failure),
-    /// A step panicked, because an invariant was broken.
-    Engine(String),
-    /// The network task has ended.
-    Network,
-}
-
-impl ThreadExit {
-    /// The failure for a command that the engine has handled, whose commit may have happened.
-    fn after_handling(&self) -> Failure {
-        match self {
-            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into(),
-            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => {
-                NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
-            }
-            _ => self.last_word(),
-        }
-    }
-
-    /// The failure for an order that changed no row.
-    fn last_word(&self) -> Failure {
-        match self {
-            Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
-            Self::Store(StoreFault::Damaged { .. }) => Refusal::Damaged {}.into(),
-            Self::Store(StoreFault::Io { .. }) => Refusal::StoreFailed {}.into(),
-            Self::Vault(failure) => failure.clone(),
-            Self::Engine(detail) => NodeRefusal::EngineFault { detail: detail.clone() }.into(),
-            Self::Stopped | Self::Network => NodeRefusal::Stopping {}.into(),
-        }
-    }
-}
-
-impl From<StoreFault> for ThreadExit {
-    fn from(fault: StoreFault) -> Self {
-        Self::Store(fault)
-    }
-}
 
 /// The resources that the thread owns.
 pub struct Driver {
@@ -124,6 +84,7 @@ pub struct Driver {
     pub room: DiskWatch,
     pub reserve: Reserve,
     pub gate: Arc<Gate>,
+    pub lease: Lease,
 }
 
 impl Driver {
@@ -132,6 +93,7 @@ impl Driver {
     pub fn start(self, runtime: Handle) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
         let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
         let (end_told, end) = oneshot::channel();
+        let lease = self.lease.clone();
         let work = move || {
             let mut running = Running {
                 machine: None,
@@ -148,6 +110,9 @@ impl Driver {
             // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
                 Ok(Ok(done)) => (ThreadExit::Stopped, Some(done)),
+                Ok(Err(ended @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => {
+                    (running.driver.lease.ended().map_or(ended, ThreadExit::Shard), None)
+                }
                 Ok(Err(ended)) => (ended, None),
                 Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
             };
@@ -162,7 +127,7 @@ impl Driver {
             }
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
-        (EngineHandle(orders_in), end, thread.expect("the system can start one more thread at start"))
+        (EngineHandle { orders: orders_in, lease }, end, thread.expect("the system can start one more thread at start"))
     }
 }
 
@@ -243,6 +208,7 @@ impl Running {
         }
         let mut together = Together::default();
         let mut next = Some(self.wait());
+        self.await_lease()?;
         self.look_at_room(&mut together)?;
         let mut count = 0;
         let mut control = None;
@@ -269,6 +235,11 @@ impl Running {
         }
         self.finish(together)?;
         Ok(control)
+    }
+
+    /// Blocks while a running engine is without its shard's lease.
+    fn await_lease(&self) -> Result<(), ThreadExit> {
+        if self.machine.is_some() { self.driver.lease.renew().map_err(ThreadExit::Shard) } else { Ok(()) }
     }
 
     /// Refills the disk reserve, and tells the engine when the disk becomes or stops being nearly full or full.
@@ -336,6 +307,7 @@ impl Running {
     fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), ThreadExit> {
         let mut effects = effects.into_iter().peekable();
         while let Some(effect) = effects.next() {
+            self.await_lease()?;
             self.perform(effect)?;
             // An import causes an event for each field. Consecutive events wake the watchers only once.
             let mut events = Vec::new();
@@ -395,7 +367,8 @@ impl Running {
         let Some(machine) = &mut self.machine else { return Ok(None) };
         let Driver { store, clock, rng, .. } = &mut self.driver;
         let store: &dyn View = &**store;
-        Ok(machine.message_bytes(message, clock.now(), &mut **rng, store)?)
+        let bytes = machine.message_bytes(message, clock.now(), &mut **rng, store)?;
+        self.await_lease().map(|()| bytes)
     }
 
     fn control(&mut self, order: Order) -> Result<(), ThreadExit> {
@@ -541,7 +514,7 @@ impl Running {
         self.orders.close();
         while let Ok(order) = self.orders.try_recv() {
             if let Order::Command { told, .. } = order {
-                let _ = told.send(Err(ended.last_word()));
+                let _ = told.send(Err(self.driver.lease.confirm().err().unwrap_or_else(|| ended.last_word())));
             }
         }
     }

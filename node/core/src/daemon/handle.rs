@@ -15,7 +15,7 @@ use tokio::sync::{
 };
 use zeroize::Zeroizing;
 
-use super::{backup::Made, engine::Opener};
+use super::{backup::Made, engine::Opener, lease::Lease};
 use crate::{
     config::Settings,
     failure::{Failure, NodeRefusal},
@@ -53,18 +53,27 @@ pub struct StoreState {
 }
 
 /// The sending end of the engine's queue.
+///
+/// On PostgreSQL, all that reads or writes rows waits for the shard's lease. So background work begins at a takeover,
+/// and rests during an outage of the database.
 #[derive(Clone)]
-pub struct EngineHandle(pub(super) mpsc::Sender<Order>);
+pub struct EngineHandle {
+    pub(super) orders: mpsc::Sender<Order>,
+    pub(super) lease: Lease,
+}
 
 impl EngineHandle {
     /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
+        self.leased().await?;
         let (told, answer) = oneshot::channel();
-        self.0.try_send(Order::Command { command: command.erase(), told }).map_err(|error| match error {
+        self.orders.try_send(Order::Command { command: command.erase(), told }).map_err(|error| match error {
             TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
             TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
         })?;
         let answer = answer.await.map_err(|_| NodeRefusal::Stopping {})??;
+        // The process may have been frozen since the engine answered, and its caller may be about to send something.
+        self.leased().await.map_err(|_| NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() })?;
         Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
     }
 
@@ -85,22 +94,30 @@ impl EngineHandle {
 
     /// The store's state. `None` if the thread is gone.
     pub async fn store(&self) -> Option<StoreState> {
+        self.leased().await.ok()?;
         self.tell(|told| Order::Store { told }).await
     }
 
     /// Reads the whole store once. `None` if the thread is gone.
     pub(crate) async fn check_store(&self) -> Option<Result<(), StoreFault>> {
+        self.leased().await.ok()?;
         self.tell(|told| Order::CheckStore { told }).await
     }
 
     /// Writes a backup into an empty file, between two steps. Fails while the node is locked.
     pub async fn backup(&self, file: File, settings: Settings) -> Result<Made, Failure> {
-        self.try_tell(|told| Order::Backup { file, settings, told }).await
+        self.leased().await?;
+        let made = self.try_tell(|told| Order::Backup { file, settings, told }).await?;
+        self.leased().await.map(|()| made)
     }
 
     /// Ends the thread; returns when its store is closed.
     pub async fn stop(&self) {
         let _ = self.tell(|done| Order::Stop { done }).await;
+    }
+
+    async fn leased(&self) -> Result<(), Failure> {
+        if self.lease.held().await { Ok(()) } else { self.lease.confirm() }
     }
 
     async fn try_tell<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
@@ -109,7 +126,7 @@ impl EngineHandle {
 
     async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
         let (told, answer) = oneshot::channel();
-        self.0.send(order(told)).await.ok()?;
+        self.orders.send(order(told)).await.ok()?;
         answer.await.ok()
     }
 }

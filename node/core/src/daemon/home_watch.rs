@@ -14,8 +14,8 @@ use crate::failure::{Failure, NodeRefusal};
 /// The files of a running node. The home stays locked as long as this value lives.
 pub struct Premises {
     pub home: Home,
-    /// The store's data file.
-    pub store: Pinned,
+    /// The store's data file, unless the rows are in PostgreSQL.
+    pub store: Option<Pinned>,
     pub vault_file: Arc<VaultFile>,
     /// The control socket.
     pub socket: PathBuf,
@@ -27,7 +27,7 @@ impl Premises {
     /// Returns when the home or the store has been moved, or the clock is before 1970.
     pub async fn lost(&self) -> Failure {
         loop {
-            if let Some(gone) = [self.home.place(), &self.store].into_iter().find(|place| !place.is_kept()) {
+            if let Some(gone) = [self.home.place()].into_iter().chain(&self.store).find(|place| !place.is_kept()) {
                 return NodeRefusal::HomeMoved { home: gone.path().display().to_string() }.into();
             }
             if let Err(failure) = clock::confirm() {

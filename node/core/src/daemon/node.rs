@@ -25,6 +25,7 @@ use super::{
     event_buffer::EventBuffer,
     gate::{Gate, fingerprint},
     handle::EngineHandle,
+    lease::Lease,
     not_listening, passphrase,
     vault_file::{self, Key, VaultFile},
 };
@@ -49,6 +50,7 @@ pub struct Node {
     pub vault_file: Arc<VaultFile>,
     /// The hold on a shard, if the store is in PostgreSQL.
     pub shard: Option<Arc<Shard>>,
+    pub lease: Lease,
     pub make_opener: MakeOpener,
     pub stages: Stages,
     /// Whether the store was created during a locked start, before the vault could say whether one had existed.
@@ -144,6 +146,7 @@ impl Node {
 
     /// Wipes all keys from memory.
     pub async fn lock(&self) -> Result<(), Failure> {
+        self.confirm_own_vault()?;
         let _turn = self.turn.lock().await;
         let locked = self.engine.lock().await;
         self.couriers.ended().await;
@@ -167,6 +170,7 @@ impl Node {
 
     /// Checks that this is the passphrase of the vault that the engine was opened with.
     pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
+        self.confirm_own_vault()?;
         let _turn = self.gate.checking.lock().await;
         // Before the first unlock, nothing proves that the vault file belongs to this home.
         self.gate.vault.get().ok_or(Refusal::Locked {})?;
@@ -176,6 +180,7 @@ impl Node {
     /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so that is refused while
     /// an assistant is connected.
     pub async fn change_passphrase(&self, old: Key, new: Option<Zeroizing<String>>) -> Result<(), Failure> {
+        self.confirm_own_vault()?;
         let _turn = self.turn.lock().await;
         let new = new.map(passphrase::checked).transpose()?;
         let mut vault = self.open(old).await?;
@@ -251,6 +256,11 @@ impl Node {
         F: Future<Output = Result<T, Failure>> + Send + 'static,
     {
         tokio::spawn(work(Arc::clone(self))).await.unwrap_or_else(|_| Err(task_failed()))
+    }
+
+    /// Refuses what concerns a passphrase, if the vault is in the database.
+    pub fn confirm_own_vault(&self) -> Result<(), Failure> {
+        if self.shard.is_some() { Err(NodeRefusal::VaultInDatabase {}.into()) } else { Ok(()) }
     }
 
     /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked start can't check it.

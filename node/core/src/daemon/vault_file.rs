@@ -4,11 +4,13 @@
 //! rotated key can't come back.
 //!
 //! Without its vault a home is lost. So a running node holds the file open, and writes it again if it is removed.
+//!
+//! A home on PostgreSQL has no such file. Its vault comes with the takeover, and is replaced in the shard's row.
 
 use std::{
     io::{self, Read},
     path::{Path, PathBuf},
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
     thread,
     time::{Duration, Instant},
 };
@@ -18,13 +20,14 @@ use allod_platform::{
     home::{Pinned, open_file, replace_file},
     process::is_out_of_files,
 };
+use allod_store::postgres::Shard;
 use rand_core::CryptoRng;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
 use super::limits::FILES_AWAITED;
 use crate::{
-    config::VAULT_MAX_BYTES,
+    config::{Settings, VAULT_MAX_BYTES},
     failure::{Failure, NodeRefusal},
 };
 
@@ -41,20 +44,45 @@ pub enum Key {
 }
 
 /// A home's vault file.
-#[derive(Debug)]
 pub struct VaultFile {
     path: PathBuf,
     /// The home directory as it was at the start, if it could be opened.
     place: Option<Pinned>,
     /// The current file, held open. The mutex also serialises replacements.
     newest: Mutex<Option<Pinned>>,
+    in_database: Option<InDatabase>,
+}
+
+struct InDatabase {
+    shard: Arc<Shard>,
+    /// What the shard's row holds, from the takeover on. Reading it never waits for the database.
+    bytes: Mutex<Option<Zeroizing<Vec<u8>>>>,
+}
+
+impl InDatabase {
+    fn bytes(&self) -> MutexGuard<'_, Option<Zeroizing<Vec<u8>>>> {
+        self.bytes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
 }
 
 impl VaultFile {
     /// Refers to the vault file of this home, without reading it.
     #[must_use]
     pub fn of(home: &Path) -> Self {
-        Self { path: home.join(FILE), place: Pinned::of(home).ok(), newest: Mutex::default() }
+        Self { path: home.join(FILE), place: Pinned::of(home).ok(), newest: Mutex::default(), in_database: None }
+    }
+
+    /// Refers to the vault of this shard. It can be read after [`VaultFile::take_over`].
+    #[must_use]
+    pub fn in_database(home: &Path, shard: Arc<Shard>) -> Self {
+        Self { in_database: Some(InDatabase { shard, bytes: Mutex::default() }), ..Self::of(home) }
+    }
+
+    /// Keeps the bytes that a takeover has found.
+    pub fn take_over(&self, bytes: Zeroizing<Vec<u8>>) {
+        if let Some(place) = &self.in_database {
+            *place.bytes() = Some(bytes);
+        }
     }
 
     /// The file's path.
@@ -71,11 +99,25 @@ impl VaultFile {
 
     /// Reads the file without unlocking it.
     pub fn read(&self) -> Result<LockedVault, Failure> {
+        let bytes = match &self.in_database {
+            Some(place) => place.bytes().clone().ok_or(NodeRefusal::Standby { shard: place.shard.number().into() })?,
+            None => self.read_file()?,
+        };
+        Vault::read(&bytes).map_err(|error| match error {
+            VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),
+            VaultError::Newer { version } => NodeRefusal::VaultNewer { version: version.into() }.into(),
+        })
+    }
+
+    fn read_file(&self) -> Result<Zeroizing<Vec<u8>>, Failure> {
         let mut bytes = Zeroizing::new(Vec::new());
         let read = open_file(&self.path).and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes));
         match read {
             Ok(_) => {}
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                if Settings::load(self.home()).is_ok_and(|settings| settings.store.postgres.is_some()) {
+                    return Err(NodeRefusal::VaultInDatabase {}.into());
+                }
                 let home = self.home().display().to_string();
                 return Err(NodeRefusal::NoVault { home }.into());
             }
@@ -84,10 +126,7 @@ impl VaultFile {
         if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > VAULT_MAX_BYTES {
             return Err(NodeRefusal::VaultDamaged {}.into());
         }
-        Vault::read(&bytes).map_err(|error| match error {
-            VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),
-            VaultError::Newer { version } => NodeRefusal::VaultNewer { version: version.into() }.into(),
-        })
+        Ok(bytes)
     }
 
     /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
@@ -119,6 +158,10 @@ impl VaultFile {
 
     /// Replaces the file atomically and durably.
     pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
+        if let Some(place) = &self.in_database {
+            let bytes = Zeroizing::new(vault.to_bytes(rng).to_vec());
+            return Ok(place.shard.replace_vault(&bytes).map(|()| self.take_over(bytes))?);
+        }
         let mut newest = self.newest();
         *newest = self.write(&vault.to_bytes(rng), newest.take())?;
         Ok(())
@@ -127,7 +170,7 @@ impl VaultFile {
     /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be called again.
     pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
         let mut newest = self.newest();
-        if newest.as_ref().is_some_and(Pinned::is_kept) {
+        if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
             return Ok(false);
         }
         match (Pinned::of(&self.path), &*newest) {

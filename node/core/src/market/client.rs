@@ -19,6 +19,7 @@ use super::json::{
     About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
 };
 use crate::{
+    daemon::lease::Lease,
     failure::{Failure, NodeRefusal},
     http_client::{self, Reach},
 };
@@ -85,6 +86,7 @@ struct Shared {
     posts: Semaphore,
     /// When the last call ended, and whether a market answered it.
     last: Mutex<Option<(Instant, bool)>>,
+    lease: Lease,
 }
 
 /// Cuts an agent's connections when it is dropped with the agent still inside.
@@ -100,8 +102,13 @@ impl Client {
     /// Contacts nobody yet.
     #[must_use]
     pub fn new(access: &MarketAccess) -> Self {
+        Self::under(access, Lease::default())
+    }
+
+    /// A client whose calls wait for this lease. A node that was replaced must neither post nor empty the boxes.
+    pub(super) fn under(access: &MarketAccess, lease: Lease) -> Self {
         let (idle_readers, last, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
-        Self(Arc::new(Shared { access: access.clone(), agent: agent(access), idle_readers, posts, last }))
+        Self(Arc::new(Shared { access: access.clone(), agent: agent(access), idle_readers, posts, last, lease }))
     }
 
     /// Cuts its connections. Every later call of it and its clones fails.
@@ -186,7 +193,7 @@ impl Client {
         body: Vec<u8>,
         wait_s: u64,
     ) -> Result<T, MarketError> {
-        if self.0.posts.is_closed() {
+        if !self.0.lease.held().await || self.0.posts.is_closed() {
             return Err(MarketError::Unreachable);
         }
         let reader = || lock(&self.0.idle_readers).pop().or_else(|| agent(&self.0.access));

@@ -9,6 +9,7 @@ use allod_protocol::model::market::{MarketAccess, NamedBy};
 use tokio::sync::watch;
 
 use super::client::Client;
+use crate::daemon::lease::Lease;
 
 /// Strangers name markets too. Beyond this many, the clients of those are made anew.
 const CACHED_MAX: usize = 64;
@@ -18,9 +19,16 @@ const CACHED_MAX: usize = 64;
 pub struct Clients {
     cached: Arc<Mutex<HashMap<MarketAccess, Client>>>,
     changed: watch::Sender<()>,
+    lease: Lease,
 }
 
 impl Clients {
+    /// Clients whose calls wait for this lease.
+    #[must_use]
+    pub fn under(lease: Lease) -> Self {
+        Self { lease, ..Self::default() }
+    }
+
     /// The client for this market. It contacts nobody yet.
     #[must_use]
     pub fn get(&self, access: &MarketAccess) -> Client {
@@ -28,7 +36,7 @@ impl Clients {
         if cached.len() >= CACHED_MAX && !cached.contains_key(access) {
             cached.retain(|known, _| known.named_by != NamedBy::Others);
         }
-        cached.entry(access.clone()).or_insert_with(|| Client::new(access)).clone()
+        cached.entry(access.clone()).or_insert_with(|| Client::under(access, self.lease.clone())).clone()
     }
 
     /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and wakes the watchers.

@@ -53,11 +53,11 @@ impl SwarmLoop {
                 self.listening.push((listener_id, address));
                 self.tell_listening();
             }
-            SwarmEvent::ExpiredListenAddr { listener_id, address } => {
+            SwarmEvent::ExpiredListenAddr { listener_id, address } if !self.is_hidden => {
                 self.listening.retain(|known| *known != (listener_id, address.clone()));
                 self.tell_listening();
             }
-            SwarmEvent::ListenerClosed { listener_id, .. } => {
+            SwarmEvent::ListenerClosed { listener_id, .. } if !self.is_hidden => {
                 self.listening.retain(|(listener, _)| *listener != listener_id);
                 self.tell_listening();
             }

@@ -30,6 +30,8 @@ async fn started(home: &TestHome) -> Daemon {
         gateway: Default::default(),
         passphrase: Ways { file: None, prompt: None },
         locked: false,
+        standby: false,
+        waits: None,
         memory_max_bytes: SHARED_MEMORY_MAX_BYTES,
         make_opener: Box::new(engine::make_opener),
     };

@@ -32,7 +32,7 @@ use tokio::{sync::Semaphore, task::JoinSet, time::timeout};
 
 use super::{caller::Caller, calls, inner};
 use crate::api::{
-    Api, ApiError,
+    Api, ApiError, lease,
     server::{self, ACCEPT_PAUSE, Pace},
 };
 
@@ -114,7 +114,14 @@ impl Door {
         Ok(response)
     }
 
-    async fn answer_program(&self, mut request: Request<Incoming>, seat: Arc<Seat>) -> Result<Response, Infallible> {
+    async fn answer_program(&self, request: Request<Incoming>, seat: Arc<Seat>) -> Result<Response, Infallible> {
+        let method = request.method().clone();
+        let answer = async { self.answer_here(request, seat).await.unwrap_or_else(|never| match never {}) };
+        let answer = lease::under(&self.api.node().lease, &method, answer).await;
+        Ok(answer.unwrap_or_else(|failure| closing(refusal(failure, None))))
+    }
+
+    async fn answer_here(&self, mut request: Request<Incoming>, seat: Arc<Seat>) -> Result<Response, Infallible> {
         let path = request.uri().path();
         let person = path.split('/').find_map(RelationshipId::whole);
         let is_open = request.method() == Method::GET && path == calls::DOCUMENT;
@@ -166,6 +173,7 @@ fn refusal(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
         names.for_each(|(_, name)| *name = Fact::Text(person.long()));
     }
+    let is_away = is_away || lease::is_of_lease(&failure);
     let (code, mut response) = (failure.code, ApiError(failure).into_response());
     if is_away {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;

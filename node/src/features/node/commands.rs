@@ -122,6 +122,8 @@ pub struct RunArgs {
     pub passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
     pub locked: bool,
+    #[arg(long)]
+    pub standby: bool,
     /// What `open` starts where there is no home yet.
     #[arg(long, hide = true)]
     pub first_visit: bool,
@@ -154,7 +156,12 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         .text("version", &status.version)
         .text("up", time_text::show_duration(up, screen.lang()));
     screen.say("status-up", &facts)?;
-    if status.vault == "sealed" {
+    let shard = Facts::none().number("shard", status.shard.into()).text("role", &status.role);
+    if let Some(since) = &status.database_awaited_since {
+        screen.say("status-database-awaited", &shard.text("since", screen.time(since)))?;
+    } else if status.store.engine == allod_store::postgres::PostgresStore::ENGINE {
+        screen.say("status-shard", &shard)?;
+    } else if status.vault == "sealed" {
         screen.say("status-sealed", &Facts::none())?;
     }
     let older_than: Vec<String> = status.older_than.iter().map(forms::text).collect();
@@ -174,16 +181,17 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
     let size = |bytes: u64| counted("status-store-value", &[("kib", Some(bytes.div_ceil(1024)))]);
     let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
     let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
+    let serves = status.role == "writer" && status.database_awaited_since.is_none();
     screen.properties(&[
         ("column-addresses", forms::texts(&status.listen)),
         ("status-announced", forms::texts(&status.announce)),
-        ("status-reach", screen.term("status-reach", &status.reach)),
+        ("status-reach", if serves { screen.term("status-reach", &status.reach) } else { String::new() }),
         ("gateway-label", forms::text(&status.gateway)),
         ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
         ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
         ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),
         ("status-due", counted("status-due-value", &[("due", status.due)])),
-        ("status-store", size(status.store.bytes)),
+        ("status-store", if serves { size(status.store.bytes) } else { String::new() }),
         ("status-memory", size(status.rss_bytes)),
         ("status-index", status.index_bytes.map(size).unwrap_or_default()),
     ])?;

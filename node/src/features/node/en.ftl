@@ -34,6 +34,8 @@ init-ask-name-again = Type a short name.
 run-ready = ready
 run-announced = Others are told to call:
 run-locked = Allod is locked. Nobody can reach you until you open it: allod unlock
+run-stands-by = This Allod stands by. It takes over when the one that serves its shard stops or fails.
+run-awaits-writer = This shard was not handed back. Allod waits up to ten seconds, in case another Allod still serves it.
 run-stays = Leave this window open: Allod runs as long as it does. To start it with your computer: allod service install
 service-installed = Allod starts when you log in.
 service-needs-desktop = There is no systemd for you here, so Allod only starts when you log in to a desktop.
@@ -45,6 +47,14 @@ lock-done = Allod is locked. To open it again: allod unlock
 unlock-done = Allod is unlocked.
 status-up = { $name }'s Allod has been running for { $up } (version { $version }).
 status-sealed = Allod is locked. To open it: allod unlock
+status-shard = { $role ->
+    [standby] It stands by for shard { $shard }, and takes over when the Allod that serves it stops or fails.
+   *[writer] It serves shard { $shard }, which is kept in PostgreSQL.
+ }
+status-database-awaited = { $role ->
+    [standby] It stands by for shard { $shard }, and has been waiting for the database since { $since }.
+   *[writer] It has been waiting for the database since { $since }. Until that is back, it serves nobody of shard { $shard }.
+ }
 status-disk-short = The disk is nearly full, so others can send you very little. See: allod doctor
 status-disk-full = The disk is full, so Allod saves nothing new. See: allod doctor
 status-problem = Last problem: { $problem }
@@ -212,6 +222,7 @@ help-run = Runs Allod in this window until you press Ctrl-C
 help-run-listen = Listen at this multiaddr; can be repeated [default: as in config.toml]
 help-run-announce = Tell others to call this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
 help-run-first-visit = If Allod is not set up yet, start with the setup page
+help-run-standby = With a store in PostgreSQL: wait, and take over when the Allod that serves this shard stops or fails
 help-run-locked = Start locked, and wait for allod unlock
 help-service = Starts Allod with your computer, or says whether it does
 help-service-install = Starts Allod now, and whenever you log in

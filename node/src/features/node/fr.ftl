@@ -34,6 +34,8 @@ init-ask-name-again = Tapez un nom court.
 run-ready = prêt
 run-announced = Les autres sont invités à appeler :
 run-locked = Allod est verrouillé. Personne ne peut vous joindre tant que vous ne l’ouvrez pas : allod unlock
+run-stands-by = Cet Allod est en réserve. Il prend le relais quand celui qui sert sa partition s’arrête ou tombe en panne.
+run-awaits-writer = Cette partition n’a pas été rendue. Allod attend jusqu’à dix secondes, au cas où un autre Allod la servirait encore.
 run-stays = Laissez cette fenêtre ouverte : Allod tourne tant qu’elle l’est. Pour le démarrer avec votre ordinateur : allod service install
 service-installed = Allod démarre à l’ouverture de votre session.
 service-needs-desktop = Il n’y a pas de systemd pour vous ici : Allod ne démarre qu’à l’ouverture d’une session de bureau.
@@ -45,6 +47,14 @@ lock-done = Allod est verrouillé. Pour le rouvrir : allod unlock
 unlock-done = Allod est déverrouillé.
 status-up = { $name } : Allod est en marche depuis { $up } (version { $version }).
 status-sealed = Allod est verrouillé. Pour l’ouvrir : allod unlock
+status-shard = { $role ->
+    [standby] Il est en réserve pour la partition { $shard }, et prend le relais quand l’Allod qui la sert s’arrête ou tombe en panne.
+   *[writer] Il sert la partition { $shard }, conservée dans PostgreSQL.
+ }
+status-database-awaited = { $role ->
+    [standby] Il est en réserve pour la partition { $shard }, et attend la base de données (dernière réponse : { $since }).
+   *[writer] Il attend la base de données (dernière réponse : { $since }). D’ici son retour, il ne sert personne dans la partition { $shard }.
+ }
 status-disk-short = Le disque est presque plein : les autres ne peuvent presque plus rien vous envoyer. Voir : allod doctor
 status-disk-full = Le disque est plein : Allod n’enregistre plus rien de nouveau. Voir : allod doctor
 status-problem = Dernier problème : { $problem }
@@ -212,6 +222,7 @@ help-run = Lance Allod dans cette fenêtre, jusqu’à Ctrl-C
 help-run-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
 help-run-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
 help-run-first-visit = Commencer par la page d’accueil si Allod n’est pas encore prêt
+help-run-standby = Avec un stockage dans PostgreSQL : attendre, et prendre le relais quand l’Allod qui sert cette partition s’arrête ou tombe en panne
 help-run-locked = Démarrer verrouillé, et attendre allod unlock
 help-service = Démarre Allod avec votre ordinateur, ou dit s’il le fait
 help-service-install = Démarre Allod maintenant et à chaque ouverture de session

@@ -4,6 +4,8 @@ use allod_core::{
     daemon::{
         disk_space::Space,
         doctor::{self, Check},
+        handle::StoreState,
+        reach::Reach,
         vault_file::Key,
     },
     failure::{Failure, NodeRefusal},
@@ -13,7 +15,8 @@ use allod_protocol::{
     model::refusal::Code,
     step::command::{self, StatusView},
 };
-use axum::Json;
+use allod_store::postgres::PostgresStore;
+use axum::{Extension, Json};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
@@ -21,7 +24,7 @@ use zeroize::Zeroizing;
 
 use crate::{
     api::{
-        Api, Body, Parameters, Reply, Routes, bad_parameter, errors::facts, json::ProblemJson, routes,
+        Api, Body, Parameters, Reply, Routes, bad_parameter, errors::facts, gate::Inside, json::ProblemJson, routes,
         server::GatewayUrl,
     },
     messages::{self, Facts},
@@ -30,9 +33,6 @@ use crate::{
 
 /// `status` looks for peer problems only up to this many peers. It is called often, and a vendor may have 100,000.
 const PEERS_LOOKED_AT_MAX: u64 = 64;
-
-/// A node is the only one that writes its store, and is the only shard of its company.
-pub const ROLE: &str = "writer";
 
 pub fn routes() -> Routes {
     routes!("node", [status, let_others_reach, stop, lock, unlock, passphrase, examine, open])
@@ -69,7 +69,7 @@ pub struct StatusJson {
     /// them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub older_than: Vec<String>,
-    /// `open`: the keys are in memory. `sealed`: the node is locked.
+    /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
     pub vault: String,
     pub store: StoreJson,
     pub rss_bytes: u64,
@@ -77,10 +77,13 @@ pub struct StatusJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub index_bytes: Option<u64>,
     pub process: u32,
-    /// `writer`: this node writes its store.
+    /// `writer`: this node writes its store. `standby`: it waits to take over its shard, and gives no counts.
     pub role: String,
-    /// The number of this node among those of its company.
+    /// The number of its shard, which is 0 on a local store.
     pub shard: u8,
+    /// When PostgreSQL last answered, if that is five seconds ago or more. Until it is back there are no counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub database_awaited_since: Option<String>,
     /// The URL at which a company's programs call, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gateway: Option<String>,
@@ -115,6 +118,7 @@ pub struct GrantCounts {
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct StoreJson {
     pub engine: String,
+    /// In PostgreSQL, those of all shards together, or 0 if this node does not serve now.
     pub bytes: u64,
 }
 
@@ -123,22 +127,19 @@ pub struct StoreJson {
     params(("brief" = Option<bool>, Query, description = "Leaves out the counts, which read all relationships")))]
 async fn status(api: Api, parameters: Parameters) -> Reply<StatusJson> {
     let (node, is_brief) = (api.node(), parameters.flag("brief")?);
-    let counted = if is_brief { None } else { Some(api.run(command::Status {}).await) };
-    let counts = match counted {
-        Some(Ok((counts, _))) => Some(counts),
-        Some(Err(failure)) if failure.code != Code::Locked => return Err(failure.into()),
-        _ => None,
+    let asked = tokio::select! {
+        biased;
+        _ = node.lease.lapsed() => None,
+        asked = ask_engine(&api, is_brief) => Some(asked),
     };
-    let store = node.engine().store().await.ok_or(NodeRefusal::Stopping {})?;
-    let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
-    let last_problem = if let Some(space) = Space::under(node.home()).filter(|space| space.is_short()) {
-        let id = if space.is_full() { "status-disk-full" } else { "status-disk-short" };
-        Some(ProblemJson::of(id, &Facts::none(), node.clock().now().wall))
-    } else if few {
-        last_problem(&api).await?
-    } else {
-        None
+    let Asked { counts, store, reach, last_problem } = match asked.filter(|_| node.lease.confirm().is_ok()) {
+        Some(asked) => asked?,
+        None => {
+            let store = StoreState { engine: PostgresStore::ENGINE, size_bytes: 0, locked: node.lease.is_standby() };
+            Asked { counts: None, store, reach: Reach::None, last_problem: None }
+        }
     };
+    let awaited = node.lease.awaits_database_for().map(|silent| node.clock().now().wall.before(silent));
     let count = |of: fn(&StatusView) -> u64| counts.as_ref().map(of);
     Ok(Json(StatusJson {
         name: counts.as_ref().map_or_else(|| node.settings().name.clone(), |counts| counts.name.clone()),
@@ -148,23 +149,58 @@ async fn status(api: Api, parameters: Parameters) -> Reply<StatusJson> {
         listen: node.listening(),
         announce: node.announced().to_vec(),
         reachable: node.is_reachable(),
-        reach: node.reach().await.0.as_str().into(),
+        reach: reach.as_str().into(),
         peers: counts.as_ref().map(|c| PeerCounts { paired: c.peers_paired, online: c.peers_online }),
         records: count(|c| c.records),
         fields: count(|c| c.fields),
         grants: counts.as_ref().map(|c| GrantCounts { given: c.grants_given, held: c.grants_held }),
         due: count(|c| c.due),
         older_than: counts.as_ref().map(|counts| counts.older_than.clone()).unwrap_or_default(),
-        vault: if counts.is_some() || is_brief && !store.locked { "open".into() } else { "sealed".into() },
+        vault: if counts.is_some() || (is_brief || node.shard.is_some()) && !store.locked {
+            "open".into()
+        } else {
+            "sealed".into()
+        },
         store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
         rss_bytes: process::resident_bytes(),
         index_bytes: api.index().try_lock().ok().and_then(|index| Some(index.as_ref()?.bytes())),
         process: std::process::id(),
-        role: ROLE.to_owned(),
-        shard: 0,
+        role: node.lease.role().to_owned(),
+        shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
+        database_awaited_since: awaited.and_then(crate::api::time),
         gateway: api.kept::<GatewayUrl>().0.get().cloned(),
         last_problem,
     }))
+}
+
+/// The part of the status that needs the engine.
+struct Asked {
+    counts: Option<StatusView>,
+    store: StoreState,
+    reach: Reach,
+    last_problem: Option<ProblemJson>,
+}
+
+async fn ask_engine(api: &Api, is_brief: bool) -> Result<Asked, Failure> {
+    let node = api.node();
+    let counted = if is_brief { None } else { Some(api.run(command::Status {}).await) };
+    let counts = match counted {
+        Some(Ok((counts, _))) => Some(counts),
+        Some(Err(failure)) if failure.code != Code::Locked => return Err(failure),
+        _ => None,
+    };
+    let store = node.engine().store().await.ok_or(NodeRefusal::Stopping {})?;
+    let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
+    let short = Space::under(node.home()).filter(|space| space.is_short() && node.shard.is_none());
+    let last_problem = if let Some(space) = short {
+        let id = if space.is_full() { "status-disk-full" } else { "status-disk-short" };
+        Some(ProblemJson::of(id, &Facts::none(), node.clock().now().wall))
+    } else if few {
+        last_problem(api).await?
+    } else {
+        None
+    };
+    Ok(Asked { counts, store, reach: node.reach().await.0, last_problem })
 }
 
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
@@ -265,7 +301,11 @@ fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failur
 
 /// Opens the vault again.
 #[utoipa::path(post, path = "/v1/unlock", request_body = UnlockRequest, responses((status = 200, body = VaultJson)))]
-async fn unlock(api: Api, Body(request): Body<UnlockRequest>) -> Reply<VaultJson> {
+async fn unlock(api: Api, inside: Option<Extension<Inside>>, Body(request): Body<UnlockRequest>) -> Reply<VaultJson> {
+    // The page also comes here to end its idle screen, and to check the 24 words.
+    if inside.is_none() {
+        api.node().confirm_own_vault()?;
+    }
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     crate::features::collect::watcher::wake(&api);

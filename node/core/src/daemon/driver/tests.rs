@@ -126,6 +126,7 @@ impl Rig {
         let look = move || Some(Space { free_bytes: free.load(Ordering::SeqCst), whole_bytes: 1 << 40 });
         let driver = Driver {
             gate: Arc::default(),
+            lease: Lease::default(),
             store: Box::new(store.clone()),
             bridge: Bridge::new(
                 commands_in,
@@ -203,7 +204,7 @@ async fn many_commands_that_wait_share_one_commit() {
     let mut asked: VecDeque<_> = (0..100)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command: set().erase(), told }).unwrap();
+            rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).unwrap();
             answer
         })
         .collect();
@@ -235,7 +236,7 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     let held = rig.script.events.lock().unwrap();
     for link in 0..20 {
         let (told, _) = oneshot::channel();
-        rig.engine.0.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
+        rig.engine.orders.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
         rig.events.try_send(NetworkEvent::LinkDown { link: Link(link) }).unwrap();
     }
     drop(held);
@@ -267,7 +268,7 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
     let asked: Vec<_> = (0..20)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command: set().erase(), told }).unwrap();
+            rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).unwrap();
             answer
         })
         .collect();
@@ -288,7 +289,7 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
     let asked: Vec<_> = (0..3)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command: set().erase(), told }).unwrap();
+            rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).unwrap();
             answer
         })
         .collect();
@@ -305,11 +306,11 @@ async fn each_of_several_orders_is_carried_out() {
     let rig = Rig::open().await;
     let held = rig.script.events.lock().unwrap();
     let (told, first) = oneshot::channel();
-    rig.engine.0.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
+    rig.engine.orders.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
     let (done, locked) = oneshot::channel();
-    rig.engine.0.try_send(Order::Lock { done }).unwrap();
+    rig.engine.orders.try_send(Order::Lock { done }).unwrap();
     let (told, state) = oneshot::channel();
-    rig.engine.0.try_send(Order::Store { told }).unwrap();
+    rig.engine.orders.try_send(Order::Store { told }).unwrap();
     drop(held);
     first.await.unwrap().unwrap();
     locked.await.expect("it is not passed over").unwrap();
@@ -389,7 +390,7 @@ async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_threa
     let mut rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
     let long = command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.engine.0.try_send(Order::Command { command: long.erase(), told }).unwrap();
+    rig.engine.orders.try_send(Order::Command { command: long.erase(), told }).unwrap();
     *rig.store.fault.lock().unwrap() = Some(StoreFault::Full);
     rig.events.send(request(1, 9, b"ask")).await.unwrap();
     assert_eq!((&mut rig.end).await.unwrap(), ThreadExit::Store(StoreFault::Full));
@@ -421,9 +422,9 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
         // The first step waits for this lock, and an order that is no command ends its batch.
         let held = rig.script.write_bytes.lock().unwrap();
         let ((first, handled), (second, behind)) = (oneshot::channel(), oneshot::channel());
-        rig.engine.0.try_send(Order::Command { command: set().erase(), told: first }).unwrap();
-        rig.engine.0.try_send(Order::Store { told: oneshot::channel().0 }).unwrap();
-        rig.engine.0.try_send(Order::Command { command: set().erase(), told: second }).unwrap();
+        rig.engine.orders.try_send(Order::Command { command: set().erase(), told: first }).unwrap();
+        rig.engine.orders.try_send(Order::Store { told: oneshot::channel().0 }).unwrap();
+        rig.engine.orders.try_send(Order::Command { command: set().erase(), told: second }).unwrap();
         drop(held);
         assert_eq!(handled.await.unwrap().unwrap_err().id, "node-outcome-unknown");
         assert_eq!(behind.await.unwrap().unwrap_err().id, id);
@@ -509,7 +510,7 @@ async fn locking_tells_those_who_wait() {
     let rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
     let long = command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.engine.0.try_send(Order::Command { command: long.erase(), told }).unwrap();
+    rig.engine.orders.try_send(Order::Command { command: long.erase(), told }).unwrap();
     rig.engine.lock().await.unwrap();
     assert_eq!(waiting.await.unwrap().unwrap_err().id, "locked");
 }
@@ -605,7 +606,7 @@ async fn callers_that_hung_up_make_room_for_others() {
     let long = || command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
     for _ in 0..TICKETS_MAX {
         let (told, _) = oneshot::channel();
-        rig.engine.0.send(Order::Command { command: long().erase(), told }).await.unwrap();
+        rig.engine.orders.send(Order::Command { command: long().erase(), told }).await.unwrap();
     }
     // This order waits for space in the queue, where a command would be refused as busy.
     rig.engine.store().await.unwrap();
@@ -613,7 +614,7 @@ async fn callers_that_hung_up_make_room_for_others() {
     let mut kept = Vec::new();
     for _ in 0..TICKETS_MAX {
         let (told, answer) = oneshot::channel();
-        rig.engine.0.send(Order::Command { command: long().erase(), told }).await.unwrap();
+        rig.engine.orders.send(Order::Command { command: long().erase(), told }).await.unwrap();
         kept.push(answer);
     }
     rig.engine.store().await.unwrap();
@@ -628,7 +629,7 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
     let mut kept = Vec::new();
     for _ in 0..ORDERS_MAX + BATCH_EVENTS_MAX + 2 {
         let (told, answer) = oneshot::channel();
-        refused += usize::from(rig.engine.0.try_send(Order::Command { command: set().erase(), told }).is_err());
+        refused += usize::from(rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).is_err());
         kept.push(answer);
     }
     drop(held);
@@ -668,7 +669,7 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
         .into_iter()
         .map(|command| {
             let (told, answer) = oneshot::channel();
-            rig.engine.0.try_send(Order::Command { command, told }).unwrap();
+            rig.engine.orders.try_send(Order::Command { command, told }).unwrap();
             answer
         })
         .collect();

@@ -1,0 +1,158 @@
+//! Takes over a shard in PostgreSQL, at the start or as a standby, and notices when the node has lost it.
+
+use std::{path::Path, sync::Arc, time::Duration};
+
+use allod_core::{
+    config::PostgresSettings,
+    daemon::{LISTENING_WITHIN, Node, database, limits::GOODBYE, node::blocking, not_listening, vault_file::Key},
+    failure::{Failure, NodeRefusal},
+};
+use allod_network::{NetworkCommand, StartError};
+use allod_store::postgres::{DatabaseError, Ended, Pace, Shard, Watched};
+use tokio::{
+    sync::oneshot,
+    time::{Instant, sleep},
+};
+use zeroize::Zeroizing;
+
+/// The pause between two looks at the shard. A standby takes over this soon after a clean stop.
+const WATCH_EVERY: Duration = Duration::from_millis(500);
+/// How long a stopping node waits for its engine after the lease has lapsed.
+const ENGINE_AWAITED: Duration = Duration::from_secs(1);
+
+/// Connects to the database, and prepares to watch the shard. The caller holds the home's lock.
+pub async fn open(settings: &PostgresSettings, home: &Path) -> Result<Arc<Shard>, Failure> {
+    let (settings, home) = (settings.clone(), home.to_owned());
+    blocking(move || {
+        if !database::open_to_others(&settings.url_file, &settings.secret_file).is_empty() {
+            tracing::warn!("other users can read the file of the database's URL or of the secret");
+        }
+        let database = database::open(&settings)?;
+        Shard::new(database, settings.shard, &home, Pace::default()).map_err(|error| Failure::io(&home, &error))
+    })
+    .await
+}
+
+/// A node's way from standby to writer.
+pub struct Takeover {
+    pub node: Arc<Node>,
+    pub shard: Arc<Shard>,
+    /// The addresses that it listens on as the writer.
+    pub listen: Vec<String>,
+}
+
+impl Takeover {
+    /// Takes over a shard that is free. Unless it may stand by, it waits out a dead writer, and says so by `waits`.
+    pub async fn at_start(&self, may_stand_by: bool, mut waits: Option<impl FnOnce()>) -> Result<(), Failure> {
+        let (shard, mut is_said) = (u64::from(self.shard.number()), false);
+        loop {
+            match self.watch().await? {
+                Watched::TakenOver(vault) => return self.serve(vault).await,
+                Watched::Unknown(error) => return Err(error.into()),
+                Watched::Filling => return Err(NodeRefusal::ShardFilling { shard }.into()),
+                Watched::Written | Watched::Still if may_stand_by => return Ok(()),
+                Watched::Written => return Err(NodeRefusal::ShardWritten { shard }.into()),
+                Watched::Still if std::mem::replace(&mut is_said, true) => {}
+                Watched::Still => match waits.take() {
+                    Some(waits) => waits(),
+                    None => tracing::info!("the shard has a writer, which gets ten seconds to show that it is alive"),
+                },
+            }
+            sleep(WATCH_EVERY).await;
+        }
+    }
+
+    /// Takes over when the writer is gone, and returns when the node must stop.
+    pub async fn until_lost(&self) -> Failure {
+        if self.node.lease.is_standby()
+            && let Err(failure) = self.stand_by().await
+        {
+            return failure;
+        }
+        let mut is_listening = true;
+        loop {
+            let Some(unconfirmed) = self.shard.unconfirmed_for() else {
+                return self.shard.ended().unwrap_or(Ended::Stopped).into();
+            };
+            // By now another node may serve. Customers who find this one's port open would not look for that one.
+            let may_be_replaced = unconfirmed >= Pace::default().takeover;
+            if may_be_replaced == is_listening {
+                is_listening = !may_be_replaced;
+                if may_be_replaced {
+                    let _ = self.node.network.send(NetworkCommand::Hide).await;
+                } else if let Err(failure) = self.listen().await {
+                    return failure;
+                }
+            }
+            sleep(WATCH_EVERY / 2).await;
+        }
+    }
+
+    /// Stops the engine. Returns `false` if it was left behind, waiting for a database that hangs.
+    pub async fn stop_engine(&self) -> bool {
+        self.shard.give_up();
+        let given_up = async {
+            self.node.lease.lapsed().await;
+            sleep(ENGINE_AWAITED).await;
+        };
+        tokio::select! {
+            () = self.node.engine.stop() => true,
+            () = given_up => false,
+        }
+    }
+
+    async fn stand_by(&self) -> Result<(), Failure> {
+        let mut was_away = false;
+        loop {
+            sleep(WATCH_EVERY).await;
+            let is_away = match self.watch().await? {
+                Watched::TakenOver(vault) => return self.serve(vault).await,
+                Watched::Unknown(error @ DatabaseError::Damaged(_)) => return Err(error.into()),
+                Watched::Unknown(_) => true,
+                Watched::Written | Watched::Still | Watched::Filling => false,
+            };
+            match (std::mem::replace(&mut was_away, is_away), is_away) {
+                (false, true) => tracing::warn!("the store's database is waited for"),
+                (true, false) => tracing::info!("the store's database answers again"),
+                _ => {}
+            }
+        }
+    }
+
+    async fn watch(&self) -> Result<Watched, Failure> {
+        let shard = Arc::clone(&self.shard);
+        let watched = blocking(move || Ok(shard.watch()?)).await?;
+        if !matches!(watched, Watched::Unknown(_)) {
+            self.node.lease.note_watched();
+        }
+        Ok(watched)
+    }
+
+    /// Listens before it opens the engine, which must know its addresses when it first speaks.
+    async fn serve(&self, vault: Zeroizing<Vec<u8>>) -> Result<(), Failure> {
+        let node = &self.node;
+        node.vault_file.take_over(vault);
+        let vault = node.vault_file.open(&Key::None)?;
+        self.listen().await?;
+        node.listening.until(|addresses| addresses.len() >= self.listen.len(), LISTENING_WITHIN).await;
+        let opened = node.engine.unlock((node.make_opener)(vault)).await;
+        opened.map_err(|failure| self.shard.ended().map_or(failure, Failure::from))?;
+        node.lease.begin();
+        tracing::info!(shard = self.shard.number(), "this node is the shard's writer");
+        Ok(())
+    }
+
+    /// Opens the ports for peers. A port that was closed a moment ago may take that long to be free.
+    async fn listen(&self) -> Result<(), Failure> {
+        let began = Instant::now();
+        loop {
+            let (done, listens) = oneshot::channel();
+            let command = NetworkCommand::Listen { addresses: self.listen.clone(), done };
+            self.node.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
+            match listens.await.map_err(|_| NodeRefusal::Stopping {})? {
+                Err(StartError::PortTaken { .. }) if began.elapsed() < GOODBYE => sleep(WATCH_EVERY / 2).await,
+                listens => return listens.map_err(|error| not_listening(error, self.node.settings.kind)),
+            }
+        }
+    }
+}

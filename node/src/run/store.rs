@@ -1,0 +1,124 @@
+//! Opens a node's store and its vault, in the home or in PostgreSQL.
+
+use std::{path::Path, sync::Arc};
+
+use allod_core::{
+    config::{PostgresSettings, Settings},
+    daemon::{
+        disk_reserve::Reserve,
+        disk_space::{DiskWatch, Space},
+        gate::{Gate, fingerprint},
+        init,
+        node::blocking,
+        passphrase::Ways,
+        vault_file::{Key, VaultFile},
+    },
+    failure::{Failure, NodeRefusal},
+};
+use allod_crypto::{ProtectionKind, Vault};
+use allod_platform::{home::Pinned, rng};
+use allod_protocol::step::store::{Store, StoreFault};
+use allod_store::postgres::{PostgresStore, Shard};
+
+/// A start writes sled's snapshot, which is smaller than the store's size divided by this.
+const SNAPSHOT_SHARE: u64 = 64;
+
+/// An open store, with all that depends on where it is.
+pub struct Storage {
+    pub store: Box<dyn Store>,
+    pub store_is_new: bool,
+    /// The store's data file, if it is in the home.
+    pub place: Option<Pinned>,
+    pub shard: Option<Arc<Shard>>,
+    pub vault_file: Arc<VaultFile>,
+    /// `None` on a locked start, and before a takeover.
+    pub vault: Option<Vault>,
+    pub gate: Arc<Gate>,
+    pub room: DiskWatch,
+    pub reserve: Reserve,
+}
+
+impl Storage {
+    /// Opens the home's own store, and its vault unless the start is `locked`.
+    pub async fn in_home(dir: &Path, settings: &Settings, passphrase: Ways, locked: bool) -> Result<Self, Failure> {
+        let vault_file = Arc::new(VaultFile::of(dir));
+        let protection = vault_file.read()?.protection();
+        // A vault without a passphrase is always opened.
+        let locked = locked && protection != ProtectionKind::None;
+        let from_file = protection == ProtectionKind::Passphrase && passphrase.has_file();
+        let key = if locked { None } else { Some(passphrase.key(protection)?) };
+        let Opened { vault, store, store_is_new } = {
+            let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.to_owned());
+            blocking(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
+        };
+        let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
+        let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
+        gate.follow(&*store)?;
+        let place = allod_store::place(settings.store.engine, &dir.join(init::STORE));
+        let (place, under) = (Some(place.map_err(|error| Failure::io(dir, &error))?), dir.to_owned());
+        let (room, reserve) = (DiskWatch::new(move || Space::under(&under)), Reserve::of(dir));
+        Ok(Self { store, store_is_new, place, shard: None, vault_file, vault, gate, room, reserve })
+    }
+
+    /// Connects to the database, and reads no row yet. The home's disk holds no rows, so its free space limits nothing.
+    pub async fn in_database(dir: &Path, settings: &PostgresSettings) -> Result<Self, Failure> {
+        let shard = super::shard::open(settings, dir).await?;
+        Ok(Self {
+            store: Box::new(PostgresStore::new(Arc::clone(&shard))),
+            store_is_new: false,
+            place: None,
+            vault_file: Arc::new(VaultFile::in_database(dir, Arc::clone(&shard))),
+            shard: Some(shard),
+            vault: None,
+            gate: Arc::default(),
+            room: DiskWatch::new(|| None),
+            reserve: Reserve::none(),
+        })
+    }
+}
+
+/// The open store, and the vault if a key was given.
+struct Opened {
+    vault: Option<Vault>,
+    store: Box<dyn Store>,
+    store_is_new: bool,
+}
+
+/// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead
+/// of recreated.
+fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
+    let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
+    if let Some(found) = allod_store::kept_by_other(engine, &store_dir) {
+        let path = dir.join(allod_core::config::FILE).display().to_string();
+        return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
+    }
+    let attempt = |must_exist| {
+        let _released = Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
+        allod_store::open(engine, &store_dir, must_exist)
+    };
+    // Another program may take the space that was released before the store does.
+    let open = |must_exist| {
+        let again = |fault| if fault == StoreFault::Full { attempt(must_exist) } else { Err(fault) };
+        let store = attempt(must_exist).or_else(again).or_else(again).map_err(start_failure)?;
+        let _released = Reserve::of(dir).release(0);
+        settings.raise_format(dir).map(|()| store)
+    };
+    let Some(key) = key else {
+        let store_is_new = allod_store::is_absent(engine, &store_dir);
+        file.recreate_if_removed()?;
+        return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
+    };
+    let mut vault = file.open(key)?;
+    let store = open(vault.store_created())?;
+    if !vault.store_created() {
+        vault.set_store_created();
+        file.replace(&vault, &mut rng())?;
+    }
+    file.recreate_if_removed()?;
+    Ok(Opened { vault: Some(vault), store, store_is_new: false })
+}
+
+/// The failure for a fault of the store before the node is ready.
+pub fn start_failure(fault: StoreFault) -> Failure {
+    if fault == StoreFault::Full { NodeRefusal::NoRoomToStart {}.into() } else { fault.into() }
+}
