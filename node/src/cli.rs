@@ -2,8 +2,8 @@
 //!
 //! A command is a function that takes its arguments and a [`Session`], and returns [`Done`]. It reaches the node
 //! through the session's `Client`, and the person through its [`Screen`]. Every error goes through one printer,
-//! including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`, `demo`
-//! and the offline parts of `passphrase` and `doctor`.
+//! including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`, `demo`,
+//! `store` and the offline parts of `passphrase` and `doctor`.
 
 pub mod answers;
 pub mod arguments;

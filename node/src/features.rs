@@ -36,6 +36,7 @@ pub mod records;
 pub mod relationships;
 pub mod rights;
 pub mod rules;
+pub mod store;
 pub mod terms;
 pub mod watching;
 pub mod wishes;
@@ -134,6 +135,7 @@ features! {
     rights + page,
     agents + page,
     mirror,
+    store,
     gateway,
     log,
     events,

@@ -157,8 +157,9 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         verb,
         features::CliCommand::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
             | features::CliCommand::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
+            | features::CliCommand::store(_)
     ) {
-        // The passphrase or the recovery phrase passes through this process.
+        // The passphrase, the recovery phrase or a company's secret passes through this process.
         allod_platform::process::keep_out_others().map_err(CliError::internal)?;
     }
     match verb {

@@ -3,6 +3,8 @@
 //! `init` writes `config.toml` once, and the owner may then edit it. The node maintains `ports.toml`. An unknown
 //! setting is an error. A home that a newer version wrote is refused before anything in it changes.
 
+mod postgres;
+
 use std::{
     collections::BTreeMap,
     io::{self, Read},
@@ -23,6 +25,7 @@ use allod_store::EngineName;
 use serde::{Deserialize, Deserializer, Serialize, de::Error};
 use unicode_normalization::UnicodeNormalization;
 
+pub use self::postgres::PostgresSettings;
 use crate::failure::{Failure, NodeRefusal};
 
 /// The name of the settings file in the home.
@@ -114,17 +117,6 @@ pub struct StoreSettings {
     pub engine: EngineName,
     /// If there is this table, the rows and the vault are in a database, and not in the home.
     pub postgres: Option<PostgresSettings>,
-}
-
-/// The `[store.postgres]` table of the settings.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct PostgresSettings {
-    /// The file with the database's libpq URL. A relative path begins at the home.
-    pub url_file: PathBuf,
-    /// The file with the company's secret. A relative path begins at the home.
-    pub secret_file: PathBuf,
-    pub shard: u8,
 }
 
 /// Whether a node is a person's or a company's, as the settings write it.
@@ -319,13 +311,6 @@ impl Settings {
         Err(refusal.into())
     }
 
-    fn with_paths_from(mut self, home: &Path) -> Self {
-        if let Some(PostgresSettings { url_file, secret_file, .. }) = &mut self.store.postgres {
-            (*url_file, *secret_file) = (home.join(&url_file), home.join(&secret_file));
-        }
-        self
-    }
-
     fn read(text: &str, path: String) -> Result<Self, Failure> {
         let bad = |error: &toml::de::Error| {
             let line = error.span().map_or(1, |span| text[..span.start].matches('\n').count() + 1);
@@ -357,9 +342,7 @@ impl Settings {
              # Whether hints of others are carried; a vendor's node does unless told not to.\n\
              {carry}\n\
              \n\
-             [store]\n\
-             # \"sled\" or \"redb\". It can't be changed once there is a store.\n\
-             engine = {engine}\n\
+             {store}\
              {gateway}",
             gateway = if self.kind == KindWord::Vendor { GATEWAY_EXAMPLE } else { "" },
             node = quoted(&self.node),
@@ -371,8 +354,20 @@ impl Settings {
                 [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
                 addresses => format!("announce = {}", list(addresses)),
             },
-            engine = quoted(self.store.engine.as_str()),
+            store = match &self.store.postgres {
+                Some(postgres) => postgres.to_text(),
+                None => format!(
+                    "[store]\n# \"sled\" or \"redb\". It can't be changed once there is a store.\nengine = {}\n",
+                    quoted(self.store.engine.as_str())
+                ),
+            },
         )
+    }
+
+    /// The shard of a home that keeps its store in PostgreSQL. `None` also if its settings can't be read.
+    #[must_use]
+    pub fn shard_of(dir: &Path) -> Option<u8> {
+        Some(Self::load(dir).ok()?.store.postgres?.shard)
     }
 
     /// Writes the settings file of a new home.

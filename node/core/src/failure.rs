@@ -106,6 +106,29 @@ allod_protocol::refusals! {
     ShardGivenUp { } = "node-shard-given-up", Failed;
     /// The command is about a passphrase or a vault file, and this home has neither.
     VaultInDatabase { } = "node-database-has-vault", Conflict;
+    /// It is a pipe or the like, which a later start would not find.
+    DatabaseFilePassing { path: Text } = "node-database-file-passing", Usage;
+    /// The shard was made for another home, which calls itself `name`.
+    ShardOfAnother { shard: Number, name: Text } = "node-shard-of-another", Conflict;
+    /// The home's shard was added after the moment that the database went back to.
+    ShardLost { shard: Number } = "node-shard-lost", Damaged;
+    /// Somebody commits to a shard that was to be restored.
+    ShardServed { shard: Number } = "node-shard-served", Conflict;
+    /// Nothing shows that the shard went back in time, and the caller has not declared it.
+    ShardNotBehind { shard: Number } = "node-shard-not-behind", Usage;
+    TooManyShards { } = "node-shard-too-many", Conflict;
+    /// Another command has seized the shard.
+    ShardContested { } = "node-shard-contested", Conflict;
+    /// The database failed in the middle of a command that can be repeated.
+    DatabaseBrokeOff { } = "node-database-broke-off", Unreachable;
+    MoveOfPerson { } = "node-move-person", Usage;
+    /// The database has this home's store, complete, although the home does not name it.
+    MovedFromCopy { } = "node-move-from-copy", Conflict;
+    /// The home names another database or shard already.
+    MovedElsewhere { path: Text } = "node-move-elsewhere", Conflict;
+    /// The rows that were read back are not those that were copied.
+    MoveDiffers { } = "node-move-differs", Failed;
+    NotMoved { } = "node-move-none", Conflict;
 
     // Requests.
     NoRoute { path: Text } = "node-no-route", NotFound;

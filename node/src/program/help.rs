@@ -35,7 +35,7 @@ const HEADINGS: [(&str, &str); 10] = [
     ("help-group-rights", "companies rights terms agreements receipt"),
     ("help-group-trade", "intent offer intents offers"),
     ("help-group-safe", "backup backups restore resume passphrase"),
-    ("help-group-tools", "keys systems mirror agent mcp completions man"),
+    ("help-group-tools", "keys systems mirror store agent mcp completions man"),
 ];
 
 /// The whole command with its texts in that language.

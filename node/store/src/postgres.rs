@@ -29,7 +29,7 @@ pub use self::{
     connection::{Connection, Warnings},
     database::{CompanyRow, Database, DatabaseError, Notice, Replicas, ShardRow, State},
     fault::Fault,
-    marks::MARKS_FILE,
+    marks::{MARKS_FILE, marks_of},
     rows::PostgresStore,
     secret::{SECRET_MIN_BYTES, Secret},
     shard::{Calls, Ended, Member, Pace, Shard, Watched},

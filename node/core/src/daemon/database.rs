@@ -1,6 +1,12 @@
 //! Reaches a company's store in PostgreSQL through two files, and turns that store's errors into failures.
 //!
-//! One file holds the URL, and the other the secret. Nothing of either appears in a failure.
+//! One file holds the URL, and the other the secret. Nothing of either appears in a failure. The modules below are the
+//! commands that change what such a store holds while no node serves it. All calls block.
+
+pub mod joining;
+pub mod moving;
+pub mod restoring;
+mod seizing;
 
 use std::{
     fs::File,
@@ -9,17 +15,65 @@ use std::{
     sync::Arc,
 };
 
+use allod_crypto::Vault;
 use allod_protocol::sharing::mirror::DatabaseUrl;
 use allod_store::postgres::{BadUrl, Database, DatabaseError, Ended, SECRET_MIN_BYTES, Secret, Target};
+use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 use crate::{
-    config::PostgresSettings,
+    config::{PostgresSettings, Settings},
     failure::{Failure, NodeRefusal},
 };
 
 /// The most that is read of either file. It is more than the longest URL.
 const FILE_MAX_BYTES: usize = 16_384;
+
+/// The settings that all homes of a shard share. The database keeps them as JSON.
+#[derive(Serialize, Deserialize)]
+struct ShardSettings {
+    node: String,
+    name: String,
+    carry: Option<bool>,
+}
+
+impl ShardSettings {
+    fn read(database: &Database, shard: u8) -> Result<Self, DatabaseError> {
+        serde_json::from_slice(&database.settings(shard)?).map_err(|_| DatabaseError::Damaged("settings"))
+    }
+
+    fn bytes_of(settings: &Settings) -> Vec<u8> {
+        let shared = Self { node: settings.node.clone(), name: settings.name.clone(), carry: settings.carry };
+        serde_json::to_vec(&shared).expect("it is plain data")
+    }
+}
+
+/// Checks that this is the shard which the home was made for. Another company may use the same secret, and a number
+/// is given out again if the database has lost it.
+pub fn confirm_own(database: &Database, shard: u8, settings: &Settings) -> Result<(), Failure> {
+    let ShardSettings { node, name, .. } = ShardSettings::read(database, shard)?;
+    if node == settings.node { Ok(()) } else { Err(NodeRefusal::ShardOfAnother { shard: shard.into(), name }.into()) }
+}
+
+/// Opens the bytes of a shard's vault, which has no passphrase.
+pub(super) fn open_vault(bytes: &[u8]) -> Result<Vault, DatabaseError> {
+    Vault::read(bytes).ok().and_then(|vault| vault.unlock_open().ok()).ok_or(DatabaseError::Damaged("vault"))
+}
+
+/// The settings for two files that the owner named, and that every later start must find again.
+pub fn lasting(home: &Path, url_file: &Path, secret_file: &Path) -> Result<PostgresSettings, Failure> {
+    read(url_file, secret_file)?;
+    let lasting = |path: &Path| {
+        // Links are not resolved, since a system may renew a secret by changing one.
+        let whole = std::path::absolute(path).map_err(|error| Failure::io(path, &error))?;
+        let passing = ["/dev/fd".into(), "/dev/stdin".into(), "/proc".into(), home.join(super::init::STORE)];
+        if whole.is_file() && whole.to_str().is_some() && !passing.iter().any(|place| whole.starts_with(place)) {
+            return Ok(whole);
+        }
+        Err(Failure::from(NodeRefusal::DatabaseFilePassing { path: path.display().to_string() }))
+    };
+    Ok(PostgresSettings { url_file: lasting(url_file)?, secret_file: lasting(secret_file)?, shard: 0 })
+}
 
 /// Connects to the database of these settings, and checks its version and the secret. It blocks, tries once, and
 /// changes nothing. A database that is away gives the code `Unreachable`.

@@ -1,5 +1,7 @@
 //! The checks of `doctor`. Each covers a common problem and says how to fix it.
 
+mod shard;
+
 use std::{
     path::Path,
     time::{Duration, SystemTime},
@@ -26,11 +28,11 @@ use super::{
     disk_reserve::Reserve,
     disk_space::Space,
     limits::RELEASED_MIN_BYTES,
-    node::Node,
+    node::{Node, blocking},
     reach::{self, Reach},
     vault_file,
 };
-use crate::config::{self, KindWord, port_of};
+use crate::config::{self, KindWord, Settings, port_of};
 
 /// A clock that is this far behind the home's files was set back or has stopped.
 const CLOCK_BACK_MAX: Duration = Duration::from_secs(120);
@@ -69,6 +71,26 @@ impl Check {
 
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
+    let Some(shard) = &node.shard else {
+        let disk = disk(Space::under(node.home()), Reserve::of(node.home()).held_bytes());
+        return examine_serving(node, vec![vault(node.vault_file()), store(node).await, disk]).await;
+    };
+    let (dir, settings) = (node.home().to_owned(), node.settings().clone());
+    let mut kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
+    // A standby has no engine, and a writer's engine waits while the database is away.
+    if shard.holds_lease() {
+        kept.push(store(node).await);
+        return examine_serving(node, kept).await;
+    }
+    let role = match shard.is_writer() {
+        true => Check::bad("node", "doctor-writer-waits"),
+        false => Check::ok("node", "doctor-standby"),
+    };
+    [vec![home(node.home())], kept, vec![clock(node.home()), memory(), role]].concat()
+}
+
+/// Runs the checks that ask the engine. `kept` are those about where its rows and keys are kept.
+async fn examine_serving(node: &Node, kept: Vec<Check>) -> Vec<Check> {
     let peers = node.engine().run(command::Peers {}).await.ok().map(|(peers, _)| peers);
     let known = peers.as_deref().unwrap_or_default();
     let (bound, kind) = (node.listening(), node.settings().kind);
@@ -89,16 +111,10 @@ pub async fn examine(node: &Node) -> Vec<Check> {
     };
     let left = left_behind(known, &[&bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
     let reachability = (!reachability.ok || left.is_none()).then_some(reachability).into_iter().chain(left);
-    let checks = [
-        home(node.home()),
-        vault(node.vault_file()),
-        store(node).await,
-        disk(Space::under(node.home()), Reserve::of(node.home()).held_bytes()),
-        logs(node).await,
-        clock(node.home()),
-    ];
-    let checks = checks
+    let checks = [home(node.home())]
         .into_iter()
+        .chain(kept)
+        .chain([logs(node).await, clock(node.home())])
         .chain(reachability)
         .chain(markets(&silent, known, reach))
         .chain([reached(peers.as_deref()), memory()]);
@@ -126,16 +142,14 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
     found
 }
 
-/// Runs the checks that need no running node.
+/// Runs the checks that need no running node. It blocks.
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
-    vec![
-        home(dir),
-        vault(&vault_file::VaultFile::of(dir)),
-        disk(Space::under(dir), Reserve::of(dir).held_bytes()),
-        clock(dir),
-        Check::bad("node", "doctor-not-running"),
-    ]
+    let kept = match Settings::load(dir) {
+        Ok(settings) if settings.store.postgres.is_some() => shard::examine(dir, &settings),
+        _ => vec![vault(&vault_file::VaultFile::of(dir)), disk(Space::under(dir), Reserve::of(dir).held_bytes())],
+    };
+    [vec![home(dir)], kept, vec![clock(dir), Check::bad("node", "doctor-not-running")]].concat()
 }
 
 fn home(home: &Path) -> Check {

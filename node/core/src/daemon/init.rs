@@ -198,7 +198,7 @@ fn node_name(name: &str) -> Result<String, Failure> {
 }
 
 /// Draws eight Base32 characters that distinguish this home from the owner's others.
-fn node_id(rng: &mut dyn CryptoRng) -> String {
+pub(super) fn node_id(rng: &mut dyn CryptoRng) -> String {
     let mut bytes = [0; 5];
     rng.fill_bytes(&mut bytes);
     data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()

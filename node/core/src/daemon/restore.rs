@@ -120,7 +120,7 @@ fn settings_of(about: &About, engine: EngineName) -> Settings {
 }
 
 /// Commits one step after another, until a step returns no cursor.
-fn step_by_step<At>(
+pub(super) fn step_by_step<At>(
     store: &mut dyn Store,
     mut step: impl FnMut(&dyn View, Option<At>) -> Result<(Batch, Option<At>), StoreFault>,
 ) -> Result<(), StoreFault> {

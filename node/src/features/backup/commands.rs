@@ -64,5 +64,8 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
         None => facts.text("at", at),
     };
     screen.say("backup-done", &facts)?;
+    if let Some(shard) = allod_core::config::Settings::shard_of(&session.home) {
+        screen.say("store-backup", &Facts::none().number("shard", shard.into()))?;
+    }
     screen.say("backup-words", &Facts::none())
 }

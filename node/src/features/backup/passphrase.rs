@@ -10,6 +10,10 @@ use allod_core::daemon::{
     self,
     vault_file::{Key, VaultFile},
 };
+use allod_core::{
+    config::Settings,
+    failure::{Failure, NodeRefusal},
+};
 use allod_crypto::ProtectionKind;
 use clap::Args;
 use serde_json::json;
@@ -47,6 +51,9 @@ pub struct PassphraseArgs {
 }
 
 pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
+    if Settings::shard_of(&session.home).is_some() {
+        return Err(Failure::from(NodeRefusal::VaultInDatabase {}).into());
+    }
     let screen = &session.screen;
     let mut request = json!({ "new": null });
     // Check that the new passphrase has a source before the person types anything.

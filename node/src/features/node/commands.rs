@@ -257,7 +257,10 @@ pub struct DoctorArgs {
 pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let screen = &session.screen;
     let answer = match session.client.get(&Url::new("/v1/doctor")).await {
-        Err(ClientError::NotRunning) if session.has_home() => super::routes::examine_offline(&session.home),
+        Err(ClientError::NotRunning) if session.has_home() => {
+            let home = session.home.clone();
+            daemon::node::blocking(move || Ok(super::routes::examine_offline(&home))).await?
+        }
         other => other.map_err(|error| session.explain(error))?,
     };
     let checks = &answers::read::<DoctorJson>(&answer)?.checks;
@@ -269,10 +272,11 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         }
     }
     let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();
-    // A failed check fails the command only with `--strict`, or if data is damaged.
+    // A failed check fails the command only with `--strict`, if data is damaged, or if the database can lose a commit.
+    let loses = |check: &&CheckJson| ["doctor-replicas-behind", "doctor-replicas-no-fsync"].contains(&&*check.id);
     let code = match failed.iter().any(|check| is_damage(check)) {
         true => Code::Damaged,
-        false if args.strict && !failed.is_empty() => Code::Failed,
+        false if args.strict && !failed.is_empty() || failed.iter().any(loses) => Code::Failed,
         false => return Ok(()),
     };
     Err(CliError::failed(code, "cli-doctor-found", Facts::none().number("count", failed.len() as u64)))
@@ -280,7 +284,11 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
 
 /// Whether a check found data that is not as it was written.
 fn is_damage(check: &CheckJson) -> bool {
-    const DAMAGE: [&str; 7] = [
+    const DAMAGE: [&str; 11] = [
+        "node-database-damaged",
+        "node-shard-went-back",
+        "node-shard-lost",
+        "doctor-shards-went-back",
         "doctor-store-damaged",
         "doctor-vault-bad",
         "doctor-logs-gaps",

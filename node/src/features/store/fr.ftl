@@ -45,3 +45,101 @@ node-shard-went-back = La base est revenue en arrière : il lui manque des modif
     .try = s’il existe une copie plus récente de la base, mettez-la à sa place ; sinon, acceptez la perte : allod store restored
 node-shard-given-up = Allod s’est arrêté alors que la base ne répondait pas. Sa dernière modification a pu être enregistrée ou non.
     .try = au retour de la base : allod run
+node-database-file-passing = Allod relit { $path } à chaque démarrage : ce doit être un fichier ordinaire, qui reste en place.
+    .try = un fichier que personne d’autre ne peut lire, hors du sous-dossier « store »
+node-database-broke-off = La base a cessé de répondre ou a refusé une modification : la commande n’est pas terminée. Rien n’est perdu.
+    .try = consultez le journal du serveur et son espace libre, puis relancez la commande
+node-shard-of-another = La partition { $shard } de cette base appartient à un autre dossier, qui se présente comme « { $name } ». Rien n’a changé.
+    .try = vérifiez l’URL, car chaque entreprise a besoin de sa propre base ; pour servir celle-ci, dans un nouveau dossier : allod store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
+node-shard-lost = La base n’a pas de partition { $shard }. Si elle est revenue à une date antérieure à son ajout, elle n’en connaît aucun client.
+    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se reconnecter, et un nouveau dossier remplace celui-ci : allod store join --url-file FICHIER --secret-file FICHIER --shard new
+node-shard-served = Un Allod sert la partition { $shard } en ce moment. Rien n’a changé.
+    .try = seulement si la base a été ramenée à un état antérieur : arrêtez tous les Allod de cette partition, puis recommencez
+node-shard-not-behind = Rien n’indique que la partition { $shard } soit revenue en arrière, mais un dossier neuf ne peut pas le savoir. Rien n’a changé.
+    .try = seulement si la base a été ramenée à un état antérieur, car tous les prêts des clients seront suspendus 72 heures : allod store restored --yes
+node-shard-too-many = Cette entreprise a 256 partitions, ce qui est le maximum.
+    .try = allod store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
+node-shard-contested = Une autre commande a modifié cette partition entre-temps : celle-ci s’est arrêtée.
+    .try = laissez l’autre se terminer, puis : allod doctor
+node-move-person = Seule une entreprise peut placer son stockage dans PostgreSQL. Vos propres données n’ont pas besoin d’une base.
+    .try = pour emporter vos données sur un autre ordinateur : allod backup FICHIER
+node-move-from-copy = Cette base contient déjà le stockage de cette entreprise, venu d’une autre copie de ce dossier. Rien n’a changé.
+    .try = ne lancez pas cette copie en même temps ; pour utiliser le stockage de la base, dans un nouveau dossier : allod store join --url-file FICHIER --secret-file FICHIER --shard 0
+node-move-elsewhere = Ce dossier désigne déjà un stockage dans PostgreSQL, et ces fichiers n’y mènent pas de la même façon. Rien n’a changé.
+    .try = utilisez les fichiers indiqués sous [store.postgres] dans { $path } ; pour changer de serveur, servez-vous des outils de PostgreSQL
+node-move-differs = La base n’a pas rendu ce qui y a été copié. Ce dossier garde son propre stockage.
+    .try = vérifiez que rien d’autre n’écrit dans le schéma allod_store, puis relancez la commande
+node-move-none = Ce dossier garde lui-même son stockage, hors de PostgreSQL.
+    .try = pour revenir à une sauvegarde, dans un nouveau dossier : allod restore FICHIER
+
+## Output.
+
+store-file-open = D’autres personnes sur cet ordinateur peuvent lire ce fichier : chmod go-rwx { SHELL($path) }
+store-moved = Le stockage est maintenant dans PostgreSQL, comme partition 0, avec { $rows } { $rows ->
+    [one] ligne chiffrée
+   *[other] lignes chiffrées
+ }. Ce dossier ne contient plus que des réglages.
+store-moved-passphrase = Le secret remplace votre phrase de passe, qu’Allod ne demande plus.
+store-moved-secret = Gardez une copie de { $secret }, à l’écart des sauvegardes de la base. Qui détient les deux peut tout lire. Sans le secret, même vos 24 mots n’ouvrent pas la base.
+store-moved-next = Ensuite : allod run
+store-joined = { $home } est un dossier pour la partition { $shard } de { $name }. Il ne contient que des réglages.
+store-joined-standby = Donnez à tous les dossiers de cette partition le même « announce » dans config.toml, avec les adresses de chacun, et réglez la section [gateway] de celui-ci. Ensuite : allod run --standby
+store-joined-new = La partition est neuve et n’a pas encore de clients. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run
+store-restored-ask = Rien n’indique que la partition { $shard } soit revenue en arrière. Continuer suspend 72 heures tout ce que prêtent ses clients. La base a-t-elle été ramenée à un état antérieur ?
+store-restored = La partition { $shard } repart de ce que la base contient maintenant. Les modifications ultérieures sont perdues.
+store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. L’Allod de chacun attend 72 heures à compter de son prochain contact avec vous, sauf si le client met fin à la pause. Ce qu’ils ont repris reste repris.
+store-restored-lost = Les clients que la base ne connaît plus doivent se reconnecter. Les invitations ouvertes ont pris fin, et ce que vous prêtez ou donnez est suspendu jusqu’à : allod resume CLIENT
+store-restored-systems = Le flux reprend au début, et le miroir est rempli de nouveau. Les clés, les systèmes et les codes de comptoir sont ceux de l’époque ; retirez de nouveau ce que vous aviez retiré : allod keys
+store-restored-others = D’autres partitions sont revenues en arrière avec la même base : { $shards }. Avant de les démarrer, relancez cette commande dans un dossier de chacune.
+store-restored-next = Ensuite : allod run
+store-backup = Elle ne contient que la partition { $shard }, avec ses propres clients. Sa restauration donne un dossier ordinaire, sans base, qui ne doit jamais tourner en même temps que cette partition.
+
+## Doctor.
+
+check-postgres = PostgreSQL
+check-shard = cette partition
+check-shards = toutes les partitions
+check-replicas = répliques
+doctor-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }.
+    .try = chmod go-rwx { SHELL($path) }
+doctor-postgres-ok = la base répond, le secret ouvre son stockage et la version convient
+doctor-shard-ok = la partition { $shard } est complète, et pas plus ancienne que ce dossier ne l’a vue
+doctor-shards-ok = { $count ->
+    [one] la seule qui existe est servie
+   *[other] les { $count } sont servies
+ }
+doctor-shards-unserved = Personne ne sert { $count ->
+    [one] la partition { $shards } : ses
+   *[other] les partitions { $shards } : leurs
+ } clients attendent.
+    .try = dans un dossier de cette partition : allod run ; si elle n’en a pas : allod store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
+doctor-shards-went-back = La base est revenue en arrière pour { $count ->
+    [one] la partition
+   *[other] les partitions
+ } { $shards }.
+    .try = s’il n’existe pas de copie plus récente de la base, dans un dossier de chacune : allod store restored
+doctor-replicas-ok = une modification ne compte que lorsqu’une réplique l’a aussi
+doctor-replicas-none = attention : PostgreSQL n’indique aucune réplique. Si votre hébergeur ne copie pas son disque, perdre ce serveur impose une restauration, et une pause de 72 heures avec chaque client
+doctor-replicas-unknown = PostgreSQL est réglé pour attendre une réplique, mais cet utilisateur n’a pas le droit de voir s’il le fait ; le rôle pg_monitor le permettrait
+doctor-replicas-behind = La base confirme les modifications avant qu’une réplique ne les ait. Une bascule peut alors en perdre, ce qui arrête les échanges avec les clients concernés.
+    .try = rendez une réplique synchrone : synchronous_mode et synchronous_mode_strict dans Patroni, ou synchronous_standby_names dans PostgreSQL
+doctor-replicas-missing = La base attend une réplique, et aucune ne la suit. Rien ne peut être enregistré.
+    .try = démarrez une réplique
+doctor-replicas-no-fsync = La base confirme les modifications avant de les avoir écrites sur son disque : une coupure de courant peut les perdre ou les abîmer.
+    .try = mettez fsync = on dans postgresql.conf
+doctor-standby = il est en réserve, et prend le relais si l’Allod qui sert cette partition s’arrête
+doctor-writer-waits = La base n’a rien confirmé depuis quelques secondes : Allod ne sert personne en attendant.
+    .try = examinez la base et ses répliques ; Allod reprendra de lui-même
+
+## Help.
+
+help-store = Place le stockage d’une entreprise dans PostgreSQL, pour avoir des relais et des partitions
+help-store-move = Transfère dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; peut être interrompu et relancé
+help-store-move-url-file = Le fichier qui contient l’URL de la base
+help-store-move-secret-file = Un fichier d’au moins 32 octets aléatoires, qui protège les clés à la place d’une phrase de passe
+help-store-join = Crée un dossier qui ne contient que des réglages, pour un relais ou une nouvelle partition
+help-store-join-url-file = Le fichier qui contient l’URL de la base
+help-store-join-secret-file = Le fichier du secret utilisé lors du transfert
+help-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une
+help-store-restored = Accepte que la base soit revenue en arrière ; les clients de cette partition font une pause de 72 heures
+help-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué

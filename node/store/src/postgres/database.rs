@@ -187,6 +187,22 @@ impl Database {
         Ok(!self.session().query(schema::ADD_SHARD, &[&i32::from(shard), &position, &vault, &settings])?.is_empty())
     }
 
+    /// Replaces the settings of a shard that is still [`State::Filling`].
+    pub fn replace_settings(&self, shard: u8, settings: &[u8]) -> Result<(), DatabaseError> {
+        let sealed = self.secret.seal("settings", &shard.to_string(), settings);
+        Ok(self.session().query(schema::REPLACE_SETTINGS, &[&i32::from(shard), &sealed]).map(drop)?)
+    }
+
+    /// Makes a shard [`State::WentBack`], unless somebody has committed since `row` was read.
+    pub fn declare_went_back(&self, row: &ShardRow) -> Result<(), DatabaseError> {
+        Ok(self.session().query(schema::WENT_BACK, &[&i32::from(row.shard), &(row.position + 1)]).map(drop)?)
+    }
+
+    /// How many rows a shard has. It counts them.
+    pub fn rows(&self, shard: u8) -> Result<u64, DatabaseError> {
+        Ok(self.one(schema::COUNT, &[&i32::from(shard)])?.try_get::<_, i64>(0)?.unsigned_abs())
+    }
+
     /// The settings that a shard was added with.
     pub fn settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
         self.opened("settings", shard, &self.one(schema::SETTINGS, &[&i32::from(shard)])?)

@@ -15,6 +15,16 @@ pub const MARKS_FILE: &str = "positions";
 const WRITER_AT: usize = 256 * 8;
 const FILE_BYTES: usize = WRITER_AT + 36;
 
+/// The marks of a home, by the shard's number. It changes nothing, and needs no lock.
+pub fn marks_of(home: &Path) -> io::Result<Vec<i64>> {
+    let mut bytes = Vec::new();
+    if let Some(file) = home::if_found(home::open_file(&home.join(MARKS_FILE)))? {
+        io::Read::read_to_end(&mut io::Read::take(file, WRITER_AT as u64), &mut bytes)?;
+    }
+    bytes.resize(WRITER_AT, 0);
+    Ok(bytes.as_chunks().0.iter().copied().map(i64::from_le_bytes).collect())
+}
+
 pub(super) struct Marks {
     file: File,
     bytes: Vec<u8>,

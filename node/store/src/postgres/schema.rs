@@ -33,6 +33,9 @@ pub(super) const SETTINGS: &str = "SELECT settings FROM allod_store.shard WHERE 
 pub(super) const ADD_SHARD: &str = "
     INSERT INTO allod_store.shard (shard, state, position, vault, settings) VALUES ($1, 'filling', $2, $3, $4)
     ON CONFLICT DO NOTHING RETURNING shard";
+pub(super) const REPLACE_SETTINGS: &str =
+    "UPDATE allod_store.shard SET settings = $2 WHERE shard = $1 AND state = 'filling'";
+pub(super) const COUNT: &str = "SELECT count(*) FROM allod_store.sealed WHERE shard = $1";
 
 /// `$3` is the position that stood still, and `$4` the next one. It may be sent again.
 pub(super) const TAKE_OVER: &str = "
@@ -70,9 +73,11 @@ pub(super) const READ: &str = "
             ORDER BY key LIMIT $6) x) r
     WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
-/// Stops a shard that is behind the position `$2`, for every node. It may be sent again.
+/// Stops a shard that is behind the position `$2`, for every node. It may be sent again. A shard that is being filled
+/// stays so, since a restore would make a part of its rows ready.
 pub(super) const WENT_BACK: &str = "
-    UPDATE allod_store.shard SET state = 'went_back', writer = NULL WHERE shard = $1 AND position < $2";
+    UPDATE allod_store.shard SET state = 'went_back', writer = NULL
+    WHERE shard = $1 AND position < $2 AND state <> 'filling'";
 
 pub(super) const SIZE: &str = "SELECT pg_total_relation_size('allod_store.sealed')";
 
