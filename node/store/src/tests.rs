@@ -3,6 +3,7 @@
 mod conformance;
 mod damage;
 mod durability;
+mod postgres;
 mod unclean;
 
 use std::{
@@ -17,7 +18,7 @@ use std::{
 use allod_protocol::step::store::{Batch, Store, StoreFault};
 use tempfile::TempDir;
 
-use crate::{EngineName, MemoryStore, beginning_with, ended_cleanly, open};
+use crate::{EngineName, MemoryStore, beginning_with, ended_cleanly, open, postgres::PostgresStore};
 
 const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 /// The variable that marks a test as a child process, and names its directory.
@@ -30,6 +31,8 @@ const CHILD_TIME: Duration = Duration::from_secs(300);
 struct Subject {
     engine: Option<EngineName>,
     dir: TempDir,
+    /// For PostgreSQL: its database, and the bytes of its cache.
+    database: Option<(postgres::Site, usize)>,
     store: Option<Box<dyn Store>>,
 }
 
@@ -40,7 +43,14 @@ impl Subject {
             Some(engine) => open(engine, dir.path(), false).unwrap(),
             None => Box::new(MemoryStore::new()),
         };
-        Self { engine, dir, store: Some(store) }
+        Self { engine, dir, database: None, store: Some(store) }
+    }
+
+    fn on_postgres(cache_bytes: usize) -> Option<Self> {
+        let database = Some((postgres::Site::new()?, cache_bytes));
+        let mut subject = Self { engine: None, dir: tempfile::tempdir().unwrap(), database, store: None };
+        subject.reopen();
+        Some(subject)
     }
 
     fn store(&mut self) -> &mut dyn Store {
@@ -51,9 +61,11 @@ impl Subject {
         self.store().commit(batch).unwrap();
     }
 
-    /// Closes and reopens the store, unless it is in memory.
+    /// Closes and reopens the store, unless it is in memory. On PostgreSQL another home takes over.
     fn reopen(&mut self) {
-        if let Some(engine) = self.engine {
+        if let Some((site, cache_bytes)) = &self.database {
+            self.store = Some(Box::new(PostgresStore::with_cache(site.writer(), *cache_bytes)));
+        } else if let Some(engine) = self.engine {
             drop(self.store.take());
             self.store = Some(open(engine, self.dir.path(), true).unwrap());
         }
@@ -73,6 +85,21 @@ fn each_engine(test: impl Fn(&mut Subject)) {
     for engine in [Some(EngineName::Sled), Some(EngineName::Redb), None] {
         println!("{engine:?}");
         test(&mut Subject::new(engine));
+    }
+    for cache_bytes in [64 << 20, 4 << 10] {
+        println!("PostgreSQL with a cache of {cache_bytes} bytes");
+        Subject::on_postgres(cache_bytes).iter_mut().for_each(&test);
+    }
+}
+
+struct TestRng(u64);
+
+impl TestRng {
+    fn below(&mut self, limit: usize) -> usize {
+        self.0 ^= self.0 << 13;
+        self.0 ^= self.0 >> 7;
+        self.0 ^= self.0 << 17;
+        (self.0 % limit as u64) as usize
     }
 }
 

@@ -122,3 +122,27 @@ impl Generation {
         self.ranges.insert(start, end);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn it_stays_within_its_bound_also_while_both_generations_take_each_write() {
+        const MAX_BYTES: usize = 100_000;
+        let mut cache = Cache::new(MAX_BYTES);
+        for number in 0..3_000_u32 {
+            let key = number.to_be_bytes();
+            match number {
+                0 => cache.learn(&[], &[u8::MAX], &[]),
+                1..2_000 => cache.write(&key, Some(&[0; 200])),
+                _ => cache.learn(&key, &successor(&key), &[(key.to_vec(), vec![0; 200])]),
+            }
+            let entries = [&cache.young, &cache.old].into_iter().flat_map(|one| one.rows.iter().chain(&one.ranges));
+            let held: usize = entries.map(|(key, value)| key.len() + value.len() + ENTRY_BYTES).sum();
+            // The last row may go beyond it.
+            assert!(held <= MAX_BYTES + 1_000, "{held} bytes after {number} rows");
+            assert!(cache.read(&key, &successor(&key), 1).is_some());
+        }
+    }
+}

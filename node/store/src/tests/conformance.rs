@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_protocol::step::store::{Batch, KEY_MAX_BYTES};
 
-use super::{Subject, each_engine, put};
+use super::{Subject, TestRng, each_engine, put};
 
 /// Value lengths around the slicing boundaries, and one far beyond.
 const LENGTHS_BYTES: [usize; 10] = [0, 1, 200, 4094, 4095, 4096, 8192, 8193, 65_536, 300 * 1024];
@@ -193,17 +193,6 @@ fn ten_thousand_rows_are_counted_in_pages() {
         }
         assert_eq!(count, 10_000);
     });
-}
-
-struct TestRng(u64);
-
-impl TestRng {
-    fn below(&mut self, limit: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        (self.0 % limit as u64) as usize
-    }
 }
 
 #[test]

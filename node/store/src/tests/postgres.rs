@@ -1,0 +1,124 @@
+//! Tests of the store on PostgreSQL, beyond those that all engines pass.
+//!
+//! Most nodes here have no heartbeat, so a test decides when a position moves.
+
+mod caching;
+mod crashing;
+mod doubt;
+mod proxy;
+mod sealing;
+mod server;
+mod takeover;
+
+use std::{
+    path::{Path, PathBuf},
+    sync::{
+        Arc,
+        atomic::{AtomicU32, Ordering},
+    },
+    thread,
+    time::{Duration, Instant},
+};
+
+use allod_protocol::sharing::mirror::DatabaseUrl;
+use tempfile::TempDir;
+
+use self::server::{Server, Sql};
+use crate::postgres::{Database, Pace, PostgresStore, Secret, Shard, Target, Watched};
+
+const LONG: Duration = Duration::from_secs(3_600);
+/// It never takes over from a writer.
+const PATIENT: Pace = Pace { heartbeat: LONG, lease: LONG, takeover: LONG };
+/// It takes over at its first look.
+const EAGER: Pace = Pace { takeover: Duration::ZERO, ..PATIENT };
+const SECRET: [u8; 32] = [7; 32];
+const VAULT: &[u8] = b"the vault";
+
+/// A database of one test's own, in which shard 0 is ready and has no writer.
+pub(super) struct Site {
+    port: u16,
+    name: String,
+    homes: TempDir,
+    database: Arc<Database>,
+    sql: Sql,
+}
+
+impl Site {
+    /// On the server that all tests share. If PostgreSQL is not installed, it prints that the test is skipped.
+    pub(super) fn new() -> Option<Self> {
+        Server::shared().map(Self::on)
+    }
+
+    fn on(server: &Server) -> Self {
+        let (port, name) = (server.port, server.new_database());
+        let database = Database::create(target(port, &name), secret()).unwrap();
+        let site =
+            Self { sql: Sql::to(&target(port, &name)), port, name, homes: tempfile::tempdir().unwrap(), database };
+        site.add_shard(0);
+        site
+    }
+
+    fn add_shard(&self, number: u8) {
+        assert!(self.database.add_shard(number, VAULT, b"the settings").unwrap());
+        let filler = Shard::new(self.database.clone(), number, &self.home(), PATIENT).unwrap();
+        filler.seize(self.database.shards().unwrap().last().unwrap()).unwrap().unwrap();
+        filler.declare_ready().unwrap();
+        filler.release();
+    }
+
+    /// A new, empty home.
+    fn home(&self) -> PathBuf {
+        static NEXT: AtomicU32 = AtomicU32::new(0);
+        let home = self.homes.path().join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
+        std::fs::create_dir(&home).unwrap();
+        home
+    }
+
+    /// A process of this home, which watches shard 0.
+    fn node_in(&self, home: &Path, pace: Pace) -> Arc<Shard> {
+        Shard::new(self.database.clone(), 0, home, pace).unwrap()
+    }
+
+    fn node(&self, pace: Pace) -> Arc<Shard> {
+        self.node_in(&self.home(), pace)
+    }
+
+    /// A new home that reaches the database at another port.
+    fn node_through(&self, port: u16, pace: Pace) -> Arc<Shard> {
+        Shard::new(Database::open(target(port, &self.name), secret()).unwrap(), 0, &self.home(), pace).unwrap()
+    }
+
+    /// A new home that has taken shard 0 over.
+    pub(super) fn writer(&self) -> Arc<Shard> {
+        let shard = self.node(EAGER);
+        takes_over(&shard);
+        shard
+    }
+
+    fn position(&self) -> i64 {
+        self.database.shards().unwrap()[0].position
+    }
+}
+
+fn target(port: u16, name: &str) -> Target {
+    Target::parse(&DatabaseUrl(format!("postgresql://postgres@127.0.0.1:{port}/{name}").into())).unwrap()
+}
+
+fn secret() -> Secret {
+    Secret::of(&SECRET).unwrap()
+}
+
+/// Watches until the node writes, and returns its store.
+fn takes_over(shard: &Arc<Shard>) -> PostgresStore {
+    until("the takeover", || matches!(shard.watch().unwrap(), Watched::TakenOver(_)));
+    PostgresStore::new(shard.clone())
+}
+
+#[track_caller]
+fn until(what: &str, mut holds: impl FnMut() -> bool) {
+    let end = Instant::now() + Duration::from_secs(120);
+    while !holds() {
+        assert!(Instant::now() < end, "{what} did not come");
+        thread::sleep(Duration::from_millis(20));
+    }
+}

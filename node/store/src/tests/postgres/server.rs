@@ -1,0 +1,141 @@
+//! A PostgreSQL server on loopback, which ends with the test process however that ends.
+
+use std::{
+    fs,
+    io::{BufRead, BufReader, Write},
+    net::TcpListener,
+    os::unix::{
+        fs::{MetadataExt, chown},
+        process::CommandExt,
+    },
+    path::PathBuf,
+    process::{Child, Command, Stdio},
+    sync::{
+        OnceLock,
+        atomic::{AtomicU16, Ordering},
+    },
+};
+
+use tokio::runtime::{Builder, Runtime};
+use tokio_postgres::SimpleQueryMessage;
+
+use super::target;
+use crate::postgres::{Connection, Target};
+
+/// The user and group `nobody`. PostgreSQL refuses to run as root.
+const NOBODY: u32 = 65_534;
+
+/// Each line of input crashes the server and starts it again. The end of the input removes it.
+///
+/// A server that is killed loses what it has not written, and nothing that it has not synced. So `fsync` may be off.
+/// `synchronous_commit` is off so that a store which relied on the server's setting would lose commits.
+const KEEPER: &str = r#"
+    trap '"$1/pg_ctl" -D data -m immediate stop >>log; rm -rf "$PWD"' EXIT
+    trap exit PIPE TERM
+    "$1/initdb" -D data -U postgres -A trust -E UTF8 --no-locale --no-sync >log || exit
+    options="-p $2 -h 127.0.0.1 -k $PWD -c fsync=off -c synchronous_commit=off -c autovacuum=off -c max_connections=200"
+    while "$1/pg_ctl" -D data -l log -o "$options" start >>log && echo ready && read -r _; do
+        "$1/pg_ctl" -D data -m immediate stop >>log
+    done"#;
+
+pub struct Server {
+    pub port: u16,
+    keeper: Child,
+}
+
+impl Server {
+    pub fn shared() -> Option<&'static Self> {
+        static SHARED: OnceLock<Server> = OnceLock::new();
+        programs().map(|programs| SHARED.get_or_init(|| Self::of(programs)))
+    }
+
+    /// A server for a test that disturbs it.
+    pub fn own() -> Option<Self> {
+        programs().map(Self::of)
+    }
+
+    fn of(programs: PathBuf) -> Self {
+        let (place, port) = (tempfile::Builder::new().prefix("allod-pg-").tempdir().unwrap().keep(), free_port());
+        let mut command = Command::new("sh");
+        command.args(["-c", KEEPER, "sh"]).arg(programs).arg(port.to_string()).current_dir(&place);
+        if place.metadata().unwrap().uid() == 0 {
+            chown(&place, Some(NOBODY), Some(NOBODY)).unwrap();
+            command.uid(NOBODY).gid(NOBODY);
+        }
+        // In a group of its own it outlives a Ctrl-C, and clears up.
+        let keeper = command.process_group(0).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let mut server = Self { port, keeper };
+        server.await_start();
+        server
+    }
+
+    /// Stops it at once, and starts it again.
+    pub fn crash(&mut self) {
+        writeln!(self.keeper.stdin.as_mut().unwrap()).unwrap();
+        self.await_start();
+    }
+
+    /// Makes an empty database, and returns its name.
+    pub fn new_database(&self) -> String {
+        static NEXT: AtomicU16 = AtomicU16::new(0);
+        let name = format!("test{}", NEXT.fetch_add(1, Ordering::Relaxed));
+        Sql::to(&target(self.port, "postgres")).run(&format!("CREATE DATABASE {name}"));
+        name
+    }
+
+    fn await_start(&mut self) {
+        let mut line = String::new();
+        BufReader::new(self.keeper.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();
+        assert_eq!(line, "ready\n", "PostgreSQL did not start");
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        // This closes its input first.
+        let _ = self.keeper.wait();
+    }
+}
+
+/// The test's own connection.
+pub struct Sql {
+    connection: Connection,
+    runtime: Runtime,
+}
+
+impl Sql {
+    pub fn to(target: &Target) -> Self {
+        let runtime = Builder::new_current_thread().enable_all().build().unwrap();
+        Self { connection: runtime.block_on(Connection::open(target)).unwrap(), runtime }
+    }
+
+    /// Runs statements, and returns the first column of their last row.
+    #[track_caller]
+    pub fn run(&self, statements: &str) -> String {
+        let messages = self.runtime.block_on(self.connection.client.simple_query(statements)).unwrap();
+        let last = messages.iter().rev().find_map(|message| match message {
+            SimpleQueryMessage::Row(row) => row.get(0),
+            _ => None,
+        });
+        last.unwrap_or_default().to_owned()
+    }
+}
+
+/// A port below those of outgoing connections, so that none takes it while its server is down.
+fn free_port() -> u16 {
+    static NEXT: AtomicU16 = AtomicU16::new(0);
+    let first = 6_000 + (std::process::id() % 390) as u16 * 10;
+    let mut ports = std::iter::repeat_with(|| first + NEXT.fetch_add(1, Ordering::Relaxed));
+    ports.find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap()
+}
+
+/// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for each version.
+fn programs() -> Option<PathBuf> {
+    let debians = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten().map(|one| one.path().join("bin"));
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    let found = debians.chain(std::env::split_paths(&path)).find(|directory| directory.join("initdb").is_file());
+    if found.is_none() {
+        println!("skipped: PostgreSQL is not installed");
+    }
+    found
+}

@@ -1,0 +1,154 @@
+//! Tests of who writes a shard: takeovers, the fence, the lease, and a database that went back in time.
+
+use std::{
+    sync::{Arc, Barrier},
+    thread,
+    time::Duration,
+};
+
+use allod_protocol::step::store::{Store, View};
+
+use super::{EAGER, PATIENT, Site, VAULT, proxy::Proxy, takes_over, until};
+use crate::{
+    postgres::{Ended, MARKS_FILE, Pace, PostgresStore, Shard, State, Watched},
+    tests::put,
+};
+
+#[test]
+fn a_race_of_standbys_has_one_winner() {
+    let Some(site) = Site::new() else { return };
+    for round in 0..8 {
+        let (standbys, start) = ([(); 4].map(|()| site.node(PATIENT)), Barrier::new(4));
+        thread::scope(|scope| {
+            for standby in &standbys {
+                standby.look().unwrap();
+                scope.spawn(|| {
+                    start.wait();
+                    standby.watch().unwrap();
+                });
+            }
+        });
+        let winners = Vec::from_iter(standbys.iter().filter(|standby| standby.is_writer()));
+        assert_eq!(winners.len(), 1, "round {round}");
+        PostgresStore::new(winners[0].clone()).commit(&put(b"a", &[round])).unwrap();
+        winners[0].release();
+    }
+}
+
+#[test]
+fn a_fenced_writer_neither_commits_nor_reads() {
+    let Some(site) = Site::new() else { return };
+    type Attempt = fn(&Shard, &mut PostgresStore) -> bool;
+    let attempts: [Attempt; 4] = [
+        |_, store| store.commit(&put(b"a", b"late")).is_ok(),
+        |_, store| store.get(b"not cached").is_ok(),
+        |_, store| store.check().is_ok(),
+        |shard, _| shard.replace_vault(b"late").is_ok(),
+    ];
+    for attempt in attempts {
+        let former = site.writer();
+        let mut store = PostgresStore::new(former.clone());
+        store.commit(&put(b"a", b"in time")).unwrap();
+        let next = site.writer();
+        assert!(!attempt(&former, &mut store));
+        assert_eq!((former.ended(), former.holds_lease()), (Some(Ended::Fenced), false));
+        assert_eq!(store.get(b"a"), Err(Ended::Fenced.into()), "its cache answers");
+        former.release();
+        assert_eq!(PostgresStore::new(next).get(b"a").unwrap().unwrap(), b"in time");
+        assert_eq!(**site.database.vault(0).unwrap(), *VAULT);
+    }
+}
+
+#[test]
+fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
+    let Some(site) = Site::new() else { return };
+    let proxy = Proxy::before(site.port);
+    let quick = Pace { heartbeat: Duration::from_millis(40), lease: Duration::from_millis(500), ..PATIENT };
+    let (writer, standby) = (site.node_through(proxy.port, quick), site.node(PATIENT));
+    takes_over(&writer);
+    writer.tell(|notice| notice.customers = 7);
+    until("a heartbeat with the notice", || {
+        matches!(standby.watch().unwrap(), Watched::Written) && standby.members()[0].row.notice.customers == 7
+    });
+    proxy.set_down(true);
+    until("the end of the lease", || !writer.holds_lease() && writer.members().is_empty());
+    proxy.set_down(false);
+    writer.confirm_lease().unwrap();
+    takes_over(&site.node(EAGER));
+    until("the fence", || writer.ended() == Some(Ended::Fenced));
+    assert_eq!(writer.confirm_lease(), Err(Ended::Fenced));
+}
+
+#[test]
+fn the_time_of_an_outage_does_not_count_against_the_writer() {
+    let Some(site) = Site::new() else { return };
+    let (proxy, takeover) = (Proxy::before(site.port), Duration::from_secs(2));
+    let (_writer, standby) = (site.writer(), site.node_through(proxy.port, Pace { takeover, ..PATIENT }));
+    assert!(matches!(standby.watch(), Ok(Watched::Still)));
+    proxy.set_down(true);
+    assert!(matches!(standby.watch(), Ok(Watched::Unknown(_))));
+    thread::sleep(takeover);
+    proxy.set_down(false);
+    assert!(matches!(standby.watch(), Ok(Watched::Still)));
+    // This writer has no heartbeat.
+    takes_over(&standby);
+}
+
+#[test]
+fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_home_does() {
+    let Some(site) = Site::new() else { return };
+    let (home, copy) = (site.home(), site.home());
+    let mut store = takes_over(&site.node_in(&home, PATIENT));
+    std::fs::copy(home.join(MARKS_FILE), copy.join(MARKS_FILE)).unwrap();
+    (0..2).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
+    assert!(matches!(site.node_in(&copy, PATIENT).watch(), Ok(Watched::Still)));
+    drop(store);
+    assert!(matches!(site.node_in(&home, PATIENT).watch(), Ok(Watched::TakenOver(vault)) if *vault == VAULT));
+}
+
+#[test]
+fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_everybody() {
+    for (who, lost) in [("commit", 1), ("read", 1), ("restart", 1), ("standby", 3), ("other shard", 3)] {
+        let Some(site) = Site::new() else { return };
+        site.add_shard(1);
+        let home = site.home();
+        let (writer, standby) = (site.node_in(&home, PATIENT), site.node(PATIENT));
+        let other = Shard::new(Arc::clone(&site.database), 1, &site.home(), PATIENT).unwrap();
+        let mut store = takes_over(&writer);
+        (0..4).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
+        standby.look().and_then(|()| other.look()).unwrap();
+        site.sql.run(&format!("UPDATE allod_store.shard SET position = position - {lost} WHERE shard = 0"));
+        match who {
+            "commit" => assert_eq!(store.commit(&put(b"a", b"2")), Err(Ended::WentBack.into())),
+            "read" => assert_eq!(store.get(b"b"), Err(Ended::WentBack.into())),
+            "restart" => assert_eq!(site.node_in(&home, PATIENT).watch().err(), Some(Ended::WentBack)),
+            "standby" => assert_eq!(standby.watch().err(), Some(Ended::WentBack)),
+            _ => drop(takes_over(&other)),
+        }
+        assert_eq!(site.node(EAGER).watch().err(), Some(Ended::WentBack), "{who}");
+
+        // A restore is served by nobody until it is done, and then by every home.
+        let restorer = site.node(PATIENT);
+        restorer.seize(&site.database.shards().unwrap()[0]).unwrap().unwrap();
+        assert_eq!(site.node(EAGER).watch().err(), Some(Ended::WentBack), "{who}");
+        restorer.declare_ready().unwrap();
+        restorer.release();
+        takes_over(&site.node_in(&home, PATIENT));
+    }
+}
+
+#[test]
+fn a_commit_that_was_read_but_never_confirmed_may_be_lost_and_a_shard_may_not() {
+    let Some(site) = Site::new() else { return };
+    let (mut store, standby) = (PostgresStore::new(site.writer()), site.node(PATIENT));
+    site.sql.run("UPDATE allod_store.shard SET position = position + 1");
+    standby.look().unwrap();
+    site.sql.run("UPDATE allod_store.shard SET position = position - 1");
+    standby.look().unwrap();
+    assert_eq!(standby.members()[0].row.state, State::Ready);
+    store.commit(&put(b"a", b"1")).unwrap();
+
+    site.sql.run("DELETE FROM allod_store.shard");
+    assert_eq!(standby.watch().err(), Some(Ended::WentBack));
+    assert_eq!(store.commit(&put(b"a", b"2")), Err(Ended::WentBack.into()));
+}
