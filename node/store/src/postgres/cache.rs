@@ -71,7 +71,8 @@ impl Cache {
     }
 
     fn make_room(&mut self) {
-        if self.young.size_bytes >= self.generation_max_bytes {
+        // Writes make the old generation grow too.
+        if self.young.size_bytes + self.old.size_bytes.max(self.generation_max_bytes) >= 2 * self.generation_max_bytes {
             self.old = std::mem::take(&mut self.young);
         }
     }

@@ -40,6 +40,7 @@ impl PostgresStore {
     }
 
     fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
+        self.shard.ended().map_or(Ok(()), Err)?;
         let mut cache = self.cache.borrow_mut();
         if let Some(rows) = cache.read(start, end, limit) {
             return Ok(rows);

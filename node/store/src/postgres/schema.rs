@@ -44,6 +44,9 @@ pub(super) const TAKE_OVER: &str = "
 
 /// `$3` is the next position. It may be sent again, and returns no row to a writer that is fenced. Each deleted key is
 /// looked up by itself, since without statistics the planner would read the whole shard for `key = ANY(…)`.
+///
+/// An equal value is not written again. A lost attempt may arrive just before the next commit, which would miss a row
+/// that it deletes if that row had moved.
 pub(super) const COMMIT: &str = "
     WITH fence AS (
         UPDATE allod_store.shard SET position = $3, vault = coalesce($7, vault), notice = coalesce($8, notice),
@@ -51,7 +54,7 @@ pub(super) const COMMIT: &str = "
         WHERE shard = $1 AND writer = $2::text::uuid AND position IN ($3::bigint - 1, $3) RETURNING shard),
     put AS (
         INSERT INTO allod_store.sealed SELECT shard, k, v FROM fence, unnest($4::bytea[], $5::bytea[]) x(k, v)
-        ON CONFLICT (shard, key) DO UPDATE SET value = excluded.value),
+        ON CONFLICT (shard, key) DO UPDATE SET value = excluded.value WHERE sealed.value <> excluded.value),
     gone AS (
         DELETE FROM allod_store.sealed WHERE ctid = ANY(ARRAY(
             SELECT (SELECT ctid FROM allod_store.sealed WHERE shard = $1 AND key = k)

@@ -132,6 +132,12 @@ struct Known {
     is_notice_sent: bool,
 }
 
+impl Known {
+    fn member(&self, shard: u8) -> Option<(ShardRow, Instant)> {
+        self.members.iter().find(|(row, _)| row.shard == shard).cloned()
+    }
+}
+
 impl Shard {
     /// Prepares to watch a shard. The caller holds the lock of `home`, where [`super::MARKS_FILE`] is kept.
     /// It does not wait for the database.
@@ -163,11 +169,12 @@ impl Shard {
     ///
     /// A writer that stopped in order, or that was an earlier process of this home, is not waited for.
     pub fn watch(&self) -> Result<Watched, Ended> {
-        let before = self.own_row().map(|(row, _)| row.position);
-        if let Err(error) = self.look() {
-            return Ok(Watched::Unknown(error));
-        }
-        let Some((row, since)) = self.own_row() else {
+        let before = self.known().member(self.number).map(|(row, _)| row.position);
+        let own = match self.look_at_own() {
+            Ok(own) => own,
+            Err(error) => return Ok(Watched::Unknown(error)),
+        };
+        let Some((row, since)) = own else {
             let is_gone = self.known().marks.position(self.number) > 0;
             return if is_gone { Err(self.end(Ended::WentBack)) } else { Ok(Watched::Unknown(DatabaseError::NoShard)) };
         };
@@ -189,6 +196,11 @@ impl Shard {
 
     /// Reads all shards, and stops each one that is behind what this home has seen of it.
     pub fn look(&self) -> Result<(), DatabaseError> {
+        self.look_at_own().map(drop)
+    }
+
+    /// Returns the own shard from this very look. Another thread's look may fail next, and leave no members.
+    fn look_at_own(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
         let mut session = lock(&self.looking);
         // The marks are taken first, since a commit may raise one while the rows are on their way.
         let marks = {
@@ -212,7 +224,7 @@ impl Shard {
             let same = before.iter().find(|(old, _)| (old.shard, old.position) == (row.shard, row.position));
             known.members.push((row, same.map_or(now, |(_, since)| *since)));
         }
-        Ok(())
+        Ok(known.member(self.number))
     }
 
     /// All shards at the last look, which a writer takes every second. It is empty while the database is away.
@@ -281,10 +293,6 @@ impl Shard {
     #[must_use]
     pub fn calls(&self) -> &Calls {
         &self.calls
-    }
-
-    fn own_row(&self) -> Option<(ShardRow, Instant)> {
-        self.known().members.iter().find(|(row, _)| row.shard == self.number).cloned()
     }
 
     /// Notes the end. The first reason stays.

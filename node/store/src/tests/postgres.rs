@@ -101,7 +101,7 @@ impl Site {
 }
 
 fn target(port: u16, name: &str) -> Target {
-    Target::parse(&DatabaseUrl(format!("postgresql://postgres@127.0.0.1:{port}/{name}").into())).unwrap()
+    Target::parse(&DatabaseUrl(format!("postgresql://postgres@127.0.0.1:{port}/{name}"))).unwrap()
 }
 
 fn secret() -> Secret {

@@ -201,11 +201,11 @@ impl Shard {
             if let Some(row) = self.send(session, sql, parameters)?.pop() {
                 return Ok(row);
             }
-            let ended = match self.look().map(|()| self.own_row().map(|(row, _)| row)) {
+            let ended = match self.look_at_own() {
                 Err(DatabaseError::Damaged(what)) => Some(Ended::Damaged(what)),
                 Err(_) => None,
                 Ok(None) => Some(Ended::WentBack),
-                Ok(Some(row)) => match (row.state, &row.writer) {
+                Ok(Some((row, _))) => match (row.state, &row.writer) {
                     // The answer came from a former leader.
                     (_, Some(writer)) if writer == id && row.position == position => None,
                     (State::WentBack | State::Restoring, _) => Some(Ended::WentBack),
