@@ -12,6 +12,7 @@ use std::{
 use allod_core::{
     daemon::{
         Node,
+        company::Company,
         event_buffer::EventBuffer,
         limits::{BACKUPS_MAX, WATCHERS_MAX},
     },
@@ -70,6 +71,7 @@ pub struct Api(Arc<Shared>);
 struct Shared {
     node: Arc<Node>,
     shards: Option<Arc<Shards>>,
+    company: Arc<Company>,
     kept: Mutex<Extensions>,
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
@@ -82,6 +84,7 @@ impl Api {
         Self(Arc::new(Shared {
             shards: node.shard.clone().map(Shards::new),
             node,
+            company: Arc::default(),
             kept: Mutex::default(),
             watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
             backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
@@ -92,7 +95,7 @@ impl Api {
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        self.0.node.engine().run(command).await
+        self.0.company.run(&self.0.node, command).await
     }
 
     pub(crate) fn node(&self) -> &Arc<Node> {
@@ -102,6 +105,10 @@ impl Api {
     /// The company's shards, if the store is in PostgreSQL.
     pub(crate) fn shards(&self) -> Option<&Arc<Shards>> {
         self.0.shards.as_ref()
+    }
+
+    pub(crate) fn company(&self) -> Arc<Company> {
+        Arc::clone(&self.0.company)
     }
 
     /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.

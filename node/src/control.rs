@@ -52,6 +52,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let api = Api::new(node, document.to_string());
     let router = document::enforced(router, document);
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
+    tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
     tokio::spawn(features::backups::schedule::keep_saving(api.clone()));
     tokio::spawn(features::collect::watcher::watch(api.clone()));

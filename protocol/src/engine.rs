@@ -74,7 +74,7 @@ use crate::{
         id::{Link, OutboundId, RelationshipId},
         time::{Now, Timestamp},
     },
-    operations::listing,
+    operations::{listing, shared},
     peer::{
         backlog::Backlog,
         pairing::{Pairings, erase_unconfirmed},
@@ -552,6 +552,7 @@ impl Live {
             tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
         }
         listing::follow(tx)?;
+        shared::follow(tx)?;
         Ok(self.count(tx)?)
     }
 }

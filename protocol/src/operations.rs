@@ -8,4 +8,5 @@ pub(crate) mod listing;
 pub(crate) mod migrate_ids;
 pub mod restore;
 pub mod scan;
+pub mod shared;
 pub mod view;

@@ -8,6 +8,7 @@ pub mod event;
 pub mod job;
 pub(crate) mod pack;
 pub mod secret;
+pub mod shared;
 pub mod short_id;
 pub mod store;
 pub mod table;

@@ -7,6 +7,7 @@ pub mod backup;
 pub mod bridge;
 pub(crate) mod changes;
 pub mod clock;
+pub mod company;
 pub mod database;
 pub mod disk_reserve;
 pub mod disk_space;

@@ -175,6 +175,15 @@ allod_protocol::refusals! {
     BadWebhook { } = "node-gateway-bad-webhook", Usage;
     PrivateWebhook { } = "node-gateway-private-webhook", Usage;
 
+    // What a company's shards share.
+    /// Another shard changed the same item first. `sort` is the word of its sort.
+    CompanyConflict { sort: Text, item: Text } = "node-company-conflict", Conflict;
+    /// The first shard has not yet published what the company had.
+    CompanyNotShared { } = "node-company-not-shared", Unreachable;
+    /// With this nothing has changed. With the next one, the change is made on this shard and is published later.
+    CompanyUnread { } = "node-company-unread", Unreachable;
+    CompanyUnconfirmed { } = "node-company-unconfirmed", Unreachable;
+
     // Choosing and calling a market.
     BadMarket { } = "node-markets-bad-address", Usage;
     /// It has no facts, since a proxy's address may hold a password.

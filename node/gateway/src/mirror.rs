@@ -3,6 +3,9 @@
 //! It is a system like any other: it follows the feed, makes each person's rows equal to what they lend, and confirms
 //! that after the database has committed. Until then nobody is told that their copies were dropped. [`Mirror`] starts
 //! and stops the worker, and changes its settings while it stands still.
+//!
+//! Each shard of a company writes and removes only its own customers' rows. The others learn of a new setting as of
+//! any shared item, and their workers follow it.
 
 mod database;
 mod reader;
@@ -14,7 +17,7 @@ use std::{sync::Arc, time::Duration};
 
 use allod_core::{
     config::KindWord,
-    daemon::Node,
+    daemon::{Node, company::Company},
     failure::{Failure, NodeRefusal},
 };
 use allod_protocol::{
@@ -28,7 +31,10 @@ pub use allod_store::postgres::Fault;
 use allod_store::postgres::{BadUrl, Target};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
-use self::{database::Database, worker::Health};
+use self::{
+    database::{Database, is_same, leave},
+    worker::Health,
+};
 
 /// How long [`Mirror::check`] waits for the database.
 const CHECK_WITHIN: Duration = Duration::from_secs(5);
@@ -79,7 +85,8 @@ pub struct Status {
 }
 
 impl Mirror {
-    /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set.
+    /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set and
+    /// no other shard could set one.
     pub async fn start(&self, node: &Arc<Node>) {
         if node.settings().kind == KindWord::Vendor {
             self.worker.lock().await.get_or_insert_with(|| self.spawn(node));
@@ -93,22 +100,27 @@ impl Mirror {
     /// # Errors
     /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied and `are_gone`
     /// does not declare its copies gone. Nothing has changed then.
-    pub async fn set(&self, node: &Arc<Node>, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
+    pub async fn set(
+        &self,
+        node: &Arc<Node>,
+        company: &Company,
+        url: DatabaseUrl,
+        are_gone: bool,
+    ) -> Result<bool, Failure> {
         let mut worker = self.worker.lock().await;
-        let (before, _) = node.engine().run(ReadMirror).await?;
+        let (before, _) = company.run(node, ReadMirror).await?;
         let target =
             Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
-        let mut database = Database::connect(&target, &before.node).await?;
+        let mut database = Database::connect(&target, &before.node, node).await?;
         database.try_out().await?;
-        let is_same = |old: &DatabaseUrl| Target::parse(old).is_ok_and(|old| old.is_same(&target));
-        let other = before.url.filter(|old| !is_same(old));
+        let other = before.url.filter(|old| !is_same(old, &url));
         let setting = async {
             let may_be_left = match &other {
-                Some(old) => leave(old, &before.node, are_gone).await?,
+                Some(old) => leave(old, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?,
                 None => false,
             };
             database.create().await?;
-            node.engine().run(SetMirror(url)).await?;
+            company.run(node, SetMirror { url, are_gone }).await?;
             Ok(may_be_left)
         };
         self.paused(node, &mut worker, setting).await
@@ -120,13 +132,13 @@ impl Mirror {
     ///
     /// # Errors
     /// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
-    pub async fn remove(&self, node: &Arc<Node>, are_gone: bool) -> Result<bool, Failure> {
+    pub async fn remove(&self, node: &Arc<Node>, company: &Company, are_gone: bool) -> Result<bool, Failure> {
         let mut worker = self.worker.lock().await;
-        let (before, _) = node.engine().run(ReadMirror).await?;
+        let (before, _) = company.run(node, ReadMirror).await?;
         let url = before.url.ok_or(Refusal::NoMirror {})?;
         let removing = async {
-            let may_be_left = leave(&url, &before.node, are_gone).await?;
-            node.engine().run(RemoveMirror).await?;
+            let may_be_left = leave(&url, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?;
+            company.run(node, RemoveMirror { are_gone }).await?;
             Ok(may_be_left)
         };
         self.paused(node, &mut worker, removing).await
@@ -144,6 +156,7 @@ impl Mirror {
         let (due, locked) = (system.behind, system.system.except.len() as u64);
         let state = match self.health.fault.borrow().clone() {
             Some(fault) => State::Down(fault),
+            None if node.shard.is_some() && mirror.next.is_some() => State::Filling,
             None if !mirror.progress.is_some_and(|progress| progress.is_filled) => State::Filling,
             None if due + locked > 0 => State::Behind,
             None => State::Current,
@@ -194,18 +207,6 @@ impl Mirror {
 
     fn spawn(&self, node: &Arc<Node>) -> JoinHandle<()> {
         tokio::spawn(worker::run(Arc::clone(node), Arc::clone(&self.health)))
-    }
-}
-
-/// Empties a database that the mirror leaves. Returns whether copies may be left in it.
-async fn leave(url: &DatabaseUrl, node: &str, are_gone: bool) -> Result<bool, Failure> {
-    let Ok(target) = Target::parse(url) else {
-        return if are_gone { Ok(true) } else { Err(not_emptied(&Fault::Lost)) };
-    };
-    match async { Database::connect(&target, node).await?.empty().await }.await {
-        Ok(()) => Ok(false),
-        Err(_) if are_gone => Ok(true),
-        Err(fault) => Err(not_emptied(&fault)),
     }
 }
 

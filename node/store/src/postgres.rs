@@ -27,11 +27,11 @@ mod target;
 
 pub use self::{
     connection::{Connection, Warnings},
-    database::{CompanyRow, Database, DatabaseError, Notice, Replicas, ShardRow, State},
+    database::{COMPANY_PAGE, CompanyRow, Database, DatabaseError, Notice, Replicas, ShardRow, State},
     fault::Fault,
     marks::{MARKS_FILE, marks_of},
     rows::PostgresStore,
     secret::{SECRET_MIN_BYTES, Secret},
-    shard::{Calls, Ended, Member, Pace, Shard, Watched},
+    shard::{CURRENT_FOR, Calls, Ended, Look, Member, Pace, Shard, Watched},
     target::{BadUrl, Target},
 };

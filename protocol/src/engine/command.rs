@@ -82,6 +82,10 @@ impl Live {
                 record::answers::fix(tx, answers)?;
                 return self.command(tx, ticket, *command);
             }
+            AnyCommand::Noting(changed, command) => {
+                tx.changed_names = Some(changed);
+                return self.command(tx, ticket, *command);
+            }
             // Only a `Host` runs assistants, and it handles these commands itself.
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());
@@ -275,6 +279,7 @@ impl Live {
     /// Runs a task. The reply waits until each peer that it wrote to has received that, or has proved unreachable.
     fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), StepError> {
         let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
+        let awaits_delivery = task.awaits_delivery();
         let output = task.run_boxed(tx)?;
         if !may_write && tx.written() != before {
             return Err(Refusal::DiskFull {}.into());
@@ -287,7 +292,9 @@ impl Live {
         let mut telling = Vec::new();
         for id in tx.take_touched() {
             let peer = Relationship::load(tx, id)?;
-            telling.push(self.telling(&peer, log::own(tx, &peer)?.next - 1));
+            if awaits_delivery {
+                telling.push(self.telling(&peer, log::own(tx, &peer)?.next - 1));
+            }
             self.wait_for(tx, &peer)?;
             tx.touch(id);
         }

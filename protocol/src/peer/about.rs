@@ -68,8 +68,16 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
     if !is_companys(tx)? {
         return Ok(Whose::Ours);
     }
-    let row: Option<AboutRow> = tx.get(&Key::about(tx.record_tag(record)))?;
-    Ok(row.map_or(Whose::Nobody, |row| row.0.map_or(Whose::Everybody, Whose::Peer)))
+    Ok(of_row(tx.get(&Key::about(tx.record_tag(record)))?))
+}
+
+/// Whom a company's record was about before this step.
+pub(crate) fn whose_before(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+    Ok(of_row(tx.before(&Key::about(tx.record_tag(record)))?))
+}
+
+fn of_row(row: Option<AboutRow>) -> Whose {
+    row.map_or(Whose::Nobody, |row| row.0.map_or(Whose::Everybody, Whose::Peer))
 }
 
 /// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or `everybody`.

@@ -22,6 +22,7 @@ use crate::{
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
+        shared::{self, Sort},
         store::StoreFault,
         table::{Key, Table},
         task::Task,
@@ -59,6 +60,27 @@ impl Coded for Own {}
 
 fn own(tx: &Tx<'_>) -> Result<Option<Own>, StoreFault> {
     tx.get(&Key::meta("domain"))
+}
+
+/// All shards of a company have the same domain and key.
+pub(crate) const SHARED: Sort = Sort {
+    word: "domain",
+    rank: 30,
+    ids: |tx| Ok(Vec::from_iter(own(tx)?.map(|_| String::new()))),
+    read: |tx, _| Ok(own(tx)?.map(|own| own.encode())),
+    adopt: |tx, _, bytes| {
+        replace_own(tx, bytes.map(shared::decode).transpose()?);
+        Ok(())
+    },
+};
+
+fn replace_own(tx: &mut Tx<'_>, own: Option<Own>) {
+    match own {
+        Some(own) => tx.put(&Key::meta("domain"), &own),
+        None => tx.delete(&Key::meta("domain")),
+    }
+    tx.note(Note::ProfileChanged);
+    SHARED.changed(tx, "");
 }
 
 /// Signs with our domain's key, if we have one. The statement is made from the domain's name.
@@ -131,13 +153,9 @@ impl Task for Ours {
                     None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.rng).to_bytes()),
                 };
                 let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
-                tx.put(&Key::meta("domain"), &Own { claim: Claim { domain, key }, seed });
-                tx.note(Note::ProfileChanged);
+                replace_own(tx, Some(Own { claim: Claim { domain, key }, seed }));
             }
-            Self::Remove => {
-                tx.delete(&Key::meta("domain"));
-                tx.note(Note::ProfileChanged);
-            }
+            Self::Remove => replace_own(tx, None),
         }
         Ok(own(tx)?.map(|own| own.claim))
     }

@@ -17,6 +17,7 @@ use crate::{
     },
     sharing::feed::Head,
     step::{
+        shared::{self, Sort, UNREADABLE},
         store::StoreFault,
         table::{Key, Table},
         task::Task,
@@ -24,7 +25,7 @@ use crate::{
     },
 };
 
-/// Most keys of one company. Listing and removing read them all.
+/// Most keys of one company, unless two shards add the last one at once. Listing and removing read them all.
 const KEYS_MAX: usize = 256;
 /// A key's last use is written at most this often, so that a call costs no commit.
 const USE_NOTED_EVERY: Duration = Duration::from_secs(600);
@@ -140,24 +141,68 @@ impl ApiKey {
         if self.until.is_some_and(|until| until <= tx.wall()) {
             return Err(Refusal::BadEnd {}.into());
         }
-        if rows(tx)?.len() == KEYS_MAX {
+        if rows(tx)?.len() >= KEYS_MAX {
             return Err(Refusal::TooManyKeys { most: KEYS_MAX as u64 }.into());
         }
         self.scopes.sort();
         self.scopes.dedup();
         tx.put(&Key::api_key(hash.0), &self);
+        SHARED.changed(tx, &shared_id(&Key::api_key(hash.0)));
         Ok(self)
     }
 }
 
 fn rows(tx: &Tx<'_>) -> Result<Vec<(Key, ApiKey)>, StoreFault> {
-    tx.scan(&Key::table(Table::ApiKeys), None, KEYS_MAX)
+    tx.scan(&Key::table(Table::ApiKeys), None, usize::MAX)
+}
+
+fn remove(tx: &mut Tx<'_>, place: &Key) {
+    tx.delete(place);
+    SHARED.changed(tx, &shared_id(place));
+}
+
+/// All shards of a company have the same keys, each with its own last use.
+pub(crate) const SHARED: Sort = Sort {
+    word: "key",
+    rank: 20,
+    ids: |tx| Ok(rows(tx)?.iter().map(|(place, _)| shared_id(place)).collect()),
+    read: |tx, id| {
+        let key = shared_place(id).map(|place| tx.get(&place)).transpose()?.flatten();
+        Ok(key.map(|key| ApiKey { last_use: None, ..key }.encode()))
+    },
+    adopt,
+};
+
+fn shared_id(place: &Key) -> String {
+    place.as_bytes()[1..].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+fn shared_place(id: &str) -> Option<Key> {
+    let half = |digits| u128::from_str_radix(digits, 16).ok().map(u128::to_be_bytes);
+    let (first, second) = id.split_at_checked(32)?;
+    Some(Key::table(Table::ApiKeys).and(&half(first)?).and(&half(second)?))
+}
+
+fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+    let place = shared_place(id).ok_or(UNREADABLE)?;
+    let Some(key) = bytes.map(shared::decode::<ApiKey>).transpose()? else {
+        tx.delete(&place);
+        return Ok(());
+    };
+    // Its system was removed while another shard made the key.
+    if let Some(name) = &key.system
+        && !tx.has(&Key::system(tx.petname_tag(name)))?
+    {
+        return Err(Refusal::NoSystem { name: name.clone() }.into());
+    }
+    tx.put(&place, &key);
+    Ok(())
 }
 
 /// Removes the keys of a system.
 pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> Result<(), StoreFault> {
     for (place, _) in rows(tx)?.iter().filter(|(_, key)| key.system.as_deref() == Some(system)) {
-        tx.delete(place);
+        remove(tx, place);
     }
     Ok(())
 }
@@ -201,7 +246,7 @@ impl Task for RemoveKey {
             return Err(Refusal::Ambiguous { beginning: self.0, fits }.into());
         }
         let (place, key) = fitting.pop().ok_or(Refusal::NoKey { name: self.0 })?;
-        tx.delete(&place);
+        remove(tx, &place);
         Ok(key)
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! The mirror is the built-in system [`MIRROR`]. Only these tasks add it, confirm for it and remove it, so the settings
 //! never exist without the system that holds purges back. The node does the writing.
+//!
+//! A company's shards share one [`Setting`]. A shard that learns of a new one keeps its old database, and holds purges
+//! back, until its node has emptied that database of its rows and calls [`FollowSetting`].
 
 use std::fmt;
 
@@ -12,6 +15,7 @@ use crate::{
         codec::Coded,
         id::{self, RelationshipId},
         refusal::Refusal,
+        time::Timestamp,
     },
     sharing::{
         feed::{Cursor, Head},
@@ -19,6 +23,8 @@ use crate::{
     },
     step::{
         job::Job,
+        shared::{self, Sort},
+        store::StoreFault,
         table::{Key, Table},
         task::Task,
         tx::{StepError, Tx},
@@ -55,6 +61,8 @@ pub struct Progress {
 struct Stored {
     url: DatabaseUrl,
     progress: Option<Progress>,
+    /// Whether another shard has changed the [`Setting`] since.
+    is_outdated: bool,
 }
 
 impl Coded for Stored {}
@@ -69,6 +77,86 @@ impl Stored {
     }
 }
 
+/// What a company last said about its mirror.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Setting {
+    /// `None` if the mirror was removed.
+    pub url: Option<DatabaseUrl>,
+    /// Whether the copies in a former database that can't be emptied were declared gone.
+    pub are_gone: bool,
+    /// It tells settings apart, since setting the same database again fills it again.
+    pub at: Timestamp,
+}
+
+impl Coded for Setting {}
+
+impl Setting {
+    fn key() -> Key {
+        Stored::key().and(&[1])
+    }
+
+    /// A home that set its mirror before it became a shard has no row.
+    fn of(tx: &Tx<'_>) -> Result<Option<Self>, StoreFault> {
+        let first = |stored: Stored| Self { url: Some(stored.url), are_gone: false, at: Timestamp::default() };
+        Ok(tx.get(&Self::key())?.or(tx.get(&Stored::key())?.map(first)))
+    }
+
+    /// Makes it the setting of this home, and of its company's other shards.
+    fn make(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        if shared::shard(tx)?.is_some() {
+            tx.put(&Self::key(), &self);
+            SHARED.changed(tx, "");
+        }
+        self.apply(tx)
+    }
+
+    /// Leaves the former database, which the node has emptied, and shreds its URL.
+    fn apply(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        let had_one = tx.has(&Stored::key())?;
+        if had_one {
+            tx.delete(&Stored::key());
+            Job::reseal(tx, Stored::key().bucket())?;
+        }
+        let Some(url) = self.url else {
+            return if had_one { RemoveSystem(MIRROR.to_owned()).remove(tx) } else { Ok(()) };
+        };
+        tx.put(&Stored::key(), &Stored { url, progress: None, is_outdated: false });
+        if !had_one {
+            AddSystem { name: MIRROR.to_owned(), answers_rights: false, webhook: None }.add(tx);
+        }
+        BeginAgain(MIRROR.to_owned()).run(tx)
+    }
+}
+
+pub(crate) const SHARED: Sort = Sort {
+    word: "mirror",
+    rank: 40,
+    ids: |tx| Ok(Vec::from_iter(Setting::of(tx)?.map(|_| String::new()))),
+    read: |tx, _| Ok(Setting::of(tx)?.map(|setting| setting.encode())),
+    adopt,
+};
+
+fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+    let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
+    tx.put(&Setting::key(), &setting);
+    let Some(stored) = tx.get(&Stored::key())? else { return setting.apply(tx) };
+    tx.put(&Stored::key(), &Stored { is_outdated: true, ..stored });
+    Ok(())
+}
+
+/// Follows the [`Setting`] of this time, if it is still the last. The caller has emptied any other database before.
+#[derive(Debug)]
+pub struct FollowSetting(pub Timestamp);
+
+impl Task for FollowSetting {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        Setting::of(tx)?.filter(|setting| setting.at == self.0).map_or(Ok(()), |setting| setting.apply(tx))
+    }
+}
+
 /// Reads the mirror's settings. A person's home refuses.
 #[derive(Debug)]
 pub struct ReadMirror;
@@ -76,7 +164,8 @@ pub struct ReadMirror;
 /// The mirror's settings, and where it goes on.
 #[derive(Clone, Debug)]
 pub struct MirrorView {
-    /// This node's name in the database. It comes from the vault, so a restored home finds its rows again.
+    /// This node's name in the database. It comes from the vault, so a restored home finds its rows again. Each
+    /// shard but the first adds its number.
     pub node: String,
     /// `None` if there is no mirror.
     pub url: Option<DatabaseUrl>,
@@ -84,44 +173,51 @@ pub struct MirrorView {
     pub progress: Option<Progress>,
     /// The people whose rows could not be brought up to date.
     pub except: Vec<RelationshipId>,
+    /// What another shard has set since, which this one has to follow.
+    pub next: Option<Setting>,
 }
 
 impl Task for ReadMirror {
     type Output = MirrorView;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<MirrorView, StepError> {
-        let (head, node) = (Head::of(tx)?, id::long("", &tx.writer_tag()));
-        let Some(Stored { url, progress }) = tx.get(&Stored::key())? else {
-            return Ok(MirrorView { node, url: None, progress: None, except: Vec::new() });
+        let number = shared::shard(tx)?.filter(|shard| *shard > 0).map(|shard| format!("-{shard}"));
+        let (head, node) = (Head::of(tx)?, id::long("", &tx.writer_tag()) + &number.unwrap_or_default());
+        let Some(Stored { url, progress, is_outdated }) = tx.get(&Stored::key())? else {
+            return Ok(MirrorView { node, url: None, progress: None, except: Vec::new(), next: None });
         };
         let progress = progress.filter(|progress| head.knows(progress.cursor));
-        Ok(MirrorView { node, url: Some(url), progress, except: System::named(tx, MIRROR)?.except })
+        let next = if is_outdated { Setting::of(tx)? } else { None };
+        Ok(MirrorView { node, url: Some(url), progress, except: System::named(tx, MIRROR)?.except, next })
     }
 }
 
 /// Sets the mirror's database, and holds purges back until it was filled. The caller has emptied any other before.
 #[derive(Debug)]
-pub struct SetMirror(pub DatabaseUrl);
+pub struct SetMirror {
+    pub url: DatabaseUrl,
+    /// See [`Setting::are_gone`].
+    pub are_gone: bool,
+}
 
 impl Task for SetMirror {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        if tx.has(&Stored::key())? {
-            BeginAgain(MIRROR.to_owned()).run(tx)?;
-            Job::reseal(tx, Stored::key().bucket())?;
-        } else {
-            AddSystem { name: MIRROR.to_owned(), answers_rights: false, webhook: None }.add(tx)?;
+        if !tx.has(&Stored::key())? {
+            System::confirm_room(tx)?;
         }
-        tx.put(&Stored::key(), &Stored { url: self.0, progress: None });
-        Ok(())
+        Setting { url: Some(self.url), are_gone: self.are_gone, at: tx.wall() }.make(tx)
     }
 }
 
 /// Removes the mirror and shreds its URL, which declares that its copies are gone.
 #[derive(Debug)]
-pub struct RemoveMirror;
+pub struct RemoveMirror {
+    /// See [`Setting::are_gone`].
+    pub are_gone: bool,
+}
 
 impl Task for RemoveMirror {
     type Output = ();
@@ -129,9 +225,7 @@ impl Task for RemoveMirror {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         Stored::of(tx)?;
-        tx.delete(&Stored::key());
-        Job::reseal(tx, Stored::key().bucket())?;
-        RemoveSystem(MIRROR.to_owned()).remove(tx)
+        Setting { url: None, are_gone: self.are_gone, at: tx.wall() }.make(tx)
     }
 }
 

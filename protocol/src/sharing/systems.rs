@@ -22,6 +22,7 @@ use crate::{
     step::{
         command::Purge,
         job::Job,
+        shared::{self, Sort},
         store::StoreFault,
         table::{Key, Table},
         task::Task,
@@ -79,7 +80,7 @@ impl std::fmt::Debug for Webhook {
 impl System {
     /// All systems, by name.
     pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        let rows = tx.scan::<Self>(&Key::table(Table::Systems), None, SYSTEMS_MAX)?;
+        let rows = tx.scan::<Self>(&Key::table(Table::Systems), None, usize::MAX)?;
         let mut all = Vec::from_iter(rows.into_iter().map(|(_, system)| system));
         all.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(all)
@@ -99,6 +100,15 @@ impl System {
         Ok(position <= self.done && !self.except.contains(&person))
     }
 
+    /// Refuses unless this is a company's home with room for one more. Two shards may still add the last one at once.
+    pub(super) fn confirm_room(tx: &Tx<'_>) -> Result<(), StepError> {
+        Head::of(tx)?;
+        if Self::all(tx)?.len() >= SYSTEMS_MAX {
+            return Err(Refusal::TooManySystems { most: SYSTEMS_MAX as u64 }.into());
+        }
+        Ok(())
+    }
+
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&key(tx, &self.name), self);
     }
@@ -112,6 +122,31 @@ impl System {
 
 fn key(tx: &Tx<'_>, name: &str) -> Key {
     Key::system(tx.petname_tag(name))
+}
+
+/// All shards of a company have the same systems, each with its own progress. The mirror is an item of its own.
+pub(crate) const SHARED: Sort = Sort {
+    word: "system",
+    rank: 10,
+    ids: |tx| Ok(System::all(tx)?.into_iter().map(|system| system.name).filter(|name| name != MIRROR).collect()),
+    read: |tx, name| Ok(tx.get(&key(tx, name))?.map(|ours| System { done: 0, except: Vec::new(), ..ours }.encode())),
+    adopt,
+};
+
+fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+    match (tx.get::<System>(&key(tx, name))?, bytes.map(shared::decode::<System>).transpose()?) {
+        (Some(ours), Some(theirs)) if ours.since == theirs.since => {
+            System { done: ours.done, except: ours.except, ..theirs }.save(tx);
+        }
+        // Another system of the same name has confirmed nothing.
+        (ours, theirs) => {
+            if ours.is_some() {
+                RemoveSystem(name.to_owned()).remove(tx)?;
+            }
+            theirs.iter().for_each(|theirs| theirs.save(tx));
+        }
+    }
+    Ok(())
 }
 
 /// Only the tasks of `mirror` add the mirror, confirm for it and remove it.
@@ -204,26 +239,25 @@ impl Task for AddSystem {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         not_the_mirror(&self.name)?;
-        self.add(tx)
-    }
-}
-
-impl AddSystem {
-    pub(super) fn add(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        let Self { name, answers_rights, webhook } = self;
-        Head::of(tx)?;
+        System::confirm_room(tx)?;
+        let name = &self.name;
         let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
         if !is_plain || name.len() > NAME_MAX_BYTES || !name.starts_with(|first: char| first.is_alphanumeric()) {
             return Err(Refusal::BadSystemName { name: name.chars().take(NAME_MAX_BYTES).collect() }.into());
         }
-        if tx.has(&key(tx, &name))? {
-            return Err(Refusal::SystemNameTaken { name }.into());
+        if tx.has(&key(tx, name))? {
+            return Err(Refusal::SystemNameTaken { name: self.name }.into());
         }
-        if System::all(tx)?.len() == SYSTEMS_MAX {
-            return Err(Refusal::TooManySystems { most: SYSTEMS_MAX as u64 }.into());
-        }
-        System { name, since: tx.wall(), answers_rights, webhook, done: 0, except: Vec::new() }.save(tx);
+        SHARED.changed(tx, name);
+        self.add(tx);
         Ok(())
+    }
+}
+
+impl AddSystem {
+    pub(super) fn add(self, tx: &mut Tx<'_>) {
+        let Self { name, answers_rights, webhook } = self;
+        System { name, since: tx.wall(), answers_rights, webhook, done: 0, except: Vec::new() }.save(tx);
     }
 }
 
@@ -247,6 +281,7 @@ impl Task for RemoveSystem {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
         not_the_mirror(&self.0)?;
+        SHARED.changed(tx, &self.0);
         self.remove(tx)
     }
 }
@@ -439,6 +474,7 @@ impl Task for EndWebhook {
         for mut system in System::all(tx)? {
             if system.webhook.take_if(|webhook| webhook.id() == self.0).is_some() {
                 system.save(tx);
+                SHARED.changed(tx, &system.name);
             }
         }
         Ok(())

@@ -7,7 +7,7 @@
 //! durable. Peers are named by petname, ids by any unambiguous beginning: the engine resolves them, since it alone
 //! knows what exists. Values cross this door only where a person asked for them.
 
-use std::{fmt::Debug, time::Duration};
+use std::{fmt::Debug, marker::PhantomData, time::Duration};
 
 pub use crate::step::answer::*;
 use crate::{
@@ -20,7 +20,10 @@ use crate::{
         time::Timestamp,
         value::{Type, Value},
     },
-    step::task::{AnyTask, Task},
+    step::{
+        shared::ChangedNames,
+        task::{AnyTask, Task},
+    },
     wire::post::SignedOffer,
 };
 
@@ -228,6 +231,29 @@ impl<C: Command> Command for WithAnswers<C> {
     }
 }
 
+/// Runs a command on a shard, and learns which of the company's shared items it changes.
+#[derive(Debug)]
+pub struct Noting<T> {
+    pub command: AnyCommand,
+    pub changed: ChangedNames,
+    output: PhantomData<fn() -> T>,
+}
+
+impl<T> Noting<T> {
+    #[must_use]
+    pub fn of(command: impl Command<Output = T>) -> Self {
+        Self { command: command.erase(), changed: ChangedNames::default(), output: PhantomData }
+    }
+}
+
+impl<T: Output> Command for Noting<T> {
+    type Output = T;
+
+    fn erase(self) -> AnyCommand {
+        AnyCommand::Noting(self.changed, Box::new(self.command))
+    }
+}
+
 /// Makes a struct that is a [`Command`], and a case of [`AnyCommand`], from each line.
 macro_rules! commands {
     ($( $(#[$doc:meta])* $name:ident { $($(#[$note:meta])* $field:ident: $of:ty),* $(,)? } -> $output:ty; )*) => {
@@ -240,6 +266,8 @@ macro_rules! commands {
             AsAgent(AgentId, Box<AnyCommand>),
             #[non_exhaustive]
             WithAnswers(MonthlyAnswers, Box<AnyCommand>),
+            #[non_exhaustive]
+            Noting(ChangedNames, Box<AnyCommand>),
             $( #[non_exhaustive] $name { $($field: $of),* }, )*
         }
         $(

@@ -229,6 +229,10 @@ tables! {
     RecordPacks = b'&', Padded;
     /// The identities with neighbouring tags, likewise.
     IdentityPacks = b'|', Tight;
+    /// The version of each of a company's shared items that this shard last agreed on.
+    Agreed = b'}', Tight;
+    /// The shared items that this shard has changed since, in the order in which they are published.
+    Unpublished = b'_', Tight;
 }
 
 impl Table {
@@ -373,6 +377,7 @@ keys! {
     about(record: [u8; 16]) = About[&record];
     /// All records about a peer.
     all_among(peer: RelationshipId) = Among[peer.as_bytes()];
+    among_everybody() = Among[&[0; 16]];
     /// The records of a kind about a peer, or about everybody if `peer` is `None`.
     kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) =
         Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
@@ -467,6 +472,10 @@ keys! {
     /// Page 0 says which pages there are.
     system_part(person: RelationshipId, request: [u8; 16], system: [u8; 16], page: u32) =
         SystemParts[person.as_bytes(), &request, &system, &page.to_be_bytes()];
+
+    // What a company's shards share.
+    agreed(item: [u8; 16]) = Agreed[&item];
+    unpublished(rank: u8, item: [u8; 16]) = Unpublished[&[0, rank], &item];
 
     // Downloads.
     download(id: DownloadId) = Downloads[id.as_bytes()];

@@ -17,6 +17,8 @@ pub trait Task: Debug + Send + Sync + 'static {
 
     /// Whether it may write on a full disk, because revoking depends on it.
     const MAY_USE_RESERVE: bool = false;
+    /// Whether its answer waits for the peers that it wrote to.
+    const AWAITS_DELIVERY: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError>;
 }
@@ -27,6 +29,9 @@ pub trait AnyTask: Debug + Send + Sync {
 
     /// See [`Task::MAY_USE_RESERVE`].
     fn may_use_reserve(&self) -> bool;
+
+    /// See [`Task::AWAITS_DELIVERY`].
+    fn awaits_delivery(&self) -> bool;
 }
 
 impl<T: Task> AnyTask for T {
@@ -36,5 +41,9 @@ impl<T: Task> AnyTask for T {
 
     fn may_use_reserve(&self) -> bool {
         T::MAY_USE_RESERVE
+    }
+
+    fn awaits_delivery(&self) -> bool {
+        T::AWAITS_DELIVERY
     }
 }

@@ -9,6 +9,7 @@ use std::{
     cell::{OnceCell, RefCell},
     collections::{BTreeMap, BTreeSet},
     rc::Rc,
+    sync::{Arc, OnceLock},
 };
 
 use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind};
@@ -142,6 +143,11 @@ pub struct Tx<'a> {
     pub(crate) marked: BTreeSet<(RelationshipId, GrantId)>,
     /// What it changed of our records, for the search index.
     pub(crate) changed: Vec<RecordChange>,
+    /// The names of the company's shared items that it changed, and of those that it took from another shard.
+    pub(crate) shared: Vec<String>,
+    pub(crate) adopted: Vec<String>,
+    /// Where its caller learns the first of these.
+    pub(crate) changed_names: Option<Arc<OnceLock<Vec<String>>>>,
     /// Plaintext of committed rows that this step read.
     stood: InClear,
     /// Plaintext of rows that this step wrote.
@@ -192,6 +198,9 @@ impl<'a> Tx<'a> {
             removed: Vec::new(),
             marked: BTreeSet::new(),
             changed: Vec::new(),
+            shared: Vec::new(),
+            adopted: Vec::new(),
+            changed_names: None,
             erased: Vec::new(),
             started_job: false,
             notes: Vec::new(),
@@ -474,6 +483,11 @@ impl<'a> Tx<'a> {
     /// The blinded form of the reason for a read.
     pub(crate) fn reason_tag(&self, reason: &str) -> [u8; 16] {
         self.tag(b"reason", reason)
+    }
+
+    /// The blinded name of an item that a company's shards share.
+    pub(crate) fn shared_tag(&self, name: &str) -> [u8; 16] {
+        self.tag(b"shared", name)
     }
 
     /// This home's name in its company's mirror.

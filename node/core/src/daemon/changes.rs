@@ -19,7 +19,11 @@ const RECORDS_MAX: usize = 16_384;
 
 /// The relationships and records that changed last.
 #[derive(Default)]
-pub struct Changes(Mutex<Kept>, watch::Sender<()>);
+pub struct Changes {
+    kept: Mutex<Kept>,
+    feed: watch::Sender<()>,
+    shared: watch::Sender<()>,
+}
 
 #[derive(Default)]
 struct Kept {
@@ -66,6 +70,9 @@ impl Changes {
         if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Feed | Table::Systems))) {
             self.wake_feed();
         }
+        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Agreed | Table::Unpublished))) {
+            self.shared.send_replace(());
+        }
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
         for (key, _) in batch.writes() {
@@ -78,7 +85,7 @@ impl Changes {
                 _ => continue,
             };
             let Some(id) = key[1..].first_chunk().copied().map(RelationshipId::from_bytes) else { continue };
-            let kept = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            let kept = &mut *self.kept.lock().unwrap_or_else(PoisonError::into_inner);
             kept.touched.add(id);
             if counts {
                 kept.changed.add(id);
@@ -92,16 +99,21 @@ impl Changes {
     /// Wakes its holder after each commit that moves a company's feed or changes one of its systems, and when the
     /// node is locked or unlocked. Take it before reading the feed, so that no change is missed in between.
     pub fn feed(&self) -> watch::Receiver<()> {
-        self.1.subscribe()
+        self.feed.subscribe()
+    }
+
+    /// Wakes its holder after each commit that changes or adopts one of the items that a company's shards share.
+    pub fn shared(&self) -> watch::Receiver<()> {
+        self.shared.subscribe()
     }
 
     pub(super) fn wake_feed(&self) {
-        self.1.send_replace(());
+        self.feed.send_replace(());
     }
 
     /// Notes what a commit has changed of our records. This must happen before anybody is told of it.
     pub(super) fn note_records(&self, changed: Vec<RecordChange>) {
-        let records = &mut self.0.lock().unwrap_or_else(PoisonError::into_inner).records;
+        let records = &mut self.kept.lock().unwrap_or_else(PoisonError::into_inner).records;
         if let Some(known) = records {
             known.extend(changed);
         }
@@ -110,28 +122,28 @@ impl Changes {
 
     /// Drops the changes of records, since they hold paths in the clear.
     pub(super) fn forget_records(&self) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).records = None;
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).records = None;
     }
 
     /// Takes the changes of records since the last call. `None` means that any record may have changed.
     pub fn take_records(&self) -> Option<BTreeSet<RecordChange>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).records.replace(BTreeSet::new())
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).records.replace(BTreeSet::new())
     }
 
     /// A number that changes whenever the list of open asks may have changed.
     pub fn asks(&self) -> u64 {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).asks
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).asks
     }
 
     /// Returns the current revision, and the relationships that changed after `revision`. If that list is `None`, the
     /// caller must reload everything.
     pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).changed.after(revision)
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).changed.after(revision)
     }
 
     /// As [`Changes::after`], with revisions of its own, but it also names those that were only seen.
     pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).touched.after(revision)
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).touched.after(revision)
     }
 }
 

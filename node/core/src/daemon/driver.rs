@@ -15,7 +15,8 @@
 //! refused until `unlock` supplies a new engine.
 //!
 //! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and before each message
-//! leaves. A process can be frozen at any of these points, and most reads come from a cache.
+//! leaves. A process can be frozen at any of these points, and most reads come from a cache. While the shard lacks
+//! what its company shares, the thread takes orders alone, so no job runs and no customer is heard.
 
 mod exit;
 mod snapshot;
@@ -68,6 +69,8 @@ use crate::failure::{Failure, NodeRefusal};
 
 /// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
 const SLEEP_MAX: Duration = Duration::from_secs(30);
+/// How often a shard that is behind its company looks whether it has caught up.
+const BEHIND_PAUSE: Duration = Duration::from_millis(50);
 /// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
 /// which takes a minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
@@ -106,6 +109,7 @@ impl Driver {
                 counted: Counted::SoFar,
                 stirred: Duration::ZERO,
                 rests: 0,
+                deferred: None,
             };
             // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
@@ -146,6 +150,8 @@ struct Running {
     stirred: Duration,
     /// How often freed memory was returned since then.
     rests: usize,
+    /// What came just as the shard fell behind its company.
+    deferred: Option<Input>,
 }
 
 enum Input {
@@ -207,7 +213,7 @@ impl Running {
             self.counted = self.driver.store.count_on()?;
         }
         let mut together = Together::default();
-        let mut next = Some(self.wait());
+        let mut next = Some(self.next_allowed());
         self.await_lease()?;
         self.look_at_room(&mut together)?;
         let mut count = 0;
@@ -444,6 +450,9 @@ impl Running {
 
     /// The next queued input, without blocking.
     fn waiting(&mut self) -> Option<Input> {
+        if self.is_behind() {
+            return self.orders.try_recv().ok().map(Input::Order);
+        }
         (0..3).find_map(|_| {
             self.source = (self.source + 1) % 3;
             match self.source {
@@ -452,6 +461,23 @@ impl Running {
                 _ => self.driver.bridge.waiting_from_courier().map(Input::Courier),
             }
         })
+    }
+
+    fn is_behind(&self) -> bool {
+        self.machine.is_some() && !self.driver.lease.is_current()
+    }
+
+    /// Waits for an input. A shard that is behind could confirm a purge without a system that was added meanwhile.
+    fn next_allowed(&mut self) -> Input {
+        if !self.is_behind() {
+            let input = self.deferred.take().unwrap_or_else(|| self.wait());
+            if matches!(input, Input::Order(_)) || !self.is_behind() {
+                return input;
+            }
+            self.deferred = Some(input);
+        }
+        let order = self.runtime.block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
+        order.map_or(Input::Idle, |order| order.map_or(Input::NobodyLeft, Input::Order))
     }
 
     fn wait(&mut self) -> Input {

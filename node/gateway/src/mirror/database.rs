@@ -3,10 +3,15 @@
 //! Each change of rows is one transaction that first moves the fence, this node's position in `allod.writer`. So a
 //! database with the expected position has every change. Values are always parameters. Nothing is set or prepared for
 //! longer than a transaction, so a pooler may stand in between.
+//!
+//! A shard's writer commits only with its lease. It holds the fence's row then, so its successor's first statement
+//! comes after that commit.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
-use allod_store::postgres::{Connection, Fault, Target, Warnings};
+use allod_core::daemon::Node;
+use allod_protocol::sharing::mirror::DatabaseUrl;
+use allod_store::postgres::{Connection, Fault, Shard, Target, Warnings};
 use tokio::time::timeout;
 use tokio_postgres::{
     Client, IsolationLevel, Transaction,
@@ -33,6 +38,8 @@ const SETTINGS: &str = "
 const BEFORE_ROWS: &str = "LOCK TABLE allod.held, allod.lent IN ROW EXCLUSIVE MODE; SET LOCAL lock_timeout = '100ms'";
 
 const FENCE: &str = "UPDATE allod.writer SET position = position + 1, at = now() WHERE node = $1 AND position = $2";
+/// It passes the position that the former writer may have tried last.
+const ADVANCE: &str = "UPDATE allod.writer SET position = position + 2, at = now() WHERE node = $1 RETURNING position";
 const TAKE_OVER: &str = "
     INSERT INTO allod.writer AS w VALUES ($1, $2, now())
     ON CONFLICT (node) DO UPDATE SET position = excluded.position, at = excluded.at WHERE w.position < $2";
@@ -74,12 +81,13 @@ pub(super) enum Written {
 pub(super) struct Database {
     connection: Connection,
     node: String,
+    shard: Option<Arc<Shard>>,
 }
 
 impl Database {
     /// Connects on behalf of the node with this name.
-    pub(super) async fn connect(target: &Target, node: &str) -> Result<Self, Fault> {
-        Ok(Self { connection: Connection::open(target).await?, node: node.to_owned() })
+    pub(super) async fn connect(target: &Target, name: &str, node: &Node) -> Result<Self, Fault> {
+        Ok(Self { connection: Connection::open(target).await?, node: name.to_owned(), shard: node.shard.clone() })
     }
 
     /// Returns when the connection has ended.
@@ -100,7 +108,7 @@ impl Database {
     pub(super) async fn create(&mut self) -> Result<(), Fault> {
         let tx = begin(&mut self.connection.client).await?;
         create(&tx).await?;
-        commit(tx, &self.connection.warnings).await
+        commit(tx, &self.connection.warnings, self.shard.as_deref()).await
     }
 
     /// The fence. It is `None` if this node has no row, or if one of the tables is gone.
@@ -124,7 +132,15 @@ impl Database {
         if execute(&tx, TAKE_OVER, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
             return Err(Fault::Fenced);
         }
-        commit(tx, &self.connection.warnings).await
+        commit(tx, &self.connection.warnings, self.shard.as_deref()).await
+    }
+
+    /// Shuts out a shard's former writer, wherever its last commit has left the fence. Returns the new position.
+    pub(super) async fn advance(&mut self) -> Result<i64, Fault> {
+        let tx = begin(&mut self.connection.client).await?;
+        let rows = answer(tx.query_typed(ADVANCE, &[(&self.node, Type::TEXT)])).await?;
+        let position = rows.first().ok_or(Fault::Fenced)?.try_get(0)?;
+        commit(tx, &self.connection.warnings, self.shard.as_deref()).await.map(|()| position)
     }
 
     /// The people of this node who have rows, in the database's order.
@@ -145,7 +161,7 @@ impl Database {
         let written = if people.is_empty() { Ok(()) } else { make_equal(&tx, &self.node, people).await };
         // A company's own constraint may be deferred, and then fails the commit.
         let outcome = match written {
-            Ok(()) => commit(tx, &self.connection.warnings).await,
+            Ok(()) => commit(tx, &self.connection.warnings, self.shard.as_deref()).await,
             Err(Fault::Silent) => Err(Fault::Silent),
             Err(fault) => answer(tx.rollback()).await.and(Err(fault)),
         };
@@ -179,7 +195,26 @@ impl Database {
                 after.clone_from(last);
             }
         }
-        commit(tx, &self.connection.warnings).await
+        commit(tx, &self.connection.warnings, self.shard.as_deref()).await
+    }
+}
+
+/// Whether two URLs name one database.
+pub(super) fn is_same(one: &DatabaseUrl, other: &DatabaseUrl) -> bool {
+    matches!((Target::parse(one), Target::parse(other)), (Ok(one), Ok(other)) if one.is_same(&other))
+}
+
+/// Empties a database that the mirror leaves. Returns whether copies may be left in it.
+pub(super) async fn leave(url: &DatabaseUrl, name: &str, node: &Node, are_gone: bool) -> Result<bool, Fault> {
+    let emptying = async {
+        let target = Target::parse(url).map_err(|_| Fault::Lost)?;
+        Database::connect(&target, name, node).await?.empty().await
+    };
+    match emptying.await {
+        Ok(()) => Ok(false),
+        // A lease that lapsed says nothing about this database.
+        Err(fault) if are_gone && fault != Fault::Fenced => Ok(true),
+        Err(fault) => Err(fault),
     }
 }
 
@@ -198,7 +233,10 @@ async fn begin(client: &mut Client) -> Result<Transaction<'_>, Fault> {
     Ok(tx)
 }
 
-async fn commit(tx: Transaction<'_>, warnings: &Warnings) -> Result<(), Fault> {
+async fn commit(tx: Transaction<'_>, warnings: &Warnings, shard: Option<&Shard>) -> Result<(), Fault> {
+    if shard.is_some_and(|shard| !shard.holds_lease()) {
+        return answer(tx.rollback()).await.and(Err(Fault::Fenced));
+    }
     answer(tx.commit()).await?;
     warnings.confirm_none()
 }

@@ -4,6 +4,9 @@
 //! this run of the worker can't explain is treated as a restore: all confirmations are taken back, people whom the feed
 //! does not list are removed, and everybody else is written again. That includes a crash between a commit and its
 //! confirmation, which looks the same as a home that was replaced by an older copy.
+//!
+//! A shard has no older copy, since its store says when it went back. So its new writer only advances the fence, which
+//! shuts the former one out, and goes on from what was last confirmed.
 
 use std::{
     collections::{HashSet, VecDeque},
@@ -22,7 +25,7 @@ use allod_core::{
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Code},
     sharing::{
-        mirror::{Mirrored, Progress, ReadMirror, RefillMirror, Unlisted},
+        mirror::{FollowSetting, MirrorView, Mirrored, Progress, ReadMirror, RefillMirror, Unlisted},
         systems::EXCEPTIONS_MAX,
     },
 };
@@ -34,7 +37,7 @@ use tokio::{
 };
 
 use super::{
-    database::{Database, Written},
+    database::{Database, Written, is_same, leave},
     reader::{self, Batch, Reader},
     rows::Person,
 };
@@ -49,6 +52,10 @@ const RETRY_MAX: Duration = Duration::from_secs(15);
 const ROUND: Duration = Duration::from_millis(250);
 /// People whom one step of a sweep looks at.
 const SWEPT_AT_ONCE: i64 = 1_000;
+
+/// More commits than a shard's writer makes between two confirmations. Whoever fills a database again moves its fence
+/// further, since that jumps to the clock in microseconds.
+const UNCONFIRMED_MAX: i64 = 100_000;
 
 /// What a worker shares with its owner, and with the next worker.
 #[derive(Default)]
@@ -87,14 +94,20 @@ impl From<Fault> for Stop {
     }
 }
 
-/// Runs until the node stops, or until it finds that no mirror is set.
+/// Runs until the node stops, or until it finds that no mirror is set and none can come from another shard.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     let following = async {
         let (mut feed, mut pause) = (node.event_buffer().changes.feed(), RETRY);
         loop {
             feed.mark_unchanged();
-            match follow(&node, &health, feed.clone()).await {
-                Ok(()) => return,
+            let outcome = match node.shard {
+                Some(_) => follow_company(&node, &health, feed.clone()).await,
+                None => follow(&node, &health, feed.clone()).await,
+            };
+            match outcome {
+                Ok(()) if node.shard.is_none() => return,
+                Ok(()) => {}
+                Err(_) if node.shard.as_ref().is_some_and(|shard| !shard.holds_lease()) => sleep(RETRY).await,
                 // Unlocking wakes the feed. Until then the worker holds neither a connection nor the URL.
                 Err(Stop::Engine(failure)) if failure.code == Code::Locked => drop(feed.changed().await),
                 Err(Stop::Engine(failure)) => {
@@ -118,6 +131,47 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     tokio::select! {
         () = following => {}
         () = reached(node.stopping()) => {}
+    }
+}
+
+/// Follows the feed of a shard, until another shard changes the setting.
+async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>) -> Result<(), Stop> {
+    let mut shared = node.event_buffer().changes.shared();
+    // Until then neither the URL nor this shard's name in the database is certain.
+    while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
+        sleep(ROUND).await;
+    }
+    let before = settle(node, health).await?;
+    let following = async {
+        follow(node, health, feed).await?;
+        std::future::pending().await
+    };
+    let changed = async {
+        while shared.changed().await.is_ok() {
+            let (now, _) = node.engine().run(ReadMirror).await?;
+            if now.next.is_some() || now.url.is_some() != before.url.is_some() {
+                break;
+            }
+        }
+        Ok(())
+    };
+    tokio::select! {
+        outcome = following => outcome,
+        outcome = changed => outcome,
+    }
+}
+
+/// Follows what another shard has set, and returns the settings afterwards. Purges wait until this shard's rows have
+/// left a former database.
+async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
+    loop {
+        let (mirror, _) = node.engine().run(ReadMirror).await?;
+        let (Some(old), Some(next)) = (&mirror.url, &mirror.next) else { return Ok(mirror) };
+        if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
+            leave(old, &mirror.node, node, next.are_gone).await?;
+        }
+        node.engine().run(FollowSetting(next.at)).await?;
+        health.forget();
     }
 }
 
@@ -171,8 +225,14 @@ impl<'a> Writer<'a> {
     async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, Stop> {
         let (mirror, _) = node.engine().run(ReadMirror).await?;
         let Some(url) = &mirror.url else { return Ok(None) };
-        let mut database = Database::connect(&Target::parse(url).map_err(|_| Fault::Lost)?, &mirror.node).await?;
-        let (found, sent) = (database.position().await?.unwrap_or(0), health.sent.load(Ordering::Relaxed));
+        let mut database = Database::connect(&Target::parse(url).map_err(|_| Fault::Lost)?, &mirror.node, node).await?;
+        let (mut found, mut sent) = (database.position().await?.unwrap_or(0), health.sent.load(Ordering::Relaxed));
+        // All that a former writer committed beyond the confirmed cursor is written again from there.
+        let is_former = |known: Progress| (0..UNCONFIRMED_MAX).contains(&found.saturating_sub(known.fence));
+        if node.shard.is_some() && sent == 0 && mirror.progress.is_some_and(is_former) {
+            found = database.advance().await?;
+            sent = found;
+        }
         // Two writers that took over from each other in turn would bring back what the other has removed.
         if sent != 0 && found > sent {
             return Err(Fault::Replaced.into());

@@ -25,6 +25,21 @@ give-refused = { $peer } has refused records of the kind { $kind }. Nothing was 
     .try = if they have changed their mind: allod grant { $peer } '{ $kind }/*/NAME' --purpose service --mode give
 give-spreads = { $record } has something new, and giving that would also give it from { $other }. Nothing was changed.
     .try = name it differently, or see what would go: allod get { $other }
+node-company-conflict = Another shard changed { $sort ->
+        [record] { $item }
+        [system] the system { $item }
+        [key] this key
+        [domain] the domain
+        [mirror] the mirror
+       *[other] the same thing
+    } first, so your change of it does not count.
+    .try = look at how it is now, and repeat your change if you still want it
+node-company-not-shared = This shard does not know the company's keys and systems yet, because shard 0 has not run since its move.
+    .try = on a machine of shard 0: allod run
+node-company-unread = The database did not give what the company's shards share. Nothing was changed.
+    .try = repeat this when the database answers; to see why it does not: allod doctor
+node-company-unconfirmed = The change is made on this shard, but the database has not confirmed it for the others. Allod keeps trying.
+    .try = when the database answers, look whether the change holds; to see why it does not: allod doctor
 node-gateway-address = "{ $address }" is not an address with a port.
     .try = allod run --gateway 127.0.0.1:8400
 node-gateway-port = The gateway can't listen at { $address }: { $why }.

@@ -25,6 +25,21 @@ give-refused = { $peer } a refusé les fiches du type { $kind }. Rien n’a chan
     .try = si cette personne a changé d’avis : allod grant { $peer } "{ $kind }/*/NOM" --purpose service --mode give
 give-spreads = { $record } contient une information nouvelle, et la donner donnerait aussi celle de { $other }. Rien n’a changé.
     .try = nommez-la autrement, ou voyez ce qui partirait : allod get { $other }
+node-company-conflict = Une autre partition a modifié { $sort ->
+        [record] { $item }
+        [system] le système { $item }
+        [key] cette clé
+        [domain] le domaine
+        [mirror] le miroir
+       *[other] la même chose
+    } juste avant : votre modification n’est pas retenue.
+    .try = regardez ce qu’il en est, et refaites votre modification si vous y tenez
+node-company-not-shared = Cette partition ne connaît pas encore les clés et les systèmes de l’entreprise, car la partition 0 n’a pas démarré depuis son transfert.
+    .try = sur une machine de la partition 0 : allod run
+node-company-unread = La base n’a pas fourni ce que les partitions de l’entreprise ont en commun. Rien n’a changé.
+    .try = recommencez quand la base répondra ; pour savoir ce qui l’en empêche : allod doctor
+node-company-unconfirmed = La modification est faite sur cette partition, mais la base ne l’a pas confirmée pour les autres. Allod continue d’essayer.
+    .try = quand la base répondra, vérifiez que la modification tient ; pour savoir ce qui l’en empêche : allod doctor
 node-gateway-address = « { $address } » n’est pas une adresse suivie d’un port.
     .try = allod run --gateway 127.0.0.1:8400
 node-gateway-port = La passerelle ne peut pas écouter sur { $address } : { $why }.

@@ -117,7 +117,8 @@ async fn show_mirror(api: Api) -> Reply<MirrorJson> {
 #[utoipa::path(post, path = "/v1/mirror", request_body = MirrorRequest, responses((status = 200, body = MirrorJson)))]
 async fn set_mirror(api: Api, Body(request): Body<MirrorRequest>) -> Reply<MirrorJson> {
     let (mirror, url, are_gone) = (api.kept::<Mirror>(), DatabaseUrl(request.url), request.copies_are_gone);
-    let left = api.node().to_its_end(|node| async move { mirror.set(&node, url, are_gone).await }).await?;
+    let company = api.company();
+    let left = api.node().to_its_end(|node| async move { mirror.set(&node, &company, url, are_gone).await }).await?;
     Ok(Json(MirrorJson { left_copies: left.then_some(true), ..checked(&api).await? }))
 }
 
@@ -125,7 +126,8 @@ async fn set_mirror(api: Api, Body(request): Body<MirrorRequest>) -> Reply<Mirro
 #[utoipa::path(post, path = "/v1/mirror/remove", request_body = RemoveMirrorRequest,
     responses((status = 200, body = MirrorRemovedJson)))]
 async fn remove_mirror(api: Api, Body(request): Body<RemoveMirrorRequest>) -> Reply<MirrorRemovedJson> {
-    let (mirror, are_gone) = (api.kept::<Mirror>(), request.copies_are_gone);
-    let left_copies = api.node().to_its_end(|node| async move { mirror.remove(&node, are_gone).await }).await?;
+    let (mirror, company, are_gone) = (api.kept::<Mirror>(), api.company(), request.copies_are_gone);
+    let left_copies =
+        api.node().to_its_end(|node| async move { mirror.remove(&node, &company, are_gone).await }).await?;
     Ok(Json(MirrorRemovedJson { removed: true, left_copies }))
 }

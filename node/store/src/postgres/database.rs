@@ -1,7 +1,7 @@
 //! The database as a whole: its schema, its shards, and the rows that all shards share.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::{SystemTime, UNIX_EPOCH},
 };
@@ -19,7 +19,7 @@ use super::{
 };
 
 /// Most shared rows that one statement reads.
-const COMPANY_PAGE: i64 = 500;
+pub const COMPANY_PAGE: usize = 500;
 
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -217,7 +217,7 @@ impl Database {
     pub fn company_rows(&self, known: &BTreeMap<String, i64>) -> Result<Vec<CompanyRow>, DatabaseError> {
         let (names, versions): (Vec<_>, Vec<i64>) =
             known.iter().map(|(name, at)| (self.secret.blind(name), at)).unzip();
-        let rows = self.session().query(schema::COMPANY, &[&names, &versions, &COMPANY_PAGE])?;
+        let rows = self.session().query(schema::COMPANY, &[&names, &versions, &(COMPANY_PAGE as i64)])?;
         let opened = |row: &Row| {
             let (blinded, version): (&str, i64) = (row.try_get(0)?, row.try_get(1)?);
             let damaged = || DatabaseError::Damaged("company");
@@ -233,14 +233,22 @@ impl Database {
     /// Writes the next version of a shared row, whose name holds no NUL. `former` is 0 for a new one. Returns `false`
     /// if the row has another version than that.
     pub fn put_company_row(&self, name: &str, former: i64, value: &[u8]) -> Result<bool, DatabaseError> {
-        let (blinded, version) = (self.secret.blind(name), former + 1);
-        let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
-        let sealed = self.secret.seal("company", &format!("{blinded}/{version}"), &plain);
-        let written = match former {
-            0 => self.session().query(schema::ADD_COMPANY, &[&blinded, &version, &sealed]),
-            _ => self.session().query(schema::CHANGE_COMPANY, &[&blinded, &version, &sealed, &former]),
-        };
-        Ok(!written?.is_empty())
+        Ok(self.put_company_rows(&[(name, former, value)])? == [true])
+    }
+
+    /// Like [`Database::put_company_row`] for each of these rows, whose names differ, in one statement.
+    pub fn put_company_rows(&self, rows: &[(&str, i64, &[u8])]) -> Result<Vec<bool>, DatabaseError> {
+        let (mut names, mut versions, mut values) = (Vec::new(), Vec::new(), Vec::new());
+        for (name, former, value) in rows {
+            let (blinded, version) = (self.secret.blind(name), former + 1);
+            let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
+            values.push(self.secret.seal("company", &format!("{blinded}/{version}"), &plain));
+            names.push(blinded);
+            versions.push(version);
+        }
+        let written = self.session().query(schema::PUT_COMPANY, &[&names, &versions, &values])?;
+        let written = written.iter().map(|row| row.try_get(0)).collect::<Result<BTreeSet<&str>, _>>()?;
+        Ok(names.iter().map(|name| written.contains(name.as_str())).collect())
     }
 
     /// How the leader replicates.

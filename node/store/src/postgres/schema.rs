@@ -87,10 +87,14 @@ pub(super) const SIZE: &str = "SELECT pg_total_relation_size('allod_store.sealed
 pub(super) const COMPANY: &str = "
     SELECT name, version, value FROM allod_store.company
     WHERE (name, version) NOT IN (SELECT * FROM unnest($1::text[], $2::bigint[])) ORDER BY name LIMIT $3";
-pub(super) const ADD_COMPANY: &str =
-    "INSERT INTO allod_store.company VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING version";
-pub(super) const CHANGE_COMPANY: &str =
-    "UPDATE allod_store.company SET version = $2, value = $3 WHERE name = $1 AND version = $4 RETURNING version";
+/// Writes each row whose version is the next one, and returns the names of those.
+pub(super) const PUT_COMPANY: &str = "
+    WITH x AS (SELECT * FROM unnest($1::text[], $2::bigint[], $3::bytea[]) x(name, version, value)),
+    added AS (INSERT INTO allod_store.company SELECT * FROM x WHERE version = 1 ON CONFLICT DO NOTHING RETURNING name),
+    changed AS (
+        UPDATE allod_store.company c SET version = x.version, value = x.value FROM x
+        WHERE c.name = x.name AND c.version = x.version - 1 RETURNING c.name)
+    SELECT name FROM added UNION ALL SELECT name FROM changed";
 
 /// A role without `pg_monitor` sees the replicas, but not how they follow.
 pub(super) const REPLICAS: &str = "

@@ -4,6 +4,7 @@
 //! serves only for five seconds from the beginning of its last confirmed commit, so the two never serve at once. Even
 //! where clocks fail, the fence in each statement keeps the former writer from committing.
 
+mod company;
 mod writing;
 
 use std::{
@@ -20,6 +21,7 @@ use std::{
 use allod_crypto::Zeroizing;
 use allod_protocol::step::store::StoreFault;
 
+pub use self::company::{CURRENT_FOR, Look};
 use self::writing::Writer;
 pub(super) use self::writing::{Change, Found};
 use super::{
@@ -130,6 +132,9 @@ struct Known {
     members: Vec<(ShardRow, Instant)>,
     notice: Notice,
     is_notice_sent: bool,
+    last_look: Option<Look>,
+    /// The last look whose shared rows this writer has adopted.
+    adopted: Option<Look>,
 }
 
 impl Known {
@@ -144,7 +149,16 @@ impl Shard {
     pub fn new(database: Arc<Database>, number: u8, home: &Path, pace: Pace) -> io::Result<Arc<Self>> {
         let (marks, notice) = (Marks::open(home)?, Notice::default());
         let synced = marks.file()?;
-        let known = Known { marks, renewed: None, ended: None, members: Vec::new(), notice, is_notice_sent: false };
+        let known = Known {
+            marks,
+            renewed: None,
+            ended: None,
+            members: Vec::new(),
+            notice,
+            is_notice_sent: false,
+            last_look: None,
+            adopted: None,
+        };
         let shard = Arc::new(Self {
             writer: Mutex::new(Writer::new(&database.target)),
             looking: Mutex::new(Session::new(&database.target)),
@@ -207,6 +221,7 @@ impl Shard {
             let known = self.known();
             Vec::from_iter((0..=u8::MAX).map(|shard| known.marks.position(shard)))
         };
+        let began = (Instant::now(), SystemTime::now());
         let rows = self.database.shards_through(&mut session).and_then(|rows| {
             let is_behind = |row: &&ShardRow| row.position < marks[usize::from(row.shard)];
             let behind = Vec::from_iter(rows.iter().filter(is_behind).filter(|row| row.state != State::WentBack));
@@ -220,6 +235,7 @@ impl Shard {
         // The writers could not commit either, and get their time again once the database is back.
         let before = std::mem::take(&mut known.members);
         for row in rows? {
+            known.last_look = Some(Look { version: row.company_version, began });
             known.marks.raise(row.shard, row.position - IN_DOUBT_MAX);
             let same = before.iter().find(|(old, _)| (old.shard, old.position) == (row.shard, row.position));
             known.members.push((row, same.map_or(now, |(_, since)| *since)));

@@ -68,6 +68,9 @@ impl fmt::Display for Effect<'_> {
 
 /// The name of a command's variant, without its fields.
 fn name(command: &AnyCommand) -> String {
+    if let AnyCommand::Noting { 1: inner, .. } = command {
+        return name(inner);
+    }
     let shown = format!("{command:?}");
     shown.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
 }

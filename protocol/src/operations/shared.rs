@@ -1,0 +1,271 @@
+//! Keeps one shard's copy of what is one for the whole company.
+//!
+//! The company has numbered versions of each item. A shard stores the version that it last agreed on, and a mark for
+//! each item that it changed since. Both are written in the step that changes the item, so no crash confuses who
+//! changed what. The node carries the items: it publishes [`Unpublished`], and brings the others' to [`Adopt`].
+
+mod records;
+#[cfg(test)]
+mod tests;
+
+use std::{collections::BTreeSet, fmt};
+
+use allod_crypto::Zeroizing;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, limits::STEP_MAX_BYTES},
+    peer::{about, domain},
+    sharing::{api_keys, mirror, systems},
+    step::{
+        shared::{self, Membership, Sort},
+        store::StoreFault,
+        table::{Key, Table},
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+const SORTS: &[Sort] = &[systems::SHARED, api_keys::SHARED, domain::SHARED, mirror::SHARED, records::SHARED];
+
+/// Most items that one step lists.
+const LISTED_AT_ONCE: usize = 500;
+/// Most items that one step adopts. Each field of a record may go out to many customers.
+const ADOPTED_AT_ONCE: usize = 50;
+
+/// One version of an item.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Item {
+    pub name: String,
+    /// It is 0 for an item that the company does not have.
+    pub version: i64,
+    /// It is empty for an item that was removed.
+    pub value: Zeroizing<Vec<u8>>,
+}
+
+/// Prints neither name nor value, since both may be secret.
+impl fmt::Debug for Item {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Item(..)")
+    }
+}
+
+/// The version that this shard last agreed on. A mark has the same form.
+#[derive(Serialize, Deserialize)]
+struct Agreed {
+    name: String,
+    version: i64,
+}
+
+impl Coded for Agreed {}
+
+/// An item of a sort that this program knows.
+struct Known<'n> {
+    sort: &'static Sort,
+    name: &'n str,
+    id: &'n str,
+}
+
+impl<'n> Known<'n> {
+    fn of(name: &'n str) -> Option<Self> {
+        let (word, id) = name.split_once('/')?;
+        Some(Self { sort: SORTS.iter().find(|sort| sort.word == word)?, name, id })
+    }
+
+    fn mark_key(&self, tx: &Tx<'_>) -> Key {
+        Key::unpublished(self.sort.rank, tx.shared_tag(self.name))
+    }
+
+    fn agreed(&self, tx: &Tx<'_>) -> Result<i64, StoreFault> {
+        Ok(tx.get::<Agreed>(&Key::agreed(tx.shared_tag(self.name)))?.map_or(0, |row| row.version))
+    }
+
+    fn value(&self, tx: &Tx<'_>) -> Result<Zeroizing<Vec<u8>>, StoreFault> {
+        Ok(Zeroizing::new((self.sort.read)(tx, self.id)?.unwrap_or_default()))
+    }
+
+    fn agree(&self, tx: &mut Tx<'_>, version: i64) {
+        tx.put(&Key::agreed(tx.shared_tag(self.name)), &Agreed { name: self.name.to_owned(), version });
+    }
+
+    fn mark(&self, tx: &mut Tx<'_>) {
+        tx.put(&self.mark_key(tx), &Agreed { name: self.name.to_owned(), version: 0 });
+    }
+}
+
+/// Ends a step: marks the shared items that it changed, apart from those that it adopted.
+pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    if tx.shared.is_empty() && tx.changed.is_empty() || !about::is_companys(tx)? || shared::shard(tx)?.is_none() {
+        return Ok(());
+    }
+    records::note_changes(tx)?;
+    let mut names = BTreeSet::from_iter(std::mem::take(&mut tx.shared));
+    names.retain(|name| !tx.adopted.contains(name));
+    names.iter().filter_map(|name| Known::of(name)).for_each(|item| item.mark(tx));
+    if let Some(told) = tx.changed_names.take() {
+        told.get_or_init(|| names.into_iter().collect());
+    }
+    Ok(())
+}
+
+/// Makes this home the shard with this number, and marks what the company has never had of it. It is repeated at each
+/// start until it returns `true`.
+#[derive(Debug)]
+pub struct Join(pub u8);
+
+impl Task for Join {
+    type Output = bool;
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<bool, StepError> {
+        let mut row = Membership { shard: self.0, ..tx.get(&Membership::key())?.unwrap_or_default() };
+        let mut names = Vec::new();
+        if row.is_listed {
+            for sort in SORTS {
+                names.extend((sort.ids)(tx)?.iter().map(|id| sort.name(id)));
+            }
+        } else {
+            (names, row.after) = records::page(tx, row.after, LISTED_AT_ONCE)?;
+        }
+        for item in names.iter().filter_map(|name| Known::of(name)) {
+            if item.agreed(tx)? == 0 {
+                item.mark(tx);
+            }
+        }
+        let is_done = row.is_listed;
+        tx.put(&Membership::key(), &Membership { is_listed: row.after.is_none(), ..row });
+        Ok(is_done)
+    }
+}
+
+/// Lists a page of the agreed versions, after the item of this name. The page after the last is empty.
+#[derive(Debug)]
+pub struct Versions(pub Option<String>);
+
+impl Task for Versions {
+    type Output = Vec<(String, i64)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let after = self.0.map(|name| Key::agreed(tx.shared_tag(&name)));
+        let rows = tx.scan::<Agreed>(&Key::table(Table::Agreed), after.as_ref(), LISTED_AT_ONCE)?;
+        Ok(rows.into_iter().map(|(_, row)| (row.name, row.version)).collect())
+    }
+}
+
+/// Lists the first items that changed here, each with the version that it is to replace, and whether these are all.
+#[derive(Debug)]
+pub struct Unpublished;
+
+impl Task for Unpublished {
+    type Output = (Vec<Item>, bool);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let marks = tx.scan::<Agreed>(&Key::table(Table::Unpublished), None, LISTED_AT_ONCE)?;
+        let (mut items, mut size_bytes) = (Vec::new(), 0);
+        for item in marks.iter().filter_map(|(_, mark)| Known::of(&mark.name)) {
+            if size_bytes > STEP_MAX_BYTES {
+                return Ok((items, false));
+            }
+            let value = item.value(tx)?;
+            size_bytes += value.len();
+            items.push(Item { name: item.name.to_owned(), version: item.agreed(tx)?, value });
+        }
+        let is_all = marks.len() < LISTED_AT_ONCE || items.is_empty();
+        Ok((items, is_all))
+    }
+}
+
+/// Notes that the company has these versions from us. An item that changed again meanwhile keeps its mark.
+#[derive(Debug)]
+pub struct Published(pub Vec<Item>);
+
+impl Task for Published {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        for sent in &self.0 {
+            let Some(item) = Known::of(&sent.name) else { continue };
+            item.agree(tx, sent.version);
+            if item.value(tx)? == sent.value {
+                tx.delete(&item.mark_key(tx));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Brings the company's items into the order in which [`Adopt`] takes them, and cuts them into steps.
+#[must_use]
+pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
+    items.sort_by_cached_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
+    let (mut steps, mut size_bytes) = (Vec::<Adopt>::new(), 0);
+    for item in items {
+        size_bytes += item.value.len();
+        match steps.last_mut() {
+            Some(Adopt(step)) if step.len() < ADOPTED_AT_ONCE && size_bytes <= STEP_MAX_BYTES => step.push(item),
+            _ => {
+                size_bytes = item.value.len();
+                steps.push(Adopt(vec![item]));
+            }
+        }
+    }
+    steps
+}
+
+/// Compares the company's items with ours, and takes those that are later.
+#[derive(Debug)]
+pub struct Adopt(Vec<Item>);
+
+/// What came of [`Adopt`].
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Adopted {
+    /// The items that also changed here. Our change will never be published.
+    pub lost: Vec<String>,
+    /// How many were left alone, because they are of a newer program or clash with a record of this shard.
+    pub skipped: usize,
+}
+
+impl Task for Adopt {
+    type Output = Adopted;
+    const MAY_USE_RESERVE: bool = true;
+    // A shard speaks to no customer until it has adopted everything.
+    const AWAITS_DELIVERY: bool = false;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Adopted, StepError> {
+        let mut outcome = Adopted::default();
+        for theirs in &self.0 {
+            match Known::of(&theirs.name) {
+                Some(item) => compare(tx, &item, theirs, &mut outcome)?,
+                None => outcome.skipped += 1,
+            }
+        }
+        Ok(outcome)
+    }
+}
+
+fn compare(tx: &mut Tx<'_>, item: &Known<'_>, theirs: &Item, outcome: &mut Adopted) -> Result<(), StoreFault> {
+    let agreed = item.agreed(tx)?;
+    if theirs.version == agreed {
+        return Ok(());
+    }
+    let is_same = item.value(tx)? == theirs.value;
+    if theirs.version < agreed && !is_same {
+        // The company's row went back without this shard, and must not bring back a key that was removed.
+        item.agree(tx, theirs.version);
+        item.mark(tx);
+        return Ok(());
+    }
+    if tx.has(&item.mark_key(tx))? {
+        tx.delete(&item.mark_key(tx));
+        outcome.lost.extend((!is_same).then(|| theirs.name.clone()));
+    }
+    tx.adopted.push(theirs.name.clone());
+    let value = Some(theirs.value.as_slice()).filter(|value| !value.is_empty());
+    match if is_same { Ok(()) } else { tx.attempt(|tx| (item.sort.adopt)(tx, item.id, value)) } {
+        Ok(()) => item.agree(tx, theirs.version),
+        Err(StepError::Fault(fault)) => return Err(fault),
+        Err(StepError::Refused(_) | StepError::Misbehaved(_)) => outcome.skipped += 1,
+    }
+    Ok(())
+}

@@ -1,0 +1,79 @@
+//! What a module must say about its rows, so that all shards of a company have the same.
+//!
+//! An item is named `WORD/ID`, and its bytes hold its definition and nothing that one shard counts. A step only notes
+//! that it changed one. [`crate::operations::shared`] does the rest, and only in a home that is a shard.
+
+use std::sync::{Arc, OnceLock};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::codec::{self, Coded},
+    step::{
+        store::StoreFault,
+        table::Key,
+        tx::{Misbehaviour, StepError, Tx},
+    },
+};
+
+type Read = fn(&Tx<'_>, &str) -> Result<Option<Vec<u8>>, StoreFault>;
+type Adopt = fn(&mut Tx<'_>, &str, Option<&[u8]>) -> Result<(), StepError>;
+
+/// One sort of shared item. Its word and its rank are stored, so they never change.
+pub(crate) struct Sort {
+    pub word: &'static str,
+    /// Lower ranks are published and adopted first, so an item may depend on them.
+    pub rank: u8,
+    /// The ids of those that exist here.
+    pub ids: fn(&Tx<'_>) -> Result<Vec<String>, StoreFault>,
+    /// An item's bytes, which are never empty, or `None` if it does not exist.
+    pub read: Read,
+    /// Makes an item equal to these bytes, with all that the command for it would do. An item that it refuses stays as
+    /// it is, and is offered again at the next start.
+    pub adopt: Adopt,
+}
+
+impl Sort {
+    /// Notes that this step adds, changes or removes an item.
+    pub(crate) fn changed(&self, tx: &mut Tx<'_>, id: &str) {
+        tx.shared.push(self.name(id));
+    }
+
+    pub(crate) fn name(&self, id: &str) -> String {
+        format!("{}/{id}", self.word)
+    }
+}
+
+/// Reads an item's bytes. What an older program left out reads as zero, and what a newer one appended is ignored.
+pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> Result<T, StepError> {
+    let known = || codec::take_stored(&mut bytes.strip_prefix(&T::VERSION.to_le_bytes())?);
+    codec::decode_row(bytes).ok().or_else(known).ok_or(UNREADABLE)
+}
+
+/// The error for an item that only a newer program can read.
+pub(crate) const UNREADABLE: StepError = StepError::Misbehaved(Misbehaviour::Malformed);
+
+/// Where a step leaves the names of the shared items that it changed, before its reply is sent.
+pub type ChangedNames = Arc<OnceLock<Vec<String>>>;
+
+/// The row of a home that has run as a shard.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Membership {
+    pub shard: u8,
+    /// Whether all records that it had before are marked for publishing, and the last one that is.
+    pub is_listed: bool,
+    pub after: Option<Vec<u8>>,
+}
+
+impl Coded for Membership {}
+
+impl Membership {
+    pub(crate) fn key() -> Key {
+        Key::meta("shard")
+    }
+}
+
+/// This home's shard, if it has run as one.
+pub(crate) fn shard(tx: &Tx<'_>) -> Result<Option<u8>, StoreFault> {
+    Ok(tx.get::<Membership>(&Membership::key())?.map(|row| row.shard))
+}
