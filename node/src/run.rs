@@ -193,7 +193,7 @@ impl Daemon {
         let gateway = Listener::bind(&gateway, &dir).await?;
         let Storage { store, store_is_new, place, shard, vault_file, vault, gate, room, reserve } =
             match &settings.store.postgres {
-                Some(postgres) => Storage::in_database(&dir, postgres).await?,
+                Some(postgres) => Storage::in_database(&dir, &settings, postgres).await?,
                 None => Storage::in_home(&dir, &settings, passphrase, locked).await?,
             };
         let lease = shard.clone().map(Lease::of).unwrap_or_default();

@@ -21,13 +21,14 @@ const WATCH_EVERY: Duration = Duration::from_millis(500);
 const ENGINE_AWAITED: Duration = Duration::from_secs(1);
 
 /// Connects to the database, and prepares to watch the shard. The caller holds the home's lock.
-pub async fn open(settings: &PostgresSettings, home: &Path) -> Result<Arc<Shard>, Failure> {
-    let (settings, home) = (settings.clone(), home.to_owned());
+pub async fn open(settings: &PostgresSettings, node: &str, home: &Path) -> Result<Arc<Shard>, Failure> {
+    let (settings, node, home) = (settings.clone(), node.to_owned(), home.to_owned());
     blocking(move || {
         if !database::open_to_others(&settings.url_file, &settings.secret_file).is_empty() {
             tracing::warn!("other users can read the file of the database's URL or of the secret");
         }
         let database = database::open(&settings)?;
+        database::confirm_own(&database, settings.shard, &node)?;
         Shard::new(database, settings.shard, &home, Pace::default()).map_err(|error| Failure::io(&home, &error))
     })
     .await

@@ -61,8 +61,8 @@ impl Storage {
     }
 
     /// Connects to the database, and reads no row yet. The home's disk holds no rows, so its free space limits nothing.
-    pub async fn in_database(dir: &Path, settings: &PostgresSettings) -> Result<Self, Failure> {
-        let shard = super::shard::open(settings, dir).await?;
+    pub async fn in_database(dir: &Path, settings: &Settings, postgres: &PostgresSettings) -> Result<Self, Failure> {
+        let shard = super::shard::open(postgres, &settings.node, dir).await?;
         Ok(Self {
             store: Box::new(PostgresStore::new(Arc::clone(&shard))),
             store_is_new: false,

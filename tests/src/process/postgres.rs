@@ -18,8 +18,8 @@ use super::{Outcome, Running};
 
 /// The user and group `nobody`. PostgreSQL refuses to run as root.
 const NOBODY: u32 = 65_534;
-const ACCESS: &str =
-    "local all all trust\nhost all postgres 127.0.0.0/8 trust\nhost all all 127.0.0.0/8 scram-sha-256\n";
+const ACCESS: &str = "local all all trust\nhost all,replication postgres 127.0.0.0/8 trust\n\
+    host all all 127.0.0.0/8 scram-sha-256\n";
 
 /// A server. It is stopped and removed on drop.
 pub struct Postgres {
@@ -40,16 +40,29 @@ impl Postgres {
             println!("skipped: PostgreSQL is not installed");
             return None;
         };
+        let server = Self::without_data(programs);
+        server.as_owner("initdb", &["-D", "data", "-U", "postgres", "-E", "UTF8", "--no-locale", "--no-sync"]).good();
+        fs::write(server.place.path().join("data/pg_hba.conf"), ACCESS).expect("initdb made it");
+        server.resume();
+        Some(server)
+    }
+
+    /// Makes and starts a replica of this server. It is asynchronous until `synchronous_standby_names` is set.
+    #[must_use]
+    pub fn replica(&self) -> Self {
+        let (replica, url) = (Self::without_data(self.programs.clone()), self.url());
+        replica.as_owner("pg_basebackup", &["-D", "data", "-d", &url, "-R", "--checkpoint=fast", "--no-sync"]).good();
+        replica.resume();
+        replica
+    }
+
+    fn without_data(programs: PathBuf) -> Self {
         let place = tempfile::Builder::new().prefix("allod-pg-").tempdir().expect("a temporary directory");
         let is_root = place.path().metadata().expect("it was just made").uid() == 0;
         if is_root {
             chown(place.path(), Some(NOBODY), Some(NOBODY)).expect("root may give it away");
         }
-        let server = Self { place, programs, port: crate::real::process::free_port(), is_root };
-        server.as_owner("initdb", &["-D", "data", "-U", "postgres", "-E", "UTF8", "--no-locale", "--no-sync"]).good();
-        fs::write(server.place.path().join("data/pg_hba.conf"), ACCESS).expect("initdb made it");
-        server.resume();
-        Some(server)
+        Self { place, programs, port: crate::real::process::free_port(), is_root }
     }
 
     /// Its port at 127.0.0.1.

@@ -40,6 +40,7 @@ mod letters;
 mod linking;
 mod market;
 mod mirror;
+mod moving;
 mod notices;
 mod older_home;
 mod page;

@@ -48,11 +48,15 @@ impl ShardSettings {
     }
 }
 
-/// Checks that this is the shard which the home was made for. Another company may use the same secret, and a number
-/// is given out again if the database has lost it.
-pub fn confirm_own(database: &Database, shard: u8, settings: &Settings) -> Result<(), Failure> {
-    let ShardSettings { node, name, .. } = ShardSettings::read(database, shard)?;
-    if node == settings.node { Ok(()) } else { Err(NodeRefusal::ShardOfAnother { shard: shard.into(), name }.into()) }
+/// Checks that this is the shard which the home with this `node` id was made for. Another company may use the same
+/// secret, and a number is given out again if the database has lost it.
+pub fn confirm_own(database: &Database, shard: u8, node: &str) -> Result<(), Failure> {
+    match ShardSettings::read(database, shard) {
+        Ok(found) if found.node == node => Ok(()),
+        Ok(found) => Err(NodeRefusal::ShardOfAnother { shard: shard.into(), name: found.name }.into()),
+        Err(DatabaseError::NoShard) => Err(NodeRefusal::ShardLost { shard: shard.into() }.into()),
+        Err(error) => Err(error.into()),
+    }
 }
 
 /// Opens the bytes of a shard's vault, which has no passphrase.

@@ -71,20 +71,20 @@ impl Check {
 
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
-    let Some(shard) = &node.shard else {
+    if node.shard.is_none() {
         let disk = disk(Space::under(node.home()), Reserve::of(node.home()).held_bytes());
         return examine_serving(node, vec![vault(node.vault_file()), store(node).await, disk]).await;
-    };
+    }
     let (dir, settings) = (node.home().to_owned(), node.settings().clone());
     let mut kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
     // A standby has no engine, and a writer's engine waits while the database is away.
-    if shard.holds_lease() {
+    if node.lease.confirm().is_ok() {
         kept.push(store(node).await);
         return examine_serving(node, kept).await;
     }
-    let role = match shard.is_writer() {
-        true => Check::bad("node", "doctor-writer-waits"),
-        false => Check::ok("node", "doctor-standby"),
+    let role = match node.lease.is_standby() {
+        true => Check::ok("node", "doctor-standby"),
+        false => Check::bad("node", "doctor-writer-waits"),
     };
     [vec![home(node.home())], kept, vec![clock(node.home()), memory(), role]].concat()
 }

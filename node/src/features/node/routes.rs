@@ -411,7 +411,7 @@ impl From<Check> for CheckJson {
 #[utoipa::path(get, path = "/v1/doctor", responses((status = 200, body = DoctorJson)))]
 async fn examine(api: Api) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
-    if api.node().shard.as_ref().is_none_or(|shard| shard.holds_lease()) {
+    if api.node().lease.confirm().is_ok() {
         checks.extend(crate::features::mirror::routes::examine(&api).await);
     }
     Ok(Json(DoctorJson { checks: checks.into_iter().map(CheckJson::from).collect() }))

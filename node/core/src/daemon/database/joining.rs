@@ -50,7 +50,7 @@ pub fn join(dir: &Path, files: &PostgresSettings, wanted: Option<u8>) -> Result<
 fn begun_in(dir: &Path, database: &Database) -> Result<Option<u8>, Failure> {
     let Ok(Settings { node, store, .. }) = Settings::load(dir) else { return Ok(None) };
     let Some(PostgresSettings { shard, .. }) = store.postgres else { return Ok(None) };
-    // A shard that somebody writes was not left behind by this directory.
+    // A shard that has had a writer is no new one, even if this directory was about to join it.
     let is_left = seizing::row(database, shard)?.is_some_and(|row| row.notice == Default::default());
     Ok((shard != 0 && is_left && ShardSettings::read(database, shard)?.node == node).then_some(shard))
 }

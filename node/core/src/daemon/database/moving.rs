@@ -72,7 +72,7 @@ impl Move {
             return Err(NodeRefusal::MovedElsewhere { path: dir.join(config::FILE).display().to_string() }.into());
         }
         if let (Some(database), Some(_)) = (&database, &row) {
-            confirm_own(database, 0, &settings)?;
+            confirm_own(database, 0, &settings.node)?;
         }
         let filled = database.filter(|_| row.is_some_and(|row| row.state != State::Filling));
         let switch = match (&settings.store.postgres, &filled) {
@@ -113,7 +113,7 @@ impl Move {
         let (target, secret) = read(&self.to.url_file, &self.to.secret_file)?;
         let database = Database::create(target, secret)?;
         if !database.add_shard(0, &vault, &shared)? {
-            confirm_own(&database, 0, &self.settings)?;
+            confirm_own(&database, 0, &self.settings.node)?;
         }
         // An earlier attempt may have gone to another database, whose positions mean nothing here.
         home::remove(&dir.join(MARKS_FILE)).map_err(|error| Failure::io(dir, &error))?;

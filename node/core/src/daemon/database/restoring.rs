@@ -34,14 +34,12 @@ impl Unserved {
         let settings = Settings::load(dir)?;
         let postgres = settings.store.postgres.as_ref().ok_or(NodeRefusal::NotMoved {})?;
         let (database, number) = (open(postgres)?, postgres.shard);
-        let lost = || NodeRefusal::ShardLost { shard: number.into() };
-        seizing::row(&database, number)?.ok_or_else(lost)?;
         // This comes before the look, which would stop another company's shards.
-        confirm_own(&database, number, &settings)?;
+        confirm_own(&database, number, &settings.node)?;
         let home = Home::open(dir)?;
         let shard = seizing::hold(&database, number, dir)?;
         shard.look()?;
-        let row = seizing::row(&database, number)?.ok_or_else(lost)?;
+        let row = seizing::row(&database, number)?.ok_or(NodeRefusal::ShardLost { shard: number.into() })?;
         match row.state {
             State::Filling => return Err(NodeRefusal::ShardFilling { shard: number.into() }.into()),
             State::Ready => confirm_still(&database, &row)?,

@@ -32,7 +32,7 @@ fn examine_database(home: &Path, settings: &Settings, postgres: &PostgresSetting
     };
     let own = || {
         let row = rows.iter().find(|row| row.shard == number).ok_or(NodeRefusal::ShardLost { shard: number.into() })?;
-        database::confirm_own(&database, number, settings)?;
+        database::confirm_own(&database, number, &settings.node)?;
         database::open_vault(&database.vault(number)?)?;
         match row.state {
             State::Filling => Err(Failure::from(NodeRefusal::ShardFilling { shard: number.into() })),
