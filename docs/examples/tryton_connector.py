@@ -125,6 +125,22 @@ def drop_what_ran_out(state):
             write_party(person, {})
 
 
+def follow_or_postpone(state, person):
+    """A shard that is down must not hold up the customers of the others. Its own keep their copies meanwhile."""
+    try:
+        follow(state, person)
+    except urllib.error.HTTPError as error:
+        if error.code != 503 or not error.url.startswith(os.environ["ALLOD_GATEWAY"].rstrip("/") + "/v1/people/"):
+            raise
+        state.execute("INSERT OR IGNORE INTO postponed VALUES (?)", [person])
+
+
+def follow_postponed(state):
+    for (person,) in state.execute("SELECT person FROM postponed ORDER BY random()").fetchall():
+        follow(state, person)
+        state.execute("DELETE FROM postponed WHERE person = ?", [person])
+
+
 def read_feed(state):
     cursor = state.execute("SELECT cursor FROM feed").fetchone()
     page = allod("GET", "/v1/feed", **({"after": cursor[0], "wait": WAIT} if cursor else {}))
@@ -132,10 +148,10 @@ def read_feed(state):
         # One side was restored, or this is the first run. Tryton may hold people whom the feed does not list.
         for party in search("party.party", [["identifiers.code", "like", MARK + "%"]], ["identifiers.code"]):
             for code in (one["code"] for one in party["identifiers"] if one["code"].startswith(MARK)):
-                follow(state, code.removeprefix(MARK))
+                follow_or_postpone(state, code.removeprefix(MARK))
     for item in page["items"]:
         follow(state, item["person"])
-    # Only now may customers read that their copies are gone.
+    # Only now may customers read that their copies are gone. An empty page is confirmed too, for a shard that was down.
     allod("POST", "/v1/feed/done", {"cursor": page["cursor"]})
     state.execute("REPLACE INTO feed VALUES (1, ?)", [page["cursor"]])
 
@@ -144,9 +160,10 @@ def main():
     state = sqlite3.connect(sys.argv[1], isolation_level=None)
     state.execute("CREATE TABLE IF NOT EXISTS feed (id INTEGER PRIMARY KEY, cursor TEXT)")
     state.execute("CREATE TABLE IF NOT EXISTS copy (person TEXT PRIMARY KEY, until REAL)")
+    state.execute("CREATE TABLE IF NOT EXISTS postponed (person TEXT PRIMARY KEY)")
     print("following the feed", flush=True)
     while True:
-        for work in (drop_what_ran_out, read_feed):
+        for work in (drop_what_ran_out, follow_postponed, read_feed):
             try:
                 work(state)
             except FAILURES as error:

@@ -29,6 +29,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("gossip", gossip::gossip),
     ("stored", wire::stored),
     ("path", wire::path),
+    ("cursor", wire::cursor),
     ("control", files::control),
     ("vcard", files::vcard),
     ("csv", files::csv),

@@ -1,7 +1,8 @@
 //! A company's gateway, through which its own programs reach the node with keys that have scopes.
 //!
 //! ```text
-//! a program ─HTTP(S)─ `door` (seat, key) ─ `calls` (scope) ─ a handler ─ the engine
+//! a program ─HTTP(S)─ `door` (seat, key) ─ `calls` (scope) ─ `shards` ─ a handler ─ the engine
+//!                      └ `inner` (another node's page)      └ the door of another shard
 //! ```
 //!
 //! [`routes`] and [`commands`] manage keys and systems, over the control socket alone.
@@ -15,9 +16,11 @@ mod feed;
 mod inner;
 mod metrics;
 mod people;
+mod refusals;
 mod rights;
 pub mod routes;
 mod selling;
+mod shards;
 
 use self::routes::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
 use crate::cli::notes::Notes;

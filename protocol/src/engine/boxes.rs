@@ -142,7 +142,8 @@ impl Live {
             (Some(Serves::Peer(_)), _) => false,
             (Some(Serves::Counter), _) | (_, PairRequest::Declined { .. }) => true,
             (Some(Serves::Invitation(id)), PairRequest::Named { name, .. }) => {
-                tx.invitation_tag(name) == *id.as_bytes()
+                // The last byte may be a shard's number.
+                tx.invitation_tag(name)[..15] == id.as_bytes()[..15]
             }
             (Some(Serves::Invitation(_)), _) => {
                 matches!(request, PairRequest::Third { .. } | PairRequest::Fifth { .. })

@@ -14,6 +14,7 @@ use crate::{
         deadline::{Deadline, PAIRING},
         effect::Serves,
         secret::StoredKey,
+        shared,
         store::StoreFault,
         table::Key,
         tx::Tx,
@@ -23,7 +24,8 @@ use crate::{
 impl Relationship {
     /// Makes the rows of a pending relationship.
     pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
-        let relationship = Self::pending(tx, &new, pending_until);
+        let mut relationship = Self::pending(tx, &new, pending_until);
+        relationship.id = shared::of_this_shard(tx, relationship.id)?;
         relationship.save(tx);
         Deadline::new(relationship.id, PAIRING).set(tx, pending_until, relationship.id);
         relationship.save_hint_key(tx);

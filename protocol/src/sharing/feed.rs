@@ -4,6 +4,8 @@
 //! the feed never grows beyond the customers and never expires. A reader keeps a [`Cursor`], fetches the people after
 //! it, and makes its copy equal. [`super::systems`] holds back the confirmation of a purge until that has happened.
 
+pub mod positions;
+
 use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};

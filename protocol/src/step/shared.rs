@@ -8,7 +8,10 @@ use std::sync::{Arc, OnceLock};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::codec::{self, Coded},
+    model::{
+        codec::{self, Coded},
+        id::ShortId,
+    },
     step::{
         store::StoreFault,
         table::Key,
@@ -76,4 +79,11 @@ impl Membership {
 /// This home's shard, if it has run as one.
 pub(crate) fn shard(tx: &Tx<'_>) -> Result<Option<u8>, StoreFault> {
     Ok(tx.get::<Membership>(&Membership::key())?.map(|row| row.shard))
+}
+
+/// An id with this home's shard as its last byte, by which any of the company's gateways finds its home.
+pub(crate) fn of_this_shard<Id: ShortId>(tx: &Tx<'_>, id: Id) -> Result<Id, StoreFault> {
+    let mut bytes: [u8; 16] = id.into();
+    bytes[15] = shard(tx)?.unwrap_or(bytes[15]);
+    Ok(bytes.into())
 }

@@ -2,6 +2,7 @@
 
 mod port;
 mod selling;
+mod shards;
 mod webhooks;
 mod wording;
 

@@ -2,7 +2,7 @@
 
 use allod_core::failure::NodeRefusal;
 use axum::{
-    Router,
+    Extension, Router,
     extract::{Request, State},
     http::Uri,
     middleware,
@@ -11,7 +11,7 @@ use axum::{
 use serde_json::json;
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
 
-use super::{caller::Caller, connect, feed, metrics, people, rights, selling};
+use super::{caller::Caller, connect, feed, metrics, people, rights, selling, shards};
 use crate::{
     api::{
         Api, ApiError, Routes, document,
@@ -26,12 +26,13 @@ pub const DOCUMENT: &str = "/v1/openapi.json";
 
 const REFUSED: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 403 the key lacks the scope or nothing \
                        is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try again after \
-                       `Retry-After`";
+                       `Retry-After`, also if the customer's shard is down";
 
 /// Puts handlers behind a scope, which is also their tag in the document.
 macro_rules! scope {
     ($word:literal, [$($handler:path),+]) => {
         document::tagged($word, Routes::new()$(.routes(utoipa_axum::routes!($handler)))+)
+            .route_layer(middleware::from_fn(shards::direct))
             .route_layer(middleware::map_request_with_state($word, has_scope))
     };
 }
@@ -56,7 +57,7 @@ pub fn router(api: Api) -> Router {
     let info = InfoBuilder::new().title("Allod's gateway").version(env!("CARGO_PKG_VERSION")).description(Some(
         "A company's programs call this with `Authorization: Bearer SECRET`. Each operation's tag is the scope that \
          its key needs, where `read` stands for `read:PURPOSE`. A person is named by the whole `c-` id. Times are \
-         RFC 3339, UTC.",
+         RFC 3339, UTC. If the company has several shards, any gateway answers for all of them.",
     ));
     let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
     let empty = Routes::with_openapi(OpenApiBuilder::new().info(info.build()).components(Some(errors)).build());
@@ -69,6 +70,7 @@ pub fn router(api: Api) -> Router {
         .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)
+        .layer(Extension(api.clone()))
         .with_state(api)
 }
 

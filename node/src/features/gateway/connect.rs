@@ -51,7 +51,8 @@ pub struct CustomerInvitedJson {
     svg: Option<String>,
 }
 
-/// Opens an invitation for one customer. It works once, and 10,000 may be open.
+/// Opens an invitation for one customer. It works once, and 10,000 may be open on each shard. The emptiest
+/// shard makes it.
 #[utoipa::path(post, path = "/v1/invitations", request_body = CustomerInviteRequest,
     responses((status = 200, body = CustomerInvitedJson)))]
 pub async fn invite(api: Api, Body(request): Body<CustomerInviteRequest>) -> Reply<CustomerInvitedJson> {

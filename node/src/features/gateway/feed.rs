@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use allod_core::{daemon::node::reached, failure::Failure};
 use allod_protocol::{
-    model::id::RelationshipId,
+    model::{id::RelationshipId, refusal::Refusal},
     sharing::{
         api_keys::UseKey,
-        feed::{self, Cursor, ListPeople, ReadFeed},
+        feed::{self, ListPeople, ReadFeed, positions::Positions},
         systems::Done,
     },
 };
@@ -20,7 +20,21 @@ use super::caller::Caller;
 use crate::api::{Api, Body, Items, Paged, Parameters, Reply, bad_parameter};
 
 /// The longest wait for the feed to move. Proxies rarely allow more.
-const WAIT_MAX_S: u64 = 60;
+pub const WAIT_MAX_S: u64 = 60;
+
+/// A page of a listing of the whole company.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Page)]
+pub struct Merged<T> {
+    pub items: Vec<T>,
+    /// Give it as `after` to read on; absent on the last page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next: Option<String>,
+    /// Present if shards did not answer. This page lacks what is theirs, and later pages don't make up for it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<u32>, required = false)]
+    pub missing: Vec<u8>,
+}
 
 /// One customer.
 #[derive(Serialize, ToSchema)]
@@ -34,7 +48,7 @@ pub struct ListedJson {
 }
 
 /// Somebody whose loans, values, requests or state changed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(as = ChangedPerson)]
 pub struct ChangedJson {
     pub person: String,
@@ -42,34 +56,60 @@ pub struct ChangedJson {
 }
 
 /// A page of the feed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(as = Feed)]
 pub struct FeedJson {
-    items: Vec<ChangedJson>,
+    pub items: Vec<ChangedJson>,
     /// Give it as `after` to read on, and to `done` once these people's copies are equal.
-    cursor: String,
+    pub cursor: String,
     /// Present if `after` was from before a restore, so that this page is the feed's beginning. Drop the copies of
-    /// everybody who is not listed again.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    restarted: bool,
+    /// everybody who is not listed again before a page is empty. With shards all begin again, and the call gets 503 in
+    /// the place of that empty page while one of them is down that has not listed its people.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub restarted: bool,
+    /// Present if shards did not answer. The cursor keeps their places, so their news come when they are back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<u32>)]
+    pub missing: Vec<u8>,
 }
 
 /// What `POST /v1/feed/done` takes.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct FeedDoneRequest {
-    cursor: String,
+    pub cursor: String,
 }
 
 /// The system that has confirmed.
-#[derive(Serialize, ToSchema)]
+#[derive(Serialize, Deserialize, ToSchema)]
 #[schema(as = Confirmed)]
 pub struct ConfirmedJson {
-    system: String,
+    pub system: String,
+    /// Present if shards did not answer. Their customers go on waiting until a later call confirms this cursor or a
+    /// newer one, so call `done` after an empty page too.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<u32>)]
+    pub missing: Vec<u8>,
 }
 
-/// The customers in the order of their ids, also those who left.
-#[utoipa::path(get, path = "/v1/people", responses((status = 200, body = Items<ListedJson>)),
+/// The parameters of `GET /v1/feed`.
+pub struct Wanted {
+    pub after: Option<Positions>,
+    pub limit: usize,
+    pub wait: Duration,
+}
+
+impl Wanted {
+    pub fn read(parameters: &Parameters) -> Result<Self, Failure> {
+        let after = parameters.one("after")?.map(|text| text.parse()).transpose()?;
+        let limit = if parameters.all("limit").is_empty() { feed::PAGE_MAX } else { parameters.page()?.limit };
+        Ok(Self { after, limit, wait: Duration::from_secs(wait(parameters)?) })
+    }
+}
+
+/// The customers in the order of their ids, also those who left. A search for a number that finds nobody while a
+/// shard is down gets 503.
+#[utoipa::path(get, path = "/v1/people", responses((status = 200, body = Merged<ListedJson>)),
     params(("customer" = Option<String>, Query, description = "Only those who have this number"), Paged))]
 pub async fn list_people(api: Api, parameters: Parameters) -> Reply<Items<ListedJson>> {
     // An empty number finds nobody. A caller whose variable is empty must not be given everybody.
@@ -95,14 +135,16 @@ pub async fn list_people(api: Api, parameters: Parameters) -> Reply<Items<Listed
         ("limit" = Option<usize>, Query, description = "1,000 unless given"),
         ("wait" = Option<u64>, Query, maximum = 60, description = "Seconds to wait if nobody changed")))]
 pub async fn read_feed(api: Api, caller: Caller, parameters: Parameters) -> Reply<FeedJson> {
-    let after = parameters.one("after")?.map(|text| text.parse::<Cursor>()).transpose()?;
-    let limit = if parameters.all("limit").is_empty() { feed::PAGE_MAX } else { parameters.page()?.limit };
-    let wait = wait(&parameters)?;
-    let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + Duration::from_secs(wait));
+    let Wanted { after, limit, wait } = Wanted::read(&parameters)?;
+    // A home that was restored from one shard's backup gets the cursors of the whole company.
+    let is_of_shards = after.as_ref().is_some_and(|after| after.single().is_none());
+    let after = after.and_then(|after| after.single());
+    let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + wait);
     loop {
         let (page, _) = api.run(ReadFeed { after, limit }).await?;
+        let restarted = page.is_restarted || is_of_shards;
         let has_moved = page.people.is_empty()
-            && !page.is_restarted
+            && !restarted
             && tokio::select! {
                 biased;
                 () = sleep_until(until) => false,
@@ -111,8 +153,8 @@ pub async fn read_feed(api: Api, caller: Caller, parameters: Parameters) -> Repl
             };
         if !has_moved {
             let items = page.people.into_iter().map(|(id, customer)| ChangedJson { person: id.long(), customer });
-            let (cursor, restarted) = (page.cursor.to_string(), page.is_restarted);
-            return Ok(Json(FeedJson { items: items.collect(), cursor, restarted }));
+            let cursor = page.cursor.to_string();
+            return Ok(Json(FeedJson { items: items.collect(), cursor, restarted, missing: Vec::new() }));
         }
         // The key may have ended while the call waited.
         api.run(UseKey(caller.hash)).await?;
@@ -131,6 +173,7 @@ pub fn wait(parameters: &Parameters) -> Result<u64, Failure> {
     responses((status = 200, body = ConfirmedJson)))]
 pub async fn done(api: Api, caller: Caller, Body(request): Body<FeedDoneRequest>) -> Reply<ConfirmedJson> {
     let system = caller.system()?;
-    api.run(Done { system: system.clone(), cursor: request.cursor.parse::<Cursor>()?, except: Vec::new() }).await?;
-    Ok(Json(ConfirmedJson { system }))
+    let cursor = request.cursor.parse::<Positions>()?.single().ok_or(Refusal::OldCursor {})?;
+    api.run(Done { system: system.clone(), cursor, except: Vec::new() }).await?;
+    Ok(Json(ConfirmedJson { system, missing: Vec::new() }))
 }

@@ -12,7 +12,7 @@ use axum::{
 use hyper::body::Incoming;
 
 use crate::api::{
-    ApiError, FromShard,
+    ApiError,
     server::{self, Pace},
     shown,
 };
@@ -59,7 +59,6 @@ pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace)
         return ApiError::from(NodeRefusal::GatewayNoRoute { path: shown(request.uri()) }).into_response();
     };
     *request.uri_mut() = uri;
-    request.extensions_mut().insert(FromShard);
     let Ok(response) = server::answer(request, control, pace).await;
     response
 }

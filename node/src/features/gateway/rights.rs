@@ -2,7 +2,10 @@
 
 use axum::Json;
 
-use super::caller::{Caller, Segments, person};
+use super::{
+    caller::{Caller, Segments, person},
+    feed::Merged,
+};
 use crate::{
     api::{Api, Body, Items, Paged, Parameters, Reply},
     features::rights::parts::{self, OpenRightJson, RightPartRequest, WaitingForJson},
@@ -10,7 +13,7 @@ use crate::{
 
 /// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is left
 /// out.
-#[utoipa::path(get, path = "/v1/rights", responses((status = 200, body = Items<OpenRightJson>)), params(Paged))]
+#[utoipa::path(get, path = "/v1/rights", responses((status = 200, body = Merged<OpenRightJson>)), params(Paged))]
 pub async fn list_rights(api: Api, parameters: Parameters) -> Reply<Items<OpenRightJson>> {
     Ok(Json(parts::list_open(&api, parameters.page()?).await?))
 }

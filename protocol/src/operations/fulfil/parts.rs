@@ -163,7 +163,7 @@ impl Task for ListOpen {
         Head::of(tx)?;
         let (systems, mut all, mut items) = (System::all(tx)?, Request::all_open(tx)?, Vec::new());
         // The cursor is the place in the order, so that it stays good when its own request ends.
-        let place = |request: &Request| format!("{:020}{}", request.answer_due().as_millis(), request.shown.long());
+        let place = |request: &Request| place(request.answer_due(), &request.shown.long());
         all.retain(|request| !request.is_ours && self.0.after.as_ref().is_none_or(|after| place(request) > *after));
         all.sort_by_cached_key(place);
         let mut last = None;
@@ -187,6 +187,12 @@ impl Task for ListOpen {
         }
         Ok(Listing { items, next: None })
     }
+}
+
+/// The place of a request in [`ListOpen`], which is also the cursor after it.
+#[must_use]
+pub fn place(due: Timestamp, request: &str) -> String {
+    format!("{:020}{request}", due.as_millis())
 }
 
 /// Stores one page of a system's part. Its output is the systems that the answer still waits for.

@@ -11,6 +11,7 @@ use super::{
     Pairings, STEP_DEADLINE,
     allowance::{Allowance, Rate},
     code::CodeRow,
+    shelf,
     state::{Handshake, Pairing},
 };
 use crate::{
@@ -91,7 +92,7 @@ impl Pairings {
         let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, &mut *tx.rng);
         let invitation = Box::new(invitation.expect("only an address can be refused"));
         let Some(answer) = fetch.issue(&row.key(), &invitation, &mut *tx.rng) else { return Ok(None) };
-        let id = tx.invitation_tag(&invitation.name().expect("it was made with one")).into();
+        let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let pairing = Pairing {
             handshake: Handshake::InviterIssued { secrets, invitation },
             link: Some(link),

@@ -84,7 +84,7 @@ impl Pairings {
         let expires = Timestamp::from_millis(expires_s * 1_000);
         let invitation = Invitation::named(secrets.bundle().hash(), chosen, expires_s, &mut *tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
-        let id = tx.invitation_tag(&invitation.name().expect("it was made with one")).into();
+        let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let row = InvitationRow {
             state: InvitationState::Open,
             expires,
@@ -194,7 +194,7 @@ impl Pairings {
         name: Option<[u8; 16]>,
         noise: &[u8],
     ) -> Result<Option<PairAnswer>, StepError> {
-        let named: Option<InvitationId> = name.map(|name| tx.invitation_tag(&name).into());
+        let named = name.map(|name| shelf::id_for(tx, &name)).transpose()?;
         // The counter has limited this attempt already, so a flood of first messages must not hold it up.
         if let Some(id) = named
             && let Some(pairing) = self.pairings.get_mut(id)
@@ -210,8 +210,8 @@ impl Pairings {
         if !self.is_in_pace(link, tx.now.running) {
             return Ok(None);
         }
-        let found = match named {
-            Some(id) => shelf::fits(tx, id, noise)?,
+        let found = match name {
+            Some(name) => shelf::stored(tx, &name)?.map_or(Ok(None), |id| shelf::fits(tx, id, noise))?,
             None => self.shelf.search(tx, noise)?,
         };
         let Some((id, mut row, invitation)) = found else { return Ok(None) };

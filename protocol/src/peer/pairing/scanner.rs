@@ -9,7 +9,7 @@ use super::{
     Pairings, STEP_DEADLINE,
     code::CodeRow,
     invitation::{Scanned, read_invitation},
-    open_profile, seal_profile,
+    open_profile, seal_profile, shelf,
     state::{Handshake, Load, Pairing, take_keys},
 };
 use crate::{
@@ -23,8 +23,8 @@ use crate::{
     peer::{arrival::Arrival, domain, relationship::Relationship},
     step::{
         command::PeerState,
+        shared,
         store::StoreFault,
-        table::Key,
         tx::{StepError, Tx},
     },
     wire::{
@@ -55,7 +55,7 @@ fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
 /// Refuses an invitation that is our own or has expired.
 fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> Result<(), StepError> {
     if let Some(name) = invitation.name()
-        && tx.has(&Key::invitation(tx.invitation_tag(&name).into()))?
+        && shelf::stored(tx, &name)?.is_some()
     {
         return Err(Refusal::InvitationOwn {}.into());
     }
@@ -107,6 +107,7 @@ impl Pairings {
         }
         let addresses = scanned.addresses();
         let id = InvitationId::random(&mut *tx.rng);
+        let id = shared::of_this_shard(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
         // A different petname means that this is another node at the same address.
         pairing.connected_as =

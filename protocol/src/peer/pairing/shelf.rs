@@ -18,6 +18,7 @@ use super::{
 use crate::{
     model::{id::InvitationId, limits::STEP_WRITES_MAX, time::Timestamp},
     step::{
+        shared,
         store::StoreFault,
         table::{Key, Table},
         tx::Tx,
@@ -121,6 +122,18 @@ impl Shelf {
 
 /// The invitation that a genuine first message belongs to.
 pub(super) type Found = (InvitationId, InvitationRow, Invitation);
+
+/// The id that an invitation of this name gets now.
+pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> Result<InvitationId, StoreFault> {
+    shared::of_this_shard(tx, tx.invitation_tag(name).into())
+}
+
+/// The id of the stored invitation of this name. Its last byte may be any, since the home may have become a shard
+/// meanwhile, or have ceased to be one.
+pub(super) fn stored(tx: &Tx<'_>, name: &[u8; 16]) -> Result<Option<InvitationId>, StoreFault> {
+    let rows = tx.scan_raw(&Key::table(Table::Invitations).and(&tx.invitation_tag(name)[..15]), None, 1)?;
+    Ok(rows.first().map(|(key, _)| key.sixteen(0).into()))
+}
 
 /// Returns an invitation if the first message was made by somebody who holds it.
 pub(super) fn fits(tx: &Tx<'_>, id: InvitationId, noise: &[u8]) -> Result<Option<Found>, StoreFault> {
