@@ -43,6 +43,7 @@ mod mirror;
 mod moving;
 mod notices;
 mod older_home;
+mod one_company;
 mod page;
 mod reach;
 mod readers;
