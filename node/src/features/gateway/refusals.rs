@@ -32,7 +32,9 @@ pub fn worded(mut response: Response, uri: &Uri) -> Response {
 /// `person` is the customer that the call's path names.
 fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
     let is_idle = [Refusal::Locked {}.id(), Refusal::Busy {}.id(), NodeRefusal::Stopping {}.id()].contains(&failure.id);
-    let is_away = is_idle || lease::is_of_lease(&failure) || failure.id == "node-gateway-shard-away";
+    let lacks_shared_rows = failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
+    let is_away =
+        is_idle || lacks_shared_rows || lease::is_of_lease(&failure) || failure.id == "node-gateway-shard-away";
     if is_idle {
         failure = NodeRefusal::GatewayAway { cause: failure.id.to_owned() }.into();
     } else if let Some(person) = person {
