@@ -76,11 +76,13 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         return examine_serving(node, vec![vault(node.vault_file()), store(node).await, disk]).await;
     }
     let (dir, settings) = (node.home().to_owned(), node.settings().clone());
-    let mut kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
+    let kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
     // A standby has no engine, and a writer's engine waits while the database is away.
-    if node.lease.confirm().is_ok() {
-        kept.push(store(node).await);
-        return examine_serving(node, kept).await;
+    let serving = async { examine_serving(node, [kept.clone(), vec![store(node).await]].concat()).await };
+    tokio::select! {
+        biased;
+        _ = node.lease.lapsed() => {}
+        checks = serving => return checks,
     }
     let role = match node.lease.is_standby() {
         true => Check::ok("node", "doctor-standby"),
@@ -145,11 +147,14 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
 /// Runs the checks that need no running node. It blocks.
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
-    let kept = match Settings::load(dir) {
-        Ok(settings) if settings.store.postgres.is_some() => shard::examine(dir, &settings),
-        _ => vec![vault(&vault_file::VaultFile::of(dir)), disk(Space::under(dir), Reserve::of(dir).held_bytes())],
+    let (kept, stopped) = match Settings::load(dir) {
+        Ok(settings) if settings.store.postgres.is_some() => (shard::examine(dir, &settings), "doctor-shard-stopped"),
+        _ => {
+            let disk = disk(Space::under(dir), Reserve::of(dir).held_bytes());
+            (vec![vault(&vault_file::VaultFile::of(dir)), disk], "doctor-not-running")
+        }
     };
-    [vec![home(dir)], kept, vec![clock(dir), Check::bad("node", "doctor-not-running")]].concat()
+    [vec![home(dir)], kept, vec![clock(dir), Check::bad("node", stopped)]].concat()
 }
 
 fn home(home: &Path) -> Check {

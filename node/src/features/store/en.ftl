@@ -84,7 +84,7 @@ store-moved-secret = Keep a copy of { $secret }, apart from the database's backu
 store-moved-next = Next: allod run
 store-joined = { $home } is a home for shard { $shard } of { $name }. It holds only settings.
 store-joined-standby = Give all homes of this shard the same "announce" in config.toml, with the addresses of each, and set this one's [gateway]. Then: allod run --standby
-store-joined-new = The shard is new, and has no customers yet. Set "announce" and [gateway] in its config.toml. Then: allod run
+store-joined-new = The shard is new, and has no customers yet. It can serve once shard 0 has run on this database. Set "announce" and [gateway] in its config.toml. Then: allod run
 store-restored-ask = Nothing shows that shard { $shard } went back in time. Going on pauses all that its customers lend for 72 hours. Was the database put back to an earlier state?
 store-restored = Shard { $shard } goes on from what the database holds now. Later changes are lost.
 store-restored-pause = You can't read what its customers lend until they send it again. Each one's Allod waits 72 hours from its next contact with you, unless the customer ends the pause. What they took back stays taken back.
@@ -127,6 +127,8 @@ doctor-replicas-missing = The database waits for a replica, and none follows it.
     .try = start a replica
 doctor-replicas-no-fsync = The database confirms changes before they are on its disk, so a power cut can lose or damage them.
     .try = set fsync = on in postgresql.conf
+doctor-shard-stopped = Allod is not running here, so the stored rows, the history and the network were not checked.
+    .try = allod run, or allod run --standby
 doctor-standby = it stands by, and takes over if this shard's writer stops
 doctor-writer-waits = The database has confirmed nothing for some seconds, so Allod serves nobody until it does.
     .try = look at the database and its replicas; Allod goes on by itself

@@ -84,7 +84,7 @@ store-moved-secret = Gardez une copie de { $secret }, à l’écart des sauvegar
 store-moved-next = Ensuite : allod run
 store-joined = { $home } est un dossier pour la partition { $shard } de { $name }. Il ne contient que des réglages.
 store-joined-standby = Donnez à tous les dossiers de cette partition le même « announce » dans config.toml, avec les adresses de chacun, et réglez la section [gateway] de celui-ci. Ensuite : allod run --standby
-store-joined-new = La partition est neuve et n’a pas encore de clients. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run
+store-joined-new = La partition est neuve et n’a pas encore de clients. Elle pourra servir dès que la partition 0 aura tourné sur cette base. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run
 store-restored-ask = Rien n’indique que la partition { $shard } soit revenue en arrière. Continuer suspend 72 heures tout ce que prêtent ses clients. La base a-t-elle été ramenée à un état antérieur ?
 store-restored = La partition { $shard } repart de ce que la base contient maintenant. Les modifications ultérieures sont perdues.
 store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. L’Allod de chacun attend 72 heures à compter de son prochain contact avec vous, sauf si le client met fin à la pause. Ce qu’ils ont repris reste repris.
@@ -127,6 +127,8 @@ doctor-replicas-missing = La base attend une réplique, et aucune ne la suit. Ri
     .try = démarrez une réplique
 doctor-replicas-no-fsync = La base confirme les modifications avant de les avoir écrites sur son disque : une coupure de courant peut les perdre ou les abîmer.
     .try = mettez fsync = on dans postgresql.conf
+doctor-shard-stopped = Allod est arrêté ici : les lignes enregistrées, l’historique et le réseau n’ont pas été vérifiés.
+    .try = allod run, ou allod run --standby
 doctor-standby = il est en réserve, et prend le relais si l’Allod qui sert cette partition s’arrête
 doctor-writer-waits = La base n’a rien confirmé depuis quelques secondes : Allod ne sert personne en attendant.
     .try = examinez la base et ses répliques ; Allod reprendra de lui-même

@@ -41,21 +41,18 @@ fn examine_database(home: &Path, settings: &Settings, postgres: &PostgresSetting
         }
     };
     let own = own().unwrap_or_else(|failure| failed("shard", failure));
-    let mut checks = vec![Check::ok("postgres", "doctor-postgres-ok"), own, replicas(database.replicas()?)];
     let (back, rest): (Vec<_>, Vec<_>) = rows.iter().cloned().partition(went_back);
-    let back = Vec::from_iter(back.into_iter().filter(|row| row.shard != number));
-    let rest = rest.into_iter().filter(|row| row.shard != number || row.state == State::Ready).collect();
     let listed = |id, rows: Vec<ShardRow>| {
         let numbers = Vec::from_iter(rows.iter().map(|row| row.shard.to_string()));
         let check = Check::bad("shards", id).text("shards", numbers.join(", ")).number("count", rows.len() as u64);
         (!rows.is_empty()).then_some(check)
     };
-    checks.extend(listed("doctor-shards-went-back", back));
-    checks.extend(listed("doctor-shards-unserved", unserved(&database, rest)?));
-    if checks[1].ok && checks.len() == 3 {
-        checks.push(Check::ok("shards", "doctor-shards-ok").number("count", rows.len() as u64));
+    let back = listed("doctor-shards-went-back", back.into_iter().filter(|row| row.shard != number).collect());
+    let mut all = Vec::from_iter(back.into_iter().chain(listed("doctor-shards-unserved", unserved(&database, rest)?)));
+    if all.is_empty() && own.ok {
+        all.push(Check::ok("shards", "doctor-shards-ok").number("count", rows.len() as u64));
     }
-    Ok(checks)
+    Ok([vec![Check::ok("postgres", "doctor-postgres-ok"), own, replicas(database.replicas()?)], all].concat())
 }
 
 /// Those of the shards that have no writer, or one that commits nothing for a lease's time.
