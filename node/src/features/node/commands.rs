@@ -181,7 +181,7 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
     let size = |bytes: u64| counted("status-store-value", &[("kib", Some(bytes.div_ceil(1024)))]);
     let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
     let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
-    let serves = status.role == "writer" && status.database_awaited_since.is_none();
+    let serves = status.role != "standby" && status.database_awaited_since.is_none();
     screen.properties(&[
         ("column-addresses", forms::texts(&status.listen)),
         ("status-announced", forms::texts(&status.announce)),
