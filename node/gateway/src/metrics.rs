@@ -40,6 +40,22 @@ impl Metrics {
         self.0.register(name, help, family);
     }
 
+    /// Adds such a number for each shard.
+    pub fn shard_gauges(&mut self, name: &'static str, help: &'static str, of: impl Iterator<Item = (u8, u64)>) {
+        let family = Family::<[(&'static str, u32); 1], Gauge>::default();
+        for (shard, value) in of {
+            family.get_or_create(&[("shard", shard.into())]).set(signed(value));
+        }
+        self.0.register(name, help, family);
+    }
+
+    /// Adds a count since the start. Its name gets the suffix `_total`.
+    pub fn total(&mut self, name: &'static str, help: &'static str, value: u64) {
+        let counter = <Counter>::default();
+        counter.inc_by(value);
+        self.0.register(name, help, counter);
+    }
+
     /// Adds a count since the start for each word of a label. Its name gets the suffix `_total`.
     pub fn totals(&mut self, name: &'static str, help: &'static str, label: &'static str, of: &[(&'static str, u64)]) {
         let family = Family::<Labels, Counter>::default();
@@ -55,6 +71,12 @@ impl Metrics {
         let mut all = String::new();
         text::encode(&mut all, &self.0).expect("writing to a string does not fail");
         all
+    }
+
+    /// The whole answer, with these counts before those of another one.
+    #[must_use]
+    pub fn text_before(&self, other: &str) -> String {
+        [self.text().trim_end_matches("# EOF\n"), other].concat()
     }
 }
 

@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
-use allod_core::{config::KindWord, daemon::*};
+use allod_core::{
+    config::KindWord,
+    daemon::{vault_file::Key, *},
+};
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
     model::refusal::{Code, Fact},

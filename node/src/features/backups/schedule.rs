@@ -38,11 +38,11 @@ impl Schedule {
     }
 
     /// The folder, unless this home was restored since it was chosen. A restored home must leave the folder alone: the
-    /// person may still need another of its backups, and the first home may still use it.
+    /// person may still need another of its backups, and the first home may still use it. The homes of a shard are
+    /// one, since only its writer saves.
     pub(super) fn chosen_here(&self, api: &Api) -> Option<&Folder> {
-        self.chosen
-            .as_ref()
-            .filter(|folder| fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes()))
+        let is_marked = |folder: &Folder| fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes());
+        self.chosen.as_ref().filter(|folder| api.node().shard.is_some() || is_marked(folder))
     }
 }
 

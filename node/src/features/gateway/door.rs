@@ -16,7 +16,7 @@ use allod_gateway::{
     webhook,
 };
 use allod_protocol::{
-    model::refusal::Refusal,
+    model::refusal::{Code, Refusal},
     sharing::api_keys::{SecretHash, UseKey},
 };
 use axum::{
@@ -132,7 +132,11 @@ impl Door {
         if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
             match self.admit(request.headers(), seat).await {
                 Ok(caller) => request.extensions_mut().insert(caller),
-                Err(failure) => return closing(refusal(failure)),
+                Err(failure) => {
+                    let is_unchecked = failure.code == Code::Unreachable && uri.path() == "/metrics";
+                    let metrics = is_unchecked.then(|| super::metrics::for_known_reader(&self.api, request.headers()));
+                    return closing(metrics.flatten().unwrap_or_else(|| refusal(failure)));
+                }
             };
         }
         let Ok(response) = server::answer(request, self.router.clone(), self.pace).await;

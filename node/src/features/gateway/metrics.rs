@@ -1,6 +1,13 @@
 //! The gateway's `/metrics`, which holds counts and never a name.
+//!
+//! A node on PostgreSQL also tells how it holds its shard. Without the lease it tells only that, which is when an
+//! operator needs it most.
 
-use std::time::{Duration, Instant};
+use std::{
+    collections::VecDeque,
+    sync::atomic::Ordering,
+    time::{Duration, Instant},
+};
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_gateway::{
@@ -19,16 +26,31 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
-use axum::response::{IntoResponse, Response};
+use axum::{
+    http::{HeaderMap, HeaderValue, header::AUTHORIZATION},
+    response::{IntoResponse, Response},
+};
 use tokio::sync::Mutex;
 
-use crate::api::{Api, ApiError};
+use crate::{
+    api::{Api, ApiError},
+    page::locked,
+};
 
 /// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
 /// take only that small a share of the engine's time.
 const REUSED_FOR: u32 = 50;
 /// An answer is never older than this, however long it waited for a busy engine.
 const AGE_MAX: Duration = Duration::from_secs(30);
+
+/// How long after its last checked call a key still reads a shard's own metrics, if nobody can check it.
+const READER_KNOWN_FOR: Duration = Duration::from_secs(3_600);
+/// The most keys that are remembered for that.
+const READERS_MAX: usize = 16;
+
+/// The hashes of the keys that read the metrics last, the newest first.
+#[derive(Default)]
+struct Readers(std::sync::Mutex<VecDeque<([u8; 32], Instant)>>);
 
 /// The last answer, and until when it is reused.
 #[derive(Default)]
@@ -50,19 +72,73 @@ impl Task for OpenRights {
 /// Counts in the format of OpenMetrics. They name no person, field or system.
 #[utoipa::path(get, path = "/metrics",
     responses((status = 200, body = String, content_type = "application/openmetrics-text")))]
-pub async fn metrics(api: Api) -> Result<Response, ApiError> {
+pub async fn metrics(api: Api, headers: HeaderMap) -> Result<Response, ApiError> {
+    let lease = &api.node().lease;
+    if lease.is_of_shard() {
+        let hash = key_hash(&headers);
+        let readers = api.kept::<Readers>();
+        let mut readers = locked(&readers.0);
+        readers.retain(|(known, _)| *known != hash);
+        readers.push_front((hash, Instant::now()));
+        readers.truncate(READERS_MAX);
+    }
+    let counts = tokio::select! {
+        biased;
+        _ = lease.lapsed() => None,
+        counts = recent_counts(&api) => Some(counts?).filter(|_| lease.confirm().is_ok()),
+    };
+    let own = of_shard(&api);
+    Ok(answer(counts.map_or_else(|| own.text(), |counts| own.text_before(&counts))))
+}
+
+/// The answer to a key that can't be checked now, if it has read the metrics lately.
+pub fn for_known_reader(api: &Api, headers: &HeaderMap) -> Option<Response> {
+    let hash = key_hash(headers);
+    let is_known = |(known, at): &([u8; 32], Instant)| *known == hash && at.elapsed() < READER_KNOWN_FOR;
+    let is_known = locked(&api.kept::<Readers>().0).iter().any(is_known);
+    is_known.then(|| answer(of_shard(api).text()))
+}
+
+fn key_hash(headers: &HeaderMap) -> [u8; 32] {
+    allod_crypto::sha256(&[b"allod/metrics-reader", headers.get(AUTHORIZATION).map_or(&[], HeaderValue::as_bytes)])
+}
+
+fn answer(text: String) -> Response {
+    ([("content-type", CONTENT_TYPE), ("cache-control", "no-store")], text).into_response()
+}
+
+/// How this node holds its shard. It reads no row, and is empty on a local store.
+fn of_shard(api: &Api) -> Metrics {
+    let (mut all, lease) = (Metrics::default(), &api.node().lease);
+    let Some(shard) = &api.node().shard else { return all };
+    let roles = ["writer", "standby"].map(|role| (role, u64::from(lease.role() == role)));
+    all.gauges("role", "1 for what this node is", "role", &roles);
+    all.gauge("shard", "The number of its shard", shard.number().into());
+    all.gauge("serving", "1 if it is the writer and holds its lease", lease.confirm().is_ok().into());
+    let help = "The time since a writer's last confirmed commit began, or since a standby's last answer";
+    all.gauge("store_silent_seconds", help, lease.silent_for().unwrap_or_default().as_secs());
+    let calls = shard.calls();
+    all.total("store_commits", "Confirmed commits, with the heartbeats", calls.commits.load(Ordering::Relaxed));
+    all.total("store_reads", "Reads that the cache could not answer", calls.reads.load(Ordering::Relaxed));
+    all.total("store_retries", "Statements that were sent again", calls.retries.load(Ordering::Relaxed));
+    let members = shard.members().into_iter().map(|member| (member.row.shard, member.is_up.into()));
+    all.shard_gauges("shard_up", "1 if its writer has committed within five seconds", members);
+    all
+}
+
+async fn recent_counts(api: &Api) -> Result<String, Failure> {
     let last = api.kept::<Last>();
     let mut last = last.0.lock().await;
     let began = Instant::now();
     let (until, text) = match last.take().filter(|(until, _)| began < *until) {
         Some(fresh) => fresh,
         None => {
-            let text = count(&api).await?.text();
+            let text = count(api).await?.text();
             (began + (began.elapsed() * REUSED_FOR).min(AGE_MAX), text)
         }
     };
     *last = Some((until, text.clone()));
-    Ok(([("content-type", CONTENT_TYPE)], text).into_response())
+    Ok(text)
 }
 
 async fn count(api: &Api) -> Result<Metrics, Failure> {

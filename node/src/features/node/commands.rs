@@ -156,10 +156,11 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         .text("version", &status.version)
         .text("up", time_text::show_duration(up, screen.lang()));
     screen.say("status-up", &facts)?;
+    let is_of_shard = status.store.engine == allod_store::postgres::PostgresStore::ENGINE;
     let shard = Facts::none().number("shard", status.shard.into()).text("role", &status.role);
     if let Some(since) = &status.database_awaited_since {
         screen.say("status-database-awaited", &shard.text("since", screen.time(since)))?;
-    } else if status.store.engine == allod_store::postgres::PostgresStore::ENGINE {
+    } else if is_of_shard {
         screen.say("status-shard", &shard)?;
     } else if status.vault == "sealed" {
         screen.say("status-sealed", &Facts::none())?;
@@ -191,7 +192,10 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
         ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),
         ("status-due", counted("status-due-value", &[("due", status.due)])),
-        ("status-store", if serves { size(status.store.bytes) } else { String::new() }),
+        (
+            if is_of_shard { "status-store-shards" } else { "status-store" },
+            if serves { size(status.store.bytes) } else { String::new() },
+        ),
         ("status-memory", size(status.rss_bytes)),
         ("status-index", status.index_bytes.map(size).unwrap_or_default()),
     ])?;

@@ -77,6 +77,7 @@ status-due-value = { $due } { $due ->
     [one] value
    *[other] values
  } to send
+status-store-shards = All shards
 status-store = On disk
 status-store-value = { $kib } KiB
 status-index = Search index

@@ -77,6 +77,7 @@ status-due-value = { $due } { $due ->
     [one] valeur
    *[other] valeurs
  } à envoyer
+status-store-shards = Toutes partitions
 status-store = Sur le disque
 status-store-value = { $kib } Kio
 status-index = Index de recherche

@@ -1,0 +1,210 @@
+//! Tests of a shard's writer and its standby, each with a PostgreSQL server of its own.
+
+use std::net::{TcpListener, TcpStream};
+
+use allod_tests::process::{Company, Engine, Member, Node, Outcome, Postgres, World, control, until};
+use serde_json::Value;
+
+use crate::page::{Door, status};
+
+/// A customer who lends her city, and her id.
+fn customer(world: &World, shop: &Member) -> (Node, String) {
+    let ana = world.person("ana");
+    let id = shop.meets(&ana);
+    ana.does("set contact/me/city=Arles");
+    ana.does("grant shop contact/me/city --purpose delivery --yes");
+    awaits_city(shop, "Arles");
+    (ana, id)
+}
+
+fn awaits_city(shop: &Node, city: &str) {
+    until(&format!("{} reads {city}", shop.name), 120, || {
+        std::thread::sleep(std::time::Duration::from_millis(250));
+        shop.reads("contact/me/city", "ana").is_ok_and(|read| read == city)
+    });
+}
+
+/// Checks that a change arrives, and that neither side has seen more than a restart.
+fn goes_on(ana: &Node, shop: &Node, city: &str) {
+    ana.does(&format!("set contact/me/city={city}"));
+    awaits_city(shop, city);
+    for node in [ana, shop] {
+        assert_eq!(node.does("log --verify")["ok"], true);
+        assert_eq!(node.items("peers")[0]["state"], "paired");
+    }
+}
+
+/// The TCP address at which peers call this node.
+fn port(node: &Node) -> String {
+    let parts = Vec::from_iter(node.listen[0].split('/'));
+    format!("{}:{}", parts[2], parts[4])
+}
+
+fn listens(node: &Node) -> bool {
+    TcpStream::connect(port(node)).is_ok()
+}
+
+fn awaits_database(node: &Node) -> bool {
+    std::thread::sleep(std::time::Duration::from_millis(250));
+    node.does("status")["database_awaited_since"].is_string()
+}
+
+fn page_of(node: &Node) -> String {
+    let door = Door::of(node);
+    door.get(&door.host, "/customers", &door.enter().0)
+}
+
+/// The error of a `run` that must not become ready.
+fn refused_run(node: &Node, more: &[&str]) -> (i32, String) {
+    let refused = Outcome::of(node.daemon_command().args(more), b"").json().unwrap_err();
+    (refused.exit, refused.code)
+}
+
+#[test]
+fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let mut shop = company.first("shop");
+    let (mut ana, id) = customer(&world, &shop);
+    let key = shop.key("site --scope give --scope metrics");
+    let mut spare = company.beside(&shop, "spare");
+    assert_eq!(refused_run(&spare, &[]), (1, "conflict".to_owned()));
+    assert_eq!(refused_run(&spare, &["--standby", "--listen", "/ip4/127.0.0.1/udp/9"]), (2, "usage".to_owned()));
+    assert_eq!(spare.stand_by()["role"], "standby");
+    assert!(!listens(&spare) && spare.types("status").good().said().contains("stands by for shard 0"));
+    assert_eq!(spare.refused("peers").code, "unreachable");
+    assert!(spare.does("doctor")["checks"].is_array());
+    assert!(page_of(&spare).contains("This Allod stands by"));
+    let metrics = spare.gateway.call(&key, "GET /metrics", Value::Null).body;
+    assert!(metrics.contains("allod_role{role=\"standby\"} 1") && !metrics.contains("allod_peers"), "{metrics}");
+
+    // A revocation makes the writer replace the vault, and the invoice waits for Ana.
+    ana.does("set contact/me/street=Haute");
+    let grant = ana.does("grant shop contact/me/street --purpose delivery --yes")["grant"].clone();
+    ana.does(&format!("revoke {}", grant.as_str().unwrap()));
+    shop.awaits_refusal("contact/me/street", "ana", "revoked");
+    ana.stop();
+    let invoice = serde_json::json!({ "fields": { "total": "42.00" } });
+    shop.gateway.ok(&key, &format!("PUT /v1/people/{id}/records/invoice/7"), invoice);
+    shop.destroy();
+    ana.start();
+    spare.awaits_takeover();
+    until("the invoice arrives", 120, || !ana.items("list invoice").is_empty());
+    goes_on(&ana, &spare, "Albi");
+    assert_eq!(status(&page_of(&spare)), 200);
+    for line in ["lock", "unlock"] {
+        assert_eq!(spare.refused(line).code, "conflict");
+    }
+    assert_eq!(spare.does("status")["store"]["engine"], "postgres");
+    ana.stop();
+    assert_eq!(refused_run(&ana, &["--standby"]), (2, "usage".to_owned()));
+}
+
+#[test]
+fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let mut shop = company.first("shop");
+    let (ana, id) = customer(&world, &shop);
+    let key = shop.key("site --scope read:delivery");
+    let spare = company.standby(&shop, "spare");
+    shop.does("set note/1/text=Cached");
+    assert_eq!(shop.items("search Cached").len(), 1);
+
+    // Ana's connection and the old port stay open.
+    shop.freeze();
+    spare.awaits_takeover();
+    goes_on(&ana, &spare, "Albi");
+
+    database.stop();
+    shop.wake();
+    for line in ["search Cached", "get contact/me/city --from ana", "set note/1/text=Late"] {
+        assert_eq!(shop.refused(line).code, "unreachable", "{line}");
+    }
+    assert_eq!(control::request(&shop, "GET", "/v1/watch", "").json()["error"]["id"], "node-database-awaited");
+    let answer = shop.gateway.call(&key, &format!("GET /v1/people/{id}"), Value::Null);
+    assert!(answer.status == 503 && answer.head.contains("retry-after") || answer.body.contains("Albi"));
+    assert!(page_of(&shop).contains("Allod is waiting for the database"));
+    until("customers find its port closed", 60, || !listens(&shop));
+
+    database.resume();
+    let (exit, said) = shop.ended();
+    assert!(exit == 1 && said.contains("Another Allod has taken over"), "{exit}: {said}");
+    goes_on(&ana, &spare, "Agen");
+    assert_eq!(spare.get("note/1/text"), "Cached");
+}
+
+#[test]
+fn a_clean_stop_hands_the_shard_over_and_so_does_a_port_that_is_taken() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let is_released = || database.sql("SELECT writer IS NULL FROM allod_store.shard") == "t";
+    let mut shop = company.first("shop");
+    let (ana, _) = customer(&world, &shop);
+    let mut spare = company.standby(&shop, "spare");
+    let other_program = TcpListener::bind(port(&spare)).unwrap();
+    shop.does("stop");
+    assert_eq!(shop.ended().0, 0);
+    let (exit, said) = spare.ended();
+    assert!(exit == 1 && said.contains("port") && is_released(), "{exit}: {said}");
+    drop(other_program);
+
+    assert_eq!(spare.stand_by()["role"], "writer");
+    assert_eq!(shop.stand_by()["role"], "standby");
+    shop.freeze();
+    assert!(spare.stop().0 == 0 && is_released());
+    shop.wake();
+    shop.awaits_takeover();
+    goes_on(&ana, &shop, "Albi");
+}
+
+#[test]
+fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_one() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let mut shop = company.first("shop");
+    let (ana, _) = customer(&world, &shop);
+    let key = shop.key("monitor --scope metrics");
+    let mut spare = company.standby(&shop, "spare");
+    assert_eq!(shop.gateway.call(&key, "GET /metrics", Value::Null).status, 200);
+
+    database.stop();
+    until("both wait", 60, || awaits_database(&shop) && awaits_database(&spare));
+    ana.does("set contact/me/city=Albi");
+    assert!(shop.types("status").good().said().contains("waiting for the database since"));
+    let metrics = shop.gateway.call(&key, "GET /metrics", Value::Null).body;
+    assert!(metrics.contains("allod_serving 0") && !metrics.contains("allod_peers"), "{metrics}");
+    assert_eq!(shop.gateway.call("allod_wrong", "GET /metrics", Value::Null).status, 503);
+    until("a takeover would be due", 60, || !listens(&shop));
+    database.resume();
+    awaits_city(&shop, "Albi");
+    until("it listens again", 60, || listens(&shop));
+    goes_on(&ana, &shop, "Agen");
+    assert_eq!([shop.role(), spare.role()], ["writer", "standby"]);
+
+    // A statement that hangs is worse than a connection that is refused.
+    let _lock = database.lock("allod_store.shard");
+    let mut change = shop.begins("set note/1/text=Doubtful");
+    until("the writer waits", 60, || awaits_database(&shop));
+    shop.does("stop");
+    assert_eq!(shop.ended().0, 0);
+    assert_ne!(change.end().0, 0);
+    database.stop();
+    assert_eq!(spare.stop().0, 0);
+}
+
+#[test]
+fn a_database_that_went_back_stops_the_writer_and_the_standby_and_lets_neither_start() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let mut shop = company.first("shop");
+    let mut spare = company.standby(&shop, "spare");
+    database.sql("UPDATE allod_store.shard SET position = 0");
+    assert_eq!([shop.ended().0, spare.ended().0], [7, 7]);
+    assert_eq!([refused_run(&shop, &[]).0, refused_run(&spare, &["--standby"]).0], [7, 7]);
+}
