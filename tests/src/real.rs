@@ -7,6 +7,7 @@
 
 pub mod api;
 pub mod clock;
+pub mod company;
 pub mod damage;
 pub mod disk;
 pub mod filled;
@@ -65,6 +66,10 @@ pub struct Plan {
     pub engines: Vec<String>,
     /// In place of the form's own number of rounds.
     pub rounds: Option<usize>,
+    /// In place of the form's own number of customers in `company`.
+    pub customers: Option<usize>,
+    /// Their binary, if it is another than the company's.
+    pub customers_exe: Option<PathBuf>,
     /// The one attack of `hostile` to make, instead of all.
     pub attack: Option<String>,
     /// What could not be done here, and why.

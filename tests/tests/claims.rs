@@ -17,5 +17,6 @@ mod claims {
     mod c14_removed_and_rotated;
     mod c15_junk_hints;
     mod measured;
+    mod on_postgres;
     mod planted;
 }

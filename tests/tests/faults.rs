@@ -42,6 +42,16 @@ fn a_node_killed_at_any_moment_has_whatever_it_acknowledged() {
 }
 
 #[test]
+fn so_has_a_node_on_postgres() {
+    finds_nothing("kill-postgres");
+}
+
+#[test]
+fn a_company_loses_nothing_with_a_writer_or_its_database() {
+    finds_nothing("company");
+}
+
+#[test]
 fn a_node_whose_disk_fails_says_so_ends_and_has_lost_nothing() {
     finds_nothing("disk");
 }

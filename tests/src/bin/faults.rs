@@ -1,7 +1,8 @@
 //! Injects faults into the real binary.
 //!
 //! Usage: `faults [--soak] [--strict] [--seed N] [--rounds N] [--engine NAME]… [--attack NAME]
-//! FAMILY…`. It runs all families if none is named, and `--attack` limits `hostile` to one attack.
+//! FAMILY…`. It runs all families if none is named, and `--attack` limits `hostile` to one attack. For `company`,
+//! `--rounds` is the number of faults, and `--customers N` and `--customers-exe FILE` choose the customers.
 //!
 //! It prints what was done and each finding. If there is a finding, it keeps the homes and exits with 1. What this
 //! machine cannot run is reported separately, and fails only with `--strict`.
@@ -12,14 +13,16 @@ use std::{
 };
 
 use allod_tests::real::{
-    ENGINES, Extent, Findings, Form, LeftOut, Plan, clock, damage, disk, hints, hostile, kill, network, power, relay,
-    scanners,
+    ENGINES, Extent, Findings, Form, LeftOut, Plan, clock, company, damage, disk, hints, hostile, kill, network, power,
+    relay, scanners,
 };
 
 type Family = (&'static str, fn(&Plan) -> Findings);
 
 const FAMILIES: &[Family] = &[
     ("kill", kill::run),
+    ("kill-postgres", kill::on_postgres),
+    ("company", company::run),
     ("disk", disk::run),
     ("power", power::run),
     ("damage", damage::run),
@@ -39,6 +42,8 @@ fn main() -> ExitCode {
         dir: std::env::temp_dir().join(format!("allod-faults-{}", std::process::id())),
         engines: Vec::new(),
         rounds: None,
+        customers: None,
+        customers_exe: None,
         attack: None,
         left_out: LeftOut::default(),
     };
@@ -52,6 +57,8 @@ fn main() -> ExitCode {
             "--strict" => strict = true,
             "--seed" => plan.seed = number(&value()),
             "--rounds" => plan.rounds = usize::try_from(number(&value())).ok(),
+            "--customers" => plan.customers = usize::try_from(number(&value())).ok(),
+            "--customers-exe" => plan.customers_exe = Some(PathBuf::from(value())),
             "--attack" => plan.attack = Some(value()),
             "--engine" => plan.engines.push(value()),
             "--exe" => plan.exe = PathBuf::from(value()),

@@ -8,7 +8,7 @@ use std::{
     net::TcpStream,
     ops::{Deref, DerefMut},
     os::unix::fs::OpenOptionsExt,
-    path::PathBuf,
+    path::{Path, PathBuf},
     time::Duration,
 };
 
@@ -19,6 +19,19 @@ use super::{Node, World, control::Response, eventually, pair};
 
 /// How long a takeover is waited for, in seconds.
 const TAKEOVER: u64 = 90;
+
+/// Writes the URL and a new secret into a new directory in `place`, and returns the two files.
+#[must_use]
+pub fn store_files(place: &Path, url: &str) -> [PathBuf; 2] {
+    let mut secret = [0; 32];
+    getrandom::fill(&mut secret).expect("the system has randomness");
+    let place = fs::create_dir_all(place).and_then(|()| tempfile::tempdir_in(place)).expect("it is ours").keep();
+    [("url", url), ("secret", &HEXLOWER.encode(&secret))].map(|(name, text)| {
+        let file = fs::File::options().write(true).create_new(true).mode(0o600).open(place.join(name));
+        file.and_then(|mut file| file.write_all(text.as_bytes())).expect("the directory is ours");
+        place.join(name)
+    })
+}
 
 /// The two files from which a company's homes are made.
 pub struct Company<'world> {
@@ -31,14 +44,7 @@ impl<'world> Company<'world> {
     /// Writes the URL and a new secret to files in the world. The database is not touched yet.
     #[must_use]
     pub fn at(world: &'world World, url: &str) -> Self {
-        let mut secret = [0; 32];
-        getrandom::fill(&mut secret).expect("the system has randomness");
-        let place = tempfile::tempdir_in(world.place()).expect("the world is ours").keep();
-        let [url_file, secret_file] = [("url", url), ("secret", &HEXLOWER.encode(&secret))].map(|(name, text)| {
-            let file = fs::File::options().write(true).create_new(true).mode(0o600).open(place.join(name));
-            file.and_then(|mut file| file.write_all(text.as_bytes())).expect("the directory is ours");
-            place.join(name)
-        });
+        let [url_file, secret_file] = store_files(world.place(), url);
         Self { world, url_file, secret_file }
     }
 

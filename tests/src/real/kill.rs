@@ -13,8 +13,10 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_store::postgres::Pace;
+
 use super::{
-    Findings, Plan,
+    Extent, Findings, Plan,
     api::{Api, Fault},
     oracle::Oracle,
     pairing::pair,
@@ -22,6 +24,7 @@ use super::{
     rng::TestRng,
     workload::{self, Sizes},
 };
+use crate::process::{Postgres, company::store_files};
 
 /// Both sides are in sync within this time, with seven other programs on the machine.
 pub const LEVEL_WITHIN: Duration = Duration::from_secs(30);
@@ -36,16 +39,30 @@ const STARTED_WITHIN: Duration = Duration::from_secs(10);
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     let rounds = plan.rounds(200, 10_000).div_ceil(plan.engines.len());
-    plan.engines.iter().flat_map(|engine| on(plan, engine, rounds)).collect()
+    plan.engines.iter().flat_map(|engine| on(plan, engine, None, rounds)).collect()
 }
 
-fn on(plan: &Plan, engine: &str, rounds: usize) -> Findings {
+/// The same where each of the two is a company whose rows lie in PostgreSQL.
+#[must_use]
+pub fn on_postgres(plan: &Plan) -> Findings {
+    let Some(server) = Postgres::start() else {
+        plan.left_out.note(Extent::Whole, "PostgreSQL is not installed");
+        return Findings::new();
+    };
+    on(plan, "postgres", Some(&server), plan.rounds(40, 2_000))
+}
+
+fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Findings {
     let rng = TestRng::seeded(plan.seed);
     let mut done = Done::default();
     let mut findings = Findings::new();
     for first in (0..rounds).step_by(KILLS_PER_LIFE) {
         let dir = plan.dir.join(format!("kill-{engine}-{}", first / KILLS_PER_LIFE));
-        let found = live(plan, engine, &dir, first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
+        let homes = ["alice", "shop"].map(|name| match server {
+            None => Node::made(&plan.exe, &dir.join(name), name, engine),
+            Some(server) => moved(plan, &dir, name, server),
+        });
+        let found = live(homes, first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
         if found.is_empty() {
             let _ = fs::remove_dir_all(&dir);
         }
@@ -70,7 +87,9 @@ fn on(plan: &Plan, engine: &str, rounds: usize) -> Findings {
     if revocations == 0 && rounds > 20 {
         findings.push(format!("kill {engine}: no revocation was acknowledged, so that nothing was tested"));
     }
-    if starts.last().is_some_and(|slowest| *slowest > STARTED_WITHIN) {
+    // A node that is killed within its takeover has not noted it, and waits as it would for a stranger.
+    let started_within = STARTED_WITHIN + server.map_or(Duration::ZERO, |_| Pace::default().takeover);
+    if starts.last().is_some_and(|slowest| *slowest > started_within) {
         findings.push(format!("kill {engine}: a start took {:?}", starts.last()));
     }
     findings
@@ -87,10 +106,17 @@ struct Done {
     grants: usize,
 }
 
+/// A company's new home, which is moved into a new database.
+fn moved(plan: &Plan, dir: &Path, name: &str, server: &Postgres) -> Node {
+    let node = Node::made(&plan.exe, &dir.join(name), &format!("{name}-shop"), "sled");
+    server.sql(&format!("DROP DATABASE IF EXISTS {name} WITH (FORCE); CREATE DATABASE {name}"));
+    let url = format!("postgresql://postgres@127.0.0.1:{}/{name}", server.port());
+    node.store(&["move"], &store_files(dir, &url)).expect("a new home moves");
+    node
+}
+
 /// Two homes from their first start to their last look.
-fn live(plan: &Plan, engine: &str, dir: &Path, rounds: Range<usize>, rng: &TestRng, done: &mut Done) -> Findings {
-    let mut alice = Node::made(&plan.exe, &dir.join("alice"), "alice", engine);
-    let mut shop = Node::made(&plan.exe, &dir.join("shop"), "shop", engine);
+fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, done: &mut Done) -> Findings {
     alice.must_start();
     shop.must_start();
     let names = pair(&shop, &alice).expect("two running nodes pair");

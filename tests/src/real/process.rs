@@ -19,6 +19,7 @@ use std::{
 use serde_json::Value;
 
 use super::api::Api;
+use crate::process::Outcome;
 
 /// A node that is not ready by then hangs. Under a tracer and beside seven others an honest start took up to 4 s.
 const READY_WITHIN: Duration = Duration::from_secs(60);
@@ -49,6 +50,8 @@ pub struct Node {
     pub name: String,
     pub home: PathBuf,
     pub listen: Vec<String>,
+    /// Further words for `run`.
+    pub run_with: Vec<String>,
     /// Programs that run the binary, each with its arguments.
     pub under: Vec<String>,
     pub environment: Vec<(String, String)>,
@@ -67,6 +70,7 @@ impl Node {
             name: name.to_owned(),
             home: home.to_owned(),
             listen,
+            run_with: Vec::new(),
             under: Vec::new(),
             environment: Vec::new(),
             log: home.with_extension("stderr"),
@@ -90,16 +94,29 @@ impl Node {
     /// # Panics
     /// If it can't be made: nothing can be tested then.
     pub fn init(&self, engine: &str, kind: &str) {
-        let made = Command::new(&self.exe)
-            .args(["--home".as_ref(), self.home.as_os_str()])
-            .args(["init", "--name", &self.name, "--kind", kind, "--no-passphrase", "--json"])
-            .output()
-            .expect("the binary runs");
-        assert!(made.status.success(), "init: {}", String::from_utf8_lossy(&made.stderr));
+        self.does(&["init", "--name", &self.name, "--kind", kind, "--no-passphrase"]).expect("a home can be made");
         let config = self.home.join("config.toml");
         let text = fs::read_to_string(&config).expect("a home has settings");
         fs::write(config, text.replace("engine = \"sled\"", &format!("engine = \"{engine}\"")))
             .expect("settings can be changed");
+    }
+
+    /// Runs a command in its home, and returns its JSON.
+    ///
+    /// # Errors
+    /// What refused it, in a sentence.
+    pub fn does(&self, words: &[&str]) -> Result<Value, String> {
+        let done = Outcome::of(Command::new(&self.exe).arg("--home").arg(&self.home).args(words).arg("--json"), b"");
+        done.json().map_err(|refused| format!("{} refused `{}`: {}", self.name, words.join(" "), refused.message))
+    }
+
+    /// Runs `store` with these words, and with the files of a URL and a secret.
+    ///
+    /// # Errors
+    /// As [`Node::does`].
+    pub fn store(&self, words: &[&str], files: &[PathBuf; 2]) -> Result<Value, String> {
+        let [url, secret] = files.each_ref().map(|file| file.to_str().expect("a path in UTF-8"));
+        self.does(&[&["store"], words, &["--url-file", url, "--secret-file", secret]].concat())
     }
 
     /// Its control socket.
@@ -149,7 +166,7 @@ impl Node {
         if !self.under.is_empty() {
             command.arg(exe);
         }
-        command.arg("--home").arg(&self.home).args(["run", "--json"]);
+        command.arg("--home").arg(&self.home).args(["run", "--json"]).args(&self.run_with);
         for address in &self.listen {
             command.args(["--listen", address]);
         }
@@ -223,12 +240,19 @@ impl Node {
 
     /// Kills it as `kill -9` does, and whatever runs it.
     pub fn kill(&mut self) {
-        let Some(mut child) = self.child.take() else { return };
+        self.signal(libc::SIGKILL);
+        if let Some(mut child) = self.child.take() {
+            let _ = child.wait();
+        }
+    }
+
+    /// Sends a signal to it, and to whatever runs it.
+    pub fn signal(&self, signal: i32) {
+        let Some(child) = &self.child else { return };
         let group = i32::try_from(child.id()).expect("process numbers are small");
         // SAFETY: sends a signal to the group that this child leads; the child has not been waited for, so that the
         // number is its own.
-        unsafe { libc::kill(-group, libc::SIGKILL) };
-        let _ = child.wait();
+        unsafe { libc::kill(-group, signal) };
     }
 
     /// Stops it in order.
@@ -236,10 +260,10 @@ impl Node {
     /// # Errors
     /// How it ended otherwise; `None` if it did not end.
     pub fn stop(&mut self) -> Result<(), Option<Ended>> {
-        let Some(child) = &self.child else { return Ok(()) };
-        let group = i32::try_from(child.id()).expect("process numbers are small");
-        // SAFETY: as in `kill`.
-        unsafe { libc::kill(-group, libc::SIGTERM) };
+        if self.child.is_none() {
+            return Ok(());
+        }
+        self.signal(libc::SIGTERM);
         match self.wait(STOPPED_WITHIN) {
             Some(Ended { exit: Some(0), .. }) => Ok(()),
             Some(ended) => Err(Some(ended)),

@@ -201,7 +201,8 @@ impl Shard {
             State::WentBack | State::Restoring => Err(self.end(Ended::WentBack)),
             State::Filling => Ok(Watched::Filling),
             State::Ready if row.writer.as_ref().is_none_or(is_own) || since.elapsed() >= self.pace.takeover => {
-                Ok(self.take_over(&row, row.position + 1, State::Ready)?.map_or(Watched::Written, Watched::TakenOver))
+                // What got in between may be the last commit of this home's killed process. The next look shows that.
+                Ok(self.take_over(&row, row.position + 1, State::Ready)?.map_or(Watched::Still, Watched::TakenOver))
             }
             State::Ready if before.is_some_and(|before| before != row.position) => Ok(Watched::Written),
             State::Ready => Ok(Watched::Still),

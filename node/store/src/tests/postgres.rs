@@ -95,6 +95,11 @@ impl Site {
         shard
     }
 
+    fn waiting_for_locks(&self) -> usize {
+        let waiting = "datname = current_database() AND wait_event_type = 'Lock'";
+        self.sql.run(&format!("SELECT count(*) FROM pg_stat_activity WHERE {waiting}")).parse().unwrap()
+    }
+
     fn position(&self) -> i64 {
         self.database.shards().unwrap()[0].position
     }

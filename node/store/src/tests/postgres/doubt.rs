@@ -79,16 +79,14 @@ fn a_first_attempt_that_arrives_late_undoes_nothing() {
         commit.join().unwrap().unwrap();
         let mut deletion = Batch::new();
         deletion.delete(b"a".to_vec());
-        let waiting =
-            "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
         let holder = Sql::to(&target(site.port, &site.name));
         if is_beside_the_next {
             // Both wait for the shard's row. The late one goes first, and the deletion's snapshot is older than it.
             holder.run("BEGIN; SELECT 1 FROM allod_store.shard FOR UPDATE");
             proxy.deliver_late();
-            until("the late attempt", || site.sql.run(waiting) == "1");
+            until("the late attempt", || site.waiting_for_locks() == 1);
             let next = commit_aside(&shard, deletion);
-            until("the deletion", || site.sql.run(waiting) != "0" && site.sql.run(waiting) != "1");
+            until("the deletion", || site.waiting_for_locks() == 2);
             holder.run("COMMIT");
             next.join().unwrap().unwrap();
         } else {

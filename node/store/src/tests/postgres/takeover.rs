@@ -8,7 +8,7 @@ use std::{
 
 use allod_protocol::step::store::{Store, View};
 
-use super::{EAGER, PATIENT, Site, VAULT, proxy::Proxy, takes_over, until};
+use super::{EAGER, PATIENT, Site, VAULT, proxy::Proxy, server::Sql, takes_over, target, until};
 use crate::{
     postgres::{Ended, MARKS_FILE, Pace, PostgresStore, Shard, State, Watched},
     tests::put,
@@ -104,6 +104,22 @@ fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_ho
     assert!(matches!(site.node_in(&copy, PATIENT).watch(), Ok(Watched::Still)));
     drop(store);
     assert!(matches!(site.node_in(&home, PATIENT).watch(), Ok(Watched::TakenOver(vault)) if *vault == VAULT));
+}
+
+#[test]
+fn a_restart_does_not_take_its_own_last_commit_for_another_writer() {
+    let Some(site) = Site::new() else { return };
+    let (home, killed) = (site.home(), Sql::to(&target(site.port, &site.name)));
+    takes_over(&site.node_in(&home, PATIENT));
+    killed.run("BEGIN; UPDATE allod_store.shard SET position = position + 1");
+    let restart = site.node_in(&home, PATIENT);
+    thread::scope(|scope| {
+        let first = scope.spawn(|| restart.watch());
+        until("the takeover's turn", || site.waiting_for_locks() > 0);
+        killed.run("COMMIT");
+        assert!(matches!(first.join().unwrap(), Ok(Watched::Still)));
+    });
+    assert!(matches!(restart.watch(), Ok(Watched::TakenOver(_))));
 }
 
 #[test]

@@ -1,0 +1,115 @@
+//! The company's nodes: two homes for each shard, which its operator keeps running.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    time::Duration,
+};
+
+use super::within;
+use crate::{
+    process::{Gateway, company::store_files},
+    real::{
+        Plan,
+        kill::{begin, spoke_of_a_panic},
+        process::{Node, free_port, tail},
+    },
+};
+
+pub const SHARDS: usize = 2;
+
+pub struct Fleet {
+    /// Shard `n` has the homes `2n` and `2n + 1`.
+    pub homes: Vec<Node>,
+    /// Those of the homes, in the same order.
+    pub gateways: Vec<Gateway>,
+    /// The secret of the programs' key.
+    pub key: String,
+    /// How many writers ended because they were fenced.
+    pub fenced: usize,
+    files: [PathBuf; 2],
+}
+
+impl Fleet {
+    /// Starts a company with a mirror in the same database.
+    pub fn start(plan: &Plan, dir: &Path, url: &str) -> Result<Self, String> {
+        let files = store_files(dir, url);
+        let mut fleet = Self { homes: Vec::new(), gateways: Vec::new(), key: String::new(), fenced: 0, files };
+        for shard in 0..SHARDS {
+            let places = [(); 2].map(|()| format!("/ip4/127.0.0.1/udp/{}/quic-v1", free_port()));
+            for (place, letter) in places.iter().zip(["a", "b"]) {
+                let (name, address) = (format!("shop-{shard}{letter}"), format!("127.0.0.1:{}", free_port()));
+                let mut node = Node::new(&plan.exe, &dir.join(&name), &name, vec![place.clone()]);
+                let words = ["--standby", "--gateway", &address, "--announce", &places[0], "--announce", &places[1]];
+                node.run_with = words.map(str::to_owned).to_vec();
+                match (shard, letter) {
+                    (0, "a") => {
+                        node.init("sled", "vendor");
+                        node.store(&["move"], &fleet.files)
+                    }
+                    (_, "a") => node.store(&["join", "--shard", "new"], &fleet.files),
+                    _ => node.store(&["join", "--shard", &shard.to_string()], &fleet.files),
+                }?;
+                begin(&mut node)?;
+                fleet.homes.push(node);
+                fleet.gateways.push(Gateway { address });
+            }
+        }
+        let writer = fleet.writer(0)?;
+        let made = fleet.homes[writer].does(&["keys", "add", "programs", "--scope", "give,read:DeliveryOfGoods"])?;
+        fleet.key = made["secret"].as_str().expect("a secret").to_owned();
+        fleet.homes[writer].does(&["mirror", "set", "--url-file", &fleet.files[0].to_string_lossy()])?;
+        Ok(fleet)
+    }
+
+    /// Waits until a shard has one writer and one standby, and returns the writer. A fenced node is started again.
+    pub fn writer(&mut self, shard: usize) -> Result<usize, String> {
+        within(&format!("a writer and a standby for shard {shard}"), || {
+            let homes = [2 * shard, 2 * shard + 1];
+            homes.iter().try_for_each(|home| self.restart_if_fenced(*home).map(drop))?;
+            Ok(match homes.map(|home| self.role(home)).each_ref().map(String::as_str) {
+                ["writer", "standby"] => Some(homes[0]),
+                ["standby", "writer"] => Some(homes[1]),
+                _ => None,
+            })
+        })
+    }
+
+    /// Waits until the other home of the same shard writes, and returns that.
+    pub fn successor(&self, home: usize) -> Result<usize, String> {
+        let other = home ^ 1;
+        within(&format!("the takeover by {}", self.homes[other].name), || {
+            Ok((self.role(other) == "writer").then_some(other))
+        })
+    }
+
+    /// Kills a node and deletes its home.
+    pub fn destroy(&mut self, home: usize) -> Result<(), String> {
+        let node = &mut self.homes[home];
+        node.kill();
+        fs::remove_dir_all(&node.home).expect("the home is there");
+        spoke_of_a_panic(node).map_or(Ok(()), Err)
+    }
+
+    /// Starts a new home in the place of one that was destroyed.
+    pub fn replace(&mut self, home: usize) -> Result<(), String> {
+        self.homes[home].store(&["join", "--shard", &(home / 2).to_string()], &self.files)?;
+        begin(&mut self.homes[home])
+    }
+
+    /// Returns whether the node had ended. Any end but that of a fenced writer is a finding.
+    pub fn restart_if_fenced(&mut self, home: usize) -> Result<bool, String> {
+        let node = &mut self.homes[home];
+        let Some(ended) = node.wait(Duration::ZERO) else { return Ok(false) };
+        if ended.is_plain() != Ok(1) || !ended.said.contains("node-shard-fenced") {
+            return Err(format!("{} ended with {:?}: {}", node.name, ended.exit, tail(&ended.said)));
+        }
+        self.fenced += 1;
+        begin(node).map(|()| true)
+    }
+
+    fn role(&self, home: usize) -> String {
+        let status = self.homes[home].api().get("/v1/status", &[]).unwrap_or_default();
+        status["role"].as_str().unwrap_or_default().to_owned()
+    }
+}
