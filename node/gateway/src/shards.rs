@@ -97,6 +97,8 @@ pub struct Shards {
     nonce: [u8; 16],
     last_list: Mutex<(Instant, Vec<Member>)>,
     idle: Mutex<BTreeMap<u8, Vec<Idle>>>,
+    /// Held during a look that a call asked for. Any holder of a key can ask for many, and each would take a thread.
+    looking: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Shards {
@@ -111,6 +113,7 @@ impl Shards {
             nonce,
             last_list: Mutex::new((Instant::now(), Vec::new())),
             idle: Mutex::default(),
+            looking: Arc::default(),
         })
     }
 
@@ -149,8 +152,25 @@ impl Shards {
         if shard.members().is_empty() {
             return Err(self.unknown());
         }
-        let looked = tokio::time::timeout(LIST_KEPT, blocking(move || Ok(shard.look().is_ok()))).await;
-        if looked == Ok(Ok(true)) { Ok(self.members()) } else { Err(self.unknown()) }
+        let (asked, looking) = (Instant::now(), Arc::clone(&self.looking));
+        let look = async move {
+            let turn = looking.lock_owned().await;
+            // A look that began meanwhile serves all who waited.
+            let waited = asked.elapsed();
+            if shard.last_look().is_some_and(|last| last.age() < waited) {
+                return true;
+            }
+            let looked = blocking(move || {
+                let _turn = turn;
+                Ok(shard.look().is_ok())
+            });
+            looked.await.unwrap_or(false)
+        };
+        if tokio::time::timeout(LIST_KEPT, look).await.unwrap_or(false) {
+            Ok(self.members())
+        } else {
+            Err(self.unknown())
+        }
     }
 
     /// The refusal for a call that needs the list of shards while it is not known.

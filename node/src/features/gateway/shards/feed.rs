@@ -45,7 +45,7 @@ pub(super) async fn read(call: &Call) -> Outcome {
                 biased;
                 () = reached(call.api.stopping()) => false,
                 () = sleep_until(until) => true,
-                () = news(call, &positions) => true,
+                outcome = news(call, &positions) => outcome.map(|()| true)?,
             };
         if !looks_again {
             return Ok(owing.filter(|_| page.items.is_empty()).unwrap_or_else(|| Json(page).into_response()));
@@ -103,23 +103,25 @@ fn reading(call: &Call, position: &Position, limit: usize, wait_s: u64) -> Call 
     call.with_url(&url.with("wait", &wait_s.to_string()))
 }
 
-/// Returns when a shard has something to say, or one was added.
-async fn news(call: &Call, positions: &Positions) {
+/// Returns when a shard has something to say, or one was added. It fails if the key has ended meanwhile, which this
+/// node's own handler would not check again before the next page.
+async fn news(call: &Call, positions: &Positions) -> Outcome<()> {
     let mut polls = FuturesUnordered::from_iter(positions.0.iter().map(|position| news_at(call, position)));
     while call.shards.members().len() <= positions.0.len() {
         tokio::select! {
-            Some(()) = polls.next() => return,
+            Some(outcome) = polls.next() => return outcome,
             () = sleep(LOOK_PAUSE) => {}
         }
     }
+    Ok(())
 }
 
-async fn news_at(call: &Call, position: &Position) {
+async fn news_at(call: &Call, position: &Position) -> Outcome<()> {
     let poll = reading(call, position, 1, WAIT_MAX_S);
     loop {
         match poll.fetch::<FeedJson>(position.shard).await {
-            Ok(page) if page.restarted || !page.items.is_empty() => return,
-            Err(refused) if refused.status().is_client_error() => return,
+            Ok(page) if page.restarted || !page.items.is_empty() => return Ok(()),
+            Err(refused) if refused.status().is_client_error() => return Err(refused),
             _ => {}
         }
         sleep(LOOK_PAUSE).await;
