@@ -450,7 +450,8 @@ impl Running {
 
     /// The next queued input, without blocking.
     fn waiting(&mut self) -> Option<Input> {
-        if self.is_behind() {
+        // Nothing may pass a deferred input, or a link would end or speak before it began.
+        if self.deferred.is_some() || self.is_behind() {
             return self.orders.try_recv().ok().map(Input::Order);
         }
         (0..3).find_map(|_| {
