@@ -47,6 +47,8 @@ struct Progress {
     /// How often another shard's change won against ours, and that count after each item's last loss.
     losses: u64,
     lost: BTreeMap<String, u64>,
+    /// Why no round ends, if waiting won't help.
+    damage: Option<Failure>,
 }
 
 impl Company {
@@ -103,6 +105,8 @@ impl Company {
                 return Err(NodeRefusal::CompanyNotShared {}.into());
             }
             sleep(PAUSE).await;
+            let damage = self.progress.borrow().damage.clone();
+            damage.map_or(Ok(()), Err)?;
         }
         Ok(())
     }
@@ -121,7 +125,10 @@ impl Company {
 
 /// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does, whatever it has told.
 async fn spread(shard: &Arc<Shard>, version: i64) {
-    let lacks = |one: &Member| one.is_up && one.row.shard != shard.number() && one.row.notice.company_version < version;
+    // A writer that seems down may get its lease back at once, and still go by a look from before this version.
+    let lacks = |Member { row, .. }: &Member| {
+        row.writer.is_some() && row.shard != shard.number() && row.notice.company_version < version
+    };
     let spreading = async {
         loop {
             let members = shard.members();

@@ -5,7 +5,10 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use allod_protocol::operations::shared::{self, Item, Join, Published, Unpublished, Versions};
+use allod_protocol::{
+    model::refusal::Code,
+    operations::shared::{self, Item, Join, Published, Unpublished, Versions},
+};
 use allod_store::postgres::{COMPANY_PAGE, CURRENT_FOR, CompanyRow, Database, DatabaseError, Look, Shard};
 use tokio::time::sleep;
 
@@ -50,11 +53,16 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
         match rounds.one(is_asked, has_marks).await {
             Ok(Some(version)) => {
                 has_marks = false;
-                company.progress.send_modify(|progress| progress.answered = (turn, version));
+                company.progress.send_modify(|progress| (progress.answered, progress.damage) = ((turn, version), None));
             }
             Ok(None) => {}
             Err(failure) => {
                 tracing::debug!(id = failure.id, "the company's shared rows were not exchanged");
+                let is_known = company.progress.borrow().damage.is_some();
+                if failure.code == Code::Damaged && !is_known {
+                    tracing::error!(id = failure.id, "the company's rows are damaged, so this shard serves nobody");
+                    company.progress.send_modify(|progress| progress.damage = Some(failure));
+                }
                 sleep(RETRY).await;
             }
         }
