@@ -21,8 +21,11 @@ const START_DEADLINE: Duration = Duration::from_secs(20);
 const PAUSE: Duration = Duration::from_millis(100);
 
 pub async fn service(session: &Session, args: arguments::Service) -> Done {
-    let unit = Autostart::of(&session.home, &Settings::load(&session.home)?.node);
-    let unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))?;
+    let settings = Settings::load(&session.home)?;
+    let unit = Autostart::of(&session.home, &settings.node);
+    let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))?;
+    // A writer that was replaced must come back as the standby, where a plain start would be refused.
+    unit.stands_by = settings.store.postgres.is_some();
     match args.action {
         Some(ServiceAction::Install { passphrase_file }) => install(session, &unit, passphrase_file.as_deref()).await?,
         Some(ServiceAction::Remove) => remove(session, &unit).await?,

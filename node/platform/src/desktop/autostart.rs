@@ -26,6 +26,8 @@ pub struct Autostart {
     pub manager: Manager,
     pub name: String,
     pub file: PathBuf,
+    /// Whether the node is started as a standby, which serves its shard only when no other node does.
+    pub stands_by: bool,
     home: PathBuf,
 }
 
@@ -47,7 +49,7 @@ impl Autostart {
             None if systemctl(&["show-environment"]).is_ok() => Manager::Systemd,
             None => Manager::Xdg,
         };
-        Some(Self { manager, file: file(manager), name, home: std::path::absolute(home).ok()? })
+        Some(Self { manager, file: file(manager), name, stands_by: false, home: std::path::absolute(home).ok()? })
     }
 
     /// The entry that the page installs unasked. There is one only for the default home on a desktop, if none exists
@@ -104,6 +106,7 @@ impl Autostart {
         let shown = |path: &Path| path.display().to_string();
         let mut words = vec![shown(&std::env::current_exe()?), "--home".into(), shown(&self.home), "run".into()];
         match passphrase_file {
+            _ if self.stands_by => words.push("--standby".into()),
             Some(file) => words.extend(["--passphrase-file".into(), shown(file)]),
             None => words.push("--locked".into()),
         }

@@ -50,7 +50,7 @@ impl From<tokio_postgres::Error> for DatabaseError {
     }
 }
 
-/// Whether a shard may be served.
+/// Whether a shard may be served. Another case needs another version of the schema, since nodes refuse an unknown one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// Its first rows are being written.
@@ -274,6 +274,10 @@ impl Database {
             let notice = notice.and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok());
             let notice = notice.and_then(|plain| serde_json::from_slice(&plain).ok()).unwrap_or_default();
             let (writer, position, company_version) = (row.try_get(2)?, row.try_get(3)?, row.try_get(5)?);
+            // No shard gets this far. Noted as a mark, such a number would stop its home for good.
+            if !(0..i64::MAX / 2).contains(&position) {
+                return Err(DatabaseError::Damaged("position"));
+            }
             Ok(ShardRow { shard, state, writer, position, notice, company_version })
         };
         session.query(schema::SHARDS, &[])?.iter().map(read).collect()
