@@ -37,6 +37,7 @@ pub mod reply;
 pub(crate) mod rows;
 mod rules;
 pub mod server;
+pub mod shards;
 
 pub use self::{
     errors::ApiError,

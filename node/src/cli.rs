@@ -32,7 +32,7 @@ pub use self::{
     screen::{Screen, Table},
 };
 use crate::{
-    client::{Body, Client, ClientError, Url},
+    client::{Body, Client, ClientError, Url, shards::listed},
     messages::Facts,
 };
 
@@ -69,6 +69,22 @@ impl Session {
 
     pub async fn call(&self, method: hyper::Method, url: &Url, body: Body, deadline: Duration) -> Done<Value> {
         self.client.call(method, url, body, deadline).await.map_err(|error| self.explain(error))
+    }
+
+    /// Says which shards the answers so far have left out, if any.
+    pub fn remark_missing(&self) {
+        self.take_missing().iter().for_each(|facts| self.screen.remark("shards-missing", facts));
+    }
+
+    /// Fails with this message if an answer has left a shard out. It ends a command that has to reach everybody.
+    pub fn fail_if_missing(&self, id: &'static str) -> Done {
+        self.take_missing().map_or(Ok(()), |facts| Err(CliError::failed(Code::Unreachable, id, facts)))
+    }
+
+    fn take_missing(&self) -> Option<Facts> {
+        let missing = self.client.missing().take();
+        let facts = || Facts::none().number("count", missing.len() as u64).text("shards", listed(&missing));
+        (!missing.is_empty()).then(facts)
     }
 
     /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.

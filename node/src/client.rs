@@ -3,6 +3,8 @@
 //! Each request gets its own connection, so that none waits on one that the node has closed meanwhile. Every request
 //! has a timeout. A stream (`/v1/watch`) times out only if the node's keep-alives stop.
 
+pub mod shards;
+
 use std::{
     collections::VecDeque,
     io,
@@ -146,6 +148,7 @@ pub struct Client {
     from_file: bool,
     /// The language in which values are typed.
     lang: Lang,
+    scope: shards::Scope,
 }
 
 impl Client {
@@ -174,7 +177,13 @@ impl Client {
     }
 
     fn by(way: Way) -> Self {
-        Self { way, passphrase: OnceLock::new(), from_file: false, lang: Lang::English }
+        Self {
+            way,
+            passphrase: OnceLock::new(),
+            from_file: false,
+            lang: Lang::English,
+            scope: shards::Scope::default(),
+        }
     }
 
     /// Connects a client inside the daemon, and all its clones.
@@ -257,7 +266,7 @@ impl Client {
 
     /// Sends one request. A refusal comes back as an error.
     async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response<Incoming>, ClientError> {
-        let mut builder = builder.uri(url.as_str()).header(HOST, "allod");
+        let mut builder = self.scope.name_in(builder).uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
             builder = builder.header(gate::PASSPHRASE, passphrase.as_str());
         }
@@ -275,6 +284,7 @@ impl Client {
         let response = self.way.send(builder.body(axum::body::Body::new(body)).map_err(broken)?).await?;
         let status = response.status();
         if status.is_success() {
+            self.scope.note(response.headers());
             return Ok(response);
         }
         let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);

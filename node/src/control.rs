@@ -30,7 +30,9 @@ fn with_routes() -> Routes {
              `Content-Type` is ignored, so `curl -d` works. Limits on length count bytes of UTF-8, and purposes and \
              days may also be spelled as on the command line. While an assistant is connected, requests need the \
              header `allod-passphrase` with the passphrase in Base64, except to see the status, stop, lock, decline \
-             and revoke.",
+             and revoke. In a company with several shards, the header `allod-shard` has that shard alone answer. \
+             Without it, customers, downloads, rights, proposals, breaches and asking everybody cover all shards, \
+             and an answer names those that it leaves out in its member `missing`.",
         ))
         .build();
     let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
@@ -51,6 +53,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let document = document::completed(&openapi, document::REFUSED);
     let api = Api::new(node, document.to_string());
     let router = document::enforced(router, document);
+    api.shards().into_iter().for_each(|shards| page.belongs_to(shards));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
@@ -65,6 +68,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
+    let router = crate::api::shards::around(router, &api);
     let lease = node.lease.clone();
     (crate::api::lease::around(crate::api::gate::around(router, node), lease), api)
 }
@@ -279,6 +283,10 @@ mod contract {
             "get /v1/used",
             "get /v1/customers",
             "get /v1/customers/news",
+            "get /v1/customers/order",
+            "get /v1/shards",
+            "get /v1/shards/{id}",
+            "post /v1/downloads/{id}/rows",
             "get /v1/intents",
             "get /v1/intents/{id}",
             "post /v1/intents/{id}/offers",

@@ -27,6 +27,7 @@ pub(crate) mod places;
 pub(crate) mod records;
 mod route;
 mod sent;
+pub(crate) mod shards;
 pub(crate) mod things;
 pub(crate) mod upload;
 pub(crate) mod usual;
@@ -36,7 +37,7 @@ use std::{
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
     sync::{
-        Arc, Mutex, MutexGuard, OnceLock, PoisonError,
+        Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak,
         atomic::{AtomicBool, Ordering},
     },
     time::Duration,
@@ -90,6 +91,7 @@ pub(crate) use self::{
     records::{beside, indexed, own_details},
     route::{get, get_post, post},
     sent::Sent,
+    shards::on_shard,
     things::texts,
     upload::Upload,
 };
@@ -163,6 +165,8 @@ struct Inner {
     screens: fn() -> Router<Page>,
     kept: Mutex<Extensions>,
     overview: overview::Cache,
+    /// Set on PostgreSQL. The page outlives its node, and must not keep the shard alive.
+    shards: OnceLock<Weak<allod_gateway::shards::Shards>>,
 }
 
 impl Page {
@@ -183,6 +187,7 @@ impl Page {
             screens,
             kept: Mutex::default(),
             overview: overview::Cache::default(),
+            shards: OnceLock::new(),
         }))
     }
 
@@ -414,12 +419,13 @@ async fn answer(stream: TcpStream, router: Router) {
 }
 
 fn router(page: Page) -> Router {
-    (page.0.screens)()
+    let screens = (page.0.screens)()
         .route("/in/{ticket}", axum::routing::get(auth::enter))
         .fallback(frame::nothing_there)
         .layer(middleware::from_fn_with_state(page.clone(), auth::guard))
         .layer(middleware::from_fn_with_state(page.clone(), under_way))
-        .with_state(page)
+        .with_state(page.clone());
+    if page.0.shards.get().is_some() { shards::around(screens, page) } else { screens }
 }
 
 async fn under_way(State(page): State<Page>, request: Request, next: Next) -> Response {

@@ -1,6 +1,7 @@
 //! Parses the command line, runs the command, and returns the exit code.
 
 mod help;
+mod shards;
 mod usage;
 
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
@@ -205,7 +206,9 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             let outcome = runtime.block_on(async {
                 let work = async {
                     features::agents::commands::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
+                    let is_by_name = shards::before(&session, &matches).await?;
                     let outcome = verb.run(&session).await;
+                    shards::after(&session, &outcome, is_by_name);
                     if outcome.is_ok() && tells_of_asks {
                         asks::commands::say_waiting(&session).await;
                     }

@@ -441,3 +441,18 @@ pub fn value_text(value: &Value) -> String {
         other => other.to_string(),
     }
 }
+
+/// A company's shards.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ShardsJson {
+    /// That of the node which answers.
+    pub shard: u8,
+    pub shards: Vec<u8>,
+}
+
+/// Where an id belongs.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct WhereJson {
+    /// It is `null` if no shard has the id.
+    pub shard: Option<u8>,
+}

@@ -72,7 +72,7 @@ impl<'a> Pages<'a> {
             screen.table(screen.table_of(items.iter().map(|item| row(screen, item)).collect::<Done<_>>()?))?;
             screen.still_read()?;
         }
-        if !any {
+        if !any && self.session.client.missing().all().is_empty() {
             screen.say(empty, &Facts::none())?;
         }
         screen.note_more(self.after);
@@ -96,7 +96,9 @@ impl<'a> Pages<'a> {
             self.session.screen.still_read()?;
         }
         let next = self.rest().map(|next| format!(",\"next\":{}", json!(next))).unwrap_or_default();
-        self.session.screen.print(&format!("{text}]{next}}}"))
+        let missing = Some(self.session.client.missing().all()).filter(|missing| !missing.is_empty());
+        let missing = missing.map(|missing| format!(",\"missing\":{}", json!(missing))).unwrap_or_default();
+        self.session.screen.print(&format!("{text}]{next}{missing}}}"))
     }
 
     /// Fetches the items of the next page, or returns `None` after the last.

@@ -1,12 +1,16 @@
 //! A company's customers as a table, what they did last, and the files that they were downloaded into.
 
 pub mod commands;
+mod downloads;
 mod file;
 pub mod json;
+mod merged;
 pub mod news;
 pub mod page;
 pub mod roster;
 pub mod routes;
+mod rows;
+mod shards;
 pub mod wording;
 
 use self::json::{DownloadJson, ListedCustomerJson, WrittenFileJson};

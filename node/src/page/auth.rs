@@ -37,8 +37,9 @@ use super::{
     locale::Locale,
     locked,
     sent::Sent,
+    shards::{OnShard, on_shard},
 };
-use crate::client::Url;
+use crate::client::{Client, Url};
 
 /// The form that connects an assistant.
 pub const ASSISTANTS: &str = "/assistants";
@@ -280,6 +281,10 @@ pub struct PageContext {
     /// The address of this screen. For a submitted form, it is that of Today.
     pub here: Uri,
     pub query: Sent,
+    /// The shard that the address names.
+    pub shard: Option<u8>,
+    /// This screen's own client. It keeps to that shard, and knows which shards were missing.
+    pub client: Client,
 }
 
 impl PageContext {
@@ -295,7 +300,10 @@ impl PageContext {
         }
         let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
         let (locale, query) = (page.locale(), Sent::of_query(&parts.uri));
-        Some((Self { page: page.clone(), locale, query, token, said, headers: headers.clone(), here }, asleep))
+        let (shard, client) = (parts.extensions.get().map(|OnShard(shard)| *shard), page.client().afresh());
+        shard.into_iter().for_each(|shard| client.keep_to(shard));
+        let (page, headers) = (page.clone(), headers.clone());
+        Some((Self { page, locale, query, token, said, headers, here, shard, client }, asleep))
     }
 
     /// Whether this is a company's page.
@@ -310,7 +318,7 @@ impl PageContext {
 
     /// Returns the path of the screen that asks for the passphrase and then comes back here.
     pub fn opening(&self) -> String {
-        Url::new("/open").with("then", &self.here.to_string()).as_str().to_owned()
+        Url::new("/open").with("then", &on_shard(self.shard, &self.here.to_string())).as_str().to_owned()
     }
 
     /// Stores a status message for the next screen.
@@ -336,7 +344,7 @@ impl FromRequestParts<Page> for PageContext {
         match Self::find(page, parts) {
             None => Err(come_in_first(page)),
             Some((context, true)) => Err(Redirect::to(&context.opening()).into_response()),
-            Some((context, false)) => Ok(context),
+            Some((context, false)) => context.settled(&parts.uri).await,
         }
     }
 }

@@ -20,7 +20,7 @@ use crate::{
 
 impl PageContext {
     pub async fn try_get<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
-        self.page.client().fetch(url).await
+        self.client.fetch(url).await
     }
 
     pub async fn get<T: DeserializeOwned>(&self, url: &Url) -> Result<T, Trouble> {
@@ -55,11 +55,11 @@ impl PageContext {
     }
 
     pub async fn all<T: DeserializeOwned>(&self, url: &Url, most: usize) -> Result<Vec<T>, Trouble> {
-        all(self.page.client(), url, most).await.map_err(|error| self.trouble(&error))
+        all(&self.client, url, most).await.map_err(|error| self.trouble(&error))
     }
 
     pub async fn try_post_for<T: DeserializeOwned>(&self, url: &Url, body: Value) -> Result<T, ClientError> {
-        read(self.page.client().clone().speaking(self.locale.lang()).post(url, body).boxed().await?)
+        read(self.client.clone().speaking(self.locale.lang()).post(url, body).boxed().await?)
     }
 
     /// Posts, and reads the answer.
@@ -83,7 +83,7 @@ impl PageContext {
         body: Value,
         passphrase: &str,
     ) -> Result<T, ClientError> {
-        let client = self.page.client().clone();
+        let client = self.client.clone();
         client.prove(passphrase);
         read(client.post(url, body).boxed().await?)
     }

@@ -3,7 +3,7 @@
 use allod_protocol::model::refusal::Code;
 use axum::{
     http::{
-        StatusCode,
+        StatusCode, Uri,
         header::{CONTENT_TYPE, REFRESH},
     },
     response::{IntoResponse, Redirect, Response},
@@ -14,6 +14,7 @@ use super::{
     auth::{IDLE_MAX, PageContext},
     document::{LOGO, document},
     locale::{Locale, bdi},
+    shards::{AWAY, leading_to},
 };
 use crate::{
     api::errors::ErrorBody,
@@ -111,7 +112,8 @@ impl PageContext {
             }
             main #page tabindex="-1" data-stopped=(locale.text("page-stopped", [])) {
                 @if let Some(said) = &self.said { div.said #said role="status" { (said) } }
-                (content)
+                (self.missing_note())
+                (leading_to(self.shard, content))
             }
             script src="/page.js" {}
         };
@@ -154,6 +156,7 @@ impl PageContext {
             ClientError::Answered(error) if error.code == "locked" => {
                 return go(&self.opening()).into();
             }
+            ClientError::Answered(error) if error.id == AWAY => return self.shard_away(error),
             ClientError::Answered(error) => {
                 let code = Code::parse(&error.code).unwrap_or(Code::Failed);
                 let id = match code {
@@ -191,6 +194,23 @@ impl PageContext {
         (status, self.screen(Tab::Today, &locale.text(id, []), &content)).into_response().into()
     }
 
+    /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
+    fn shard_away(&self, error: &ErrorBody) -> Trouble {
+        let (locale, shard) = (&self.locale, error.facts.get("shard").and_then(serde_json::Value::as_u64));
+        let shards = Vec::from_iter(shard.and_then(|shard| u8::try_from(shard).ok()));
+        let content = html! {
+            div.top { h1 { (locale.word("page-shards-away")) } }
+            div.note.bad role="alert" {
+                p { b { (locale.word("page-shards-away-why")) } " " (self.tell_operator(&shards)) }
+                // The shard may have gone in the middle of a form.
+                @if self.here == Uri::default() { p { (locale.word("page-shards-away-unsure")) } }
+            }
+            div.actions { a.button href="/customers" { (locale.word("customers-see")) } }
+        };
+        let screen = self.screen(Tab::Customers, &locale.text("page-shards-away", []), &content);
+        (StatusCode::SERVICE_UNAVAILABLE, screen).into_response().into()
+    }
+
     /// Returns the first of the terminal's two error lines, which says what happened.
     #[must_use]
     pub fn reason(&self, error: &ErrorBody) -> String {
@@ -214,7 +234,7 @@ impl PageContext {
 
 /// Whether the node turned a request down and changed nothing, so that its form can be shown again.
 pub fn is_refusal(error: &ErrorBody) -> bool {
-    error.code != "locked" && !may_have_changed(error)
+    error.code != "locked" && error.id != AWAY && !may_have_changed(error)
 }
 
 /// Whether the node failed in the middle of a request.
@@ -285,7 +305,7 @@ pub fn charges_path(payee: &str) -> String {
 }
 
 /// Serves the stylesheet, the script and the icon, which contain nothing personal.
-pub async fn asset(uri: axum::http::Uri) -> Response {
+pub async fn asset(uri: Uri) -> Response {
     let (kind, text) = match uri.path() {
         "/style.css" => ("text/css; charset=utf-8", include_str!("style.css")),
         "/page.js" => ("text/javascript; charset=utf-8", include_str!("page.js")),

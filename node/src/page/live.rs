@@ -1,6 +1,6 @@
 //! Event stream that tells an open page to refresh. It carries no values.
 
-use std::convert::Infallible;
+use std::{convert::Infallible, time::Duration};
 
 use axum::{
     Router,
@@ -12,9 +12,12 @@ use axum::{
     },
     routing::get,
 };
-use futures::{StreamExt, future::ready, stream};
+use futures::{Stream, StreamExt, future::ready, stream};
 
 use super::{Page, auth, document::come_in_first};
+
+/// How often an open page looks at the other shards, whose events do not come here.
+const SHARDS_EVERY: Duration = Duration::from_secs(4);
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/live", get(live))
@@ -31,7 +34,26 @@ async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
         events.next().await.ok()??;
         // One refresh covers all events that arrived together.
         events.forget_ready();
-        Some((Ok::<_, Infallible>(Event::default().event("news").data("1")), events))
+        Some((news(), events))
     });
+    let told = stream::select(told.map(Some).chain(stream::once(ready(None))), ticks(page.clone()).map(Some));
+    let told = told.take_while(|event| ready(event.is_some())).filter_map(ready);
     Sse::new(told.take_while(move |_| ready(auth::is_known(&page, &headers)))).into_response()
+}
+
+/// Asks for a refresh now and then while the company has other shards. Without PostgreSQL it ends at once.
+fn ticks(page: Page) -> impl Stream<Item = Result<Event, Infallible>> {
+    stream::unfold(page, |page| async move {
+        page.0.shards.get()?;
+        loop {
+            tokio::time::sleep(SHARDS_EVERY).await;
+            if page.several_shards().is_some() {
+                return Some((news(), page));
+            }
+        }
+    })
+}
+
+fn news() -> Result<Event, Infallible> {
+    Ok(Event::default().event("news").data("1"))
 }

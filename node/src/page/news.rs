@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use super::{Page, auth::PageContext, locale::Locale};
 use crate::{
     api::reply::Items,
-    client::{ClientError, Url},
+    client::{Client, ClientError, Url},
 };
 
 /// A deadline is near from this long before it.
@@ -97,16 +97,18 @@ impl Render for Item {
 pub struct Reader {
     pub locale: Locale,
     page: Page,
+    client: Client,
     token: String,
 }
 
 impl Reader {
     pub fn of(context: &PageContext) -> Self {
-        Self { locale: context.locale.clone(), page: context.page.clone(), token: context.token.clone() }
+        let (page, client) = (context.page.clone(), context.client.clone());
+        Self { locale: context.locale.clone(), page, client, token: context.token.clone() }
     }
 
     pub fn unattended(page: &Page) -> Self {
-        Self { locale: page.locale(), page: page.clone(), token: String::new() }
+        Self { locale: page.locale(), page: page.clone(), client: page.client().afresh(), token: String::new() }
     }
 
     pub const fn page(&self) -> &Page {
@@ -115,7 +117,7 @@ impl Reader {
 
     /// Asks the control API.
     pub async fn get<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
-        self.page.0.client.fetch(url).await
+        self.client.fetch(url).await
     }
 
     /// The items of the first page of a listing.
@@ -125,7 +127,7 @@ impl Reader {
 
     /// The items of all pages of a listing.
     pub async fn all<T: DeserializeOwned>(&self, url: &Url) -> Result<Vec<T>, ClientError> {
-        super::calls::all(self.page.client(), url, usize::MAX).await
+        super::calls::all(&self.client, url, usize::MAX).await
     }
 
     /// Where a form is sent, with its token.

@@ -57,7 +57,9 @@ pub type Cache = Mutex<Option<Arc<Overview>>>;
 impl PageContext {
     /// All companies as they are now.
     pub async fn overview(&self) -> Result<Arc<Overview>, Trouble> {
-        let mut cached = self.page.0.overview.lock().await;
+        let (mut own, mut of_a_shard) = (self.page.0.overview.lock().await, None);
+        // Another shard counts its revisions anew at each start, which this node would not notice.
+        let cached = if self.shard.is_some() { &mut of_a_shard } else { &mut *own };
         let after = cached.as_ref().map(|known| known.revision.to_string());
         let changes: ChangesJson = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
         let changed = texts(changes.peers.as_deref().unwrap_or_default());

@@ -96,6 +96,7 @@ async fn choose(context: PageContext) -> Shown {
             h1 { (locale.word("page-import-title")) }
             (data_places(locale, "/import"))
             p.lead { (locale.word("page-import-lead")) }
+            (context.one_shard_note("page-shards-import"))
         }
         (file_form(&context))
         @if context.is_company() {

@@ -73,6 +73,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
     };
     let content = html! {
         div.top { h1 { (locale.word("page-place-data")) } (data_places(locale, "/data")) }
+        (context.shard_places("page-shards-records", "/data"))
         (search_box(locale, ""))
         ul.ledger {
             li {
@@ -164,6 +165,7 @@ async fn found(context: &PageContext, words: &str) -> Shown {
                 ))
             }
         }
+        (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
         (search_box(locale, words))
         (paid)
         ul.ledger {
@@ -233,7 +235,7 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
     let locale = &context.locale;
     let content = html! {
         (back("/data", locale.word("page-place-data")))
-        div.top { h1 { (kind_label(locale, &kind)) } }
+        div.top { h1 { (kind_label(locale, &kind)) } (context.one_shard_note("page-shards-records")) }
         (search_box(locale, ""))
         ul.ledger {
             @for record in records.iter().take(LINES).filter(|record| record.record != ME) {

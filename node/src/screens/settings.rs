@@ -177,6 +177,7 @@ async fn settings(context: PageContext) -> Shown {
         section.part #copies {
             h2 { (locale.word("page-copy-title")) }
             p { (locale.word("page-copy-what")) }
+            (context.one_shard_note("page-shards-copy"))
             form method="post" action=(context.to("/settings/copy")) data-download {
                 button.plain { (locale.word("page-copy-do")) }
             }
@@ -185,6 +186,7 @@ async fn settings(context: PageContext) -> Shown {
         section.part {
             h2 { (locale.word("page-leaving")) }
             p { (locale.word("page-leaving-what")) }
+            (context.one_shard_note("page-shards-copy"))
             p { a href="/settings/everything" { (locale.word("page-leaving-do")) } }
             @for (wanted, id) in [
                 ("vcard", "page-export-contacts"),

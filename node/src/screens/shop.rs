@@ -1,9 +1,10 @@
 //! A company's Today, which shows what waits for it and what its customers did.
 
 use maud::{Markup, html};
+use serde::de::DeserializeOwned;
 
 use crate::{
-    api::json::AskJson,
+    api::json::{AskJson, PeerJson},
     client::Url,
     features::{
         asks::page::ask_items,
@@ -12,7 +13,7 @@ use crate::{
         node::routes::StatusJson,
         offers, peers,
     },
-    page::{Locale, PageContext, Reader, Shown, Tab},
+    page::{Locale, PageContext, Reader, Shown, Tab, Trouble, shards::leading_to},
 };
 
 const NEEDS_SHOWN: usize = 5;
@@ -31,18 +32,19 @@ pub async fn today(context: PageContext) -> Shown {
     let (mut items, mut of_folders, of_backups, (wishes, selling)) =
         waiting.map_err(|error| context.trouble(&error))?;
     of_folders.extend(of_backups);
-    let (mut asks, mut doubted) = (Vec::<AskJson>::new(), Vec::new());
+    let (mut asks, mut doubted) = (Vec::<AskJson>::new(), Vec::<(Option<u8>, PeerJson)>::new());
     for id in &known.asks {
-        asks.push(context.get(&Url::new("/v1/asks").part(id)).await?);
+        asks.push(from_its_shard(&context, "/v1/asks", id).await?.1);
     }
     for id in &known.doubted {
-        doubted.push(context.peer(id).await?);
+        doubted.push(from_its_shard(&context, "/v1/peers", id).await?);
     }
-    doubted.retain(|peer| !peer.doubts.is_empty());
+    doubted.retain(|(_, peer)| !peer.doubts.is_empty());
     items.extend(of_folders.into_iter().chain(ask_items(locale, &asks)).chain(wishes));
     items.sort_by_key(|item| item.rank);
     let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
+    let is_new = is_new && context.is_complete();
     let (shown, rest) = items.split_at(items.len().min(NEEDS_SHOWN));
     let content = html! {
         div.top {
@@ -52,7 +54,7 @@ pub async fn today(context: PageContext) -> Shown {
                 p.lead { (locale.word("customers-welcome-lead")) }
             } @else {
                 p.soft { (crate::page::bdi(&status.name)) " · " (locale.today()) }
-                h1 { (locale.say("customers-today", [("count", count.into())])) }
+                h1 { (context.counted(count, locale.say("customers-today", [("count", count.into())]))) }
             }
         }
         @if status.reach == "none" {
@@ -66,7 +68,7 @@ pub async fn today(context: PageContext) -> Shown {
         } @else {
             div.sides {
                 div.stack {
-                    @for peer in &doubted { (peers::page::notes(&context, peer)) }
+                    @for (shard, peer) in &doubted { (leading_to(*shard, &peers::page::notes(&context, peer))) }
                     @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
                     @if !rest.is_empty() {
                         details {
@@ -99,6 +101,17 @@ pub async fn today(context: PageContext) -> Shown {
         }
     };
     Ok(context.screen(Tab::Today, &locale.text("page-place-today", []), &content))
+}
+
+/// Fetches what has this id, with its shard if that is another than this node's.
+async fn from_its_shard<T: DeserializeOwned>(
+    context: &PageContext,
+    route: &str,
+    id: &str,
+) -> Result<(Option<u8>, T), Trouble> {
+    let (shard, client) = (context.shard_of(id).await?, context.client.afresh());
+    shard.into_iter().for_each(|shard| client.keep_to(shard));
+    Ok((shard, client.fetch(&Url::new(route).part(id)).await.map_err(|error| context.trouble(&error))?))
 }
 
 fn ways(locale: &Locale) -> Markup {

@@ -16,6 +16,7 @@ mod register;
 mod rules;
 mod selling;
 mod shop;
+mod shop_shards;
 mod tables;
 mod terms;
 

@@ -54,6 +54,7 @@ mod routers;
 mod rules;
 mod secrecy;
 mod shop;
+mod shop_shards;
 mod standby;
 mod strangers;
 mod tables;

@@ -2,8 +2,14 @@
 
 use std::time::Duration;
 
+use allod_core::failure::Failure;
+use allod_formats::time_text::parse_rfc3339;
 use allod_protocol::{
-    model::{path::Selector, purpose::Purpose, refusal::Code},
+    model::{
+        path::Selector,
+        purpose::Purpose,
+        refusal::{Code, Refusal},
+    },
     sharing::ask_everybody::{Begin, Count, Last, Round, Stage, Tally},
     step::command::Asking,
 };
@@ -18,6 +24,7 @@ use crate::{
         Api, Body, Reply, Routes,
         input::{read_mode_for, read_purpose, selectors},
         known_time, read_time, routes,
+        shards::Others,
     },
     cli::{CliError, Consent, Done, Screen, Session, answers, asking, forms},
     client::Url,
@@ -28,6 +35,8 @@ use crate::{
 pub const ROUTE: &str = "/v1/ask-everybody";
 /// How often the command looks whether the round has ended.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
+/// Shards that begin the same ask within this time are in one round. Their clocks may differ.
+const BEGUN_WITHIN: Duration = Duration::from_secs(60);
 
 pub fn routes() -> Routes {
     routes!("asks", [ask_everybody, asked_everybody])
@@ -68,6 +77,9 @@ pub struct RoundJson {
     pub waiting: u64,
     /// Could not be asked, for example because the relationship is frozen or too many asks are open.
     pub unable: u64,
+    /// The shards that answer, and have had no part in this round.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub left_out: Vec<u8>,
 }
 
 impl RoundJson {
@@ -75,7 +87,30 @@ impl RoundJson {
         let Tally { asked, lending, waiting, unable } = tally;
         let selectors = selectors.iter().flatten().map(ToString::to_string).collect();
         let purpose = Some(purpose.to_string());
-        Self { state: state.to_owned(), began: None, selectors, purpose, asked, lending, waiting, unable }
+        Self { state: state.to_owned(), selectors, purpose, asked, lending, waiting, unable, ..Self::default() }
+    }
+
+    /// The newest round of the company, from the last round of each shard.
+    fn of_all(mut rounds: Vec<(u8, Self)>) -> Self {
+        rounds.sort_by(|(_, one), (_, other)| one.began.cmp(&other.began));
+        let (_, mut all) = rounds.pop().unwrap_or_default();
+        let began = |round: &Self| round.began.as_deref().and_then(parse_rfc3339);
+        for (shard, round) in rounds {
+            let is_same = (&round.selectors, &round.purpose) == (&all.selectors, &all.purpose)
+                && began(&round).map(|at| at.after(BEGUN_WITHIN)) >= began(&all);
+            if !is_same {
+                all.left_out.push(shard);
+                continue;
+            }
+            if round.state == "running" || round.state == "stopped" && all.state == "done" {
+                all.state = round.state;
+            }
+            all.asked += round.asked;
+            all.lending += round.lending;
+            all.waiting += round.waiting;
+            all.unable += round.unable;
+        }
+        all
     }
 
     /// The message id and the count of each group that is not asked and not empty.
@@ -105,7 +140,18 @@ impl From<Round> for RoundJson {
 /// a restart.
 #[utoipa::path(post, path = "/v1/ask-everybody", request_body = AskEverybodyRequest,
     responses((status = 200, body = RoundJson)))]
-async fn ask_everybody(api: Api, Body(request): Body<AskEverybodyRequest>) -> Reply<RoundJson> {
+async fn ask_everybody(api: Api, others: Others, Body(request): Body<AskEverybodyRequest>) -> Reply<RoundJson> {
+    let last = others.get::<RoundJson>(|_| (!request.dry_run).then(|| Url::new(ROUTE))).await;
+    if let Some((_, running)) = last.iter().find(|(_, round)| round.state == "running") {
+        return Err(Refusal::StillAskingEverybody { count: running.asked }.into());
+    }
+    // This shard goes first, so that no other begins what it refuses.
+    let mut rounds = vec![(others.own(), own_round(&api, request).await?)];
+    rounds.extend(others.repeat().await);
+    Ok(Json(RoundJson::of_all(rounds)))
+}
+
+async fn own_round(api: &Api, request: AskEverybodyRequest) -> Result<RoundJson, Failure> {
     let (required, optional) = (selectors(&request.selectors)?, selectors(&request.optional)?);
     let mode = read_mode_for(request.mode.as_deref(), [&required, &optional])?;
     let question = Asking {
@@ -120,23 +166,25 @@ async fn ask_everybody(api: Api, Body(request): Body<AskEverybodyRequest>) -> Re
         benefit: request.benefit,
     };
     if !request.dry_run {
-        return Ok(Json(api.run(Begin(question)).await?.0.into()));
+        return Ok(api.run(Begin(question)).await?.0.into());
     }
     let mut page = Count { question, tally: Tally::default(), after: None };
     loop {
         (page.tally, page.after) = api.run(page.clone()).await?.0;
         if page.after.is_none() {
             let Asking { required, optional, purpose, .. } = page.question;
-            return Ok(Json(RoundJson::of("counted", [required, optional], &purpose, page.tally)));
+            return Ok(RoundJson::of("counted", [required, optional], &purpose, page.tally));
         }
     }
 }
 
 /// How far the round has come that runs or ran last.
 #[utoipa::path(get, path = "/v1/ask-everybody", responses((status = 200, body = RoundJson)))]
-async fn asked_everybody(api: Api) -> Reply<RoundJson> {
+async fn asked_everybody(api: Api, others: Others) -> Reply<RoundJson> {
     let none = || RoundJson { state: "none".to_owned(), ..RoundJson::default() };
-    Ok(Json(api.run(Last).await?.0.map_or_else(none, RoundJson::from)))
+    let mut rounds = vec![(others.own(), api.run(Last).await?.0.map_or_else(none, RoundJson::from))];
+    rounds.extend(others.repeat().await);
+    Ok(Json(RoundJson::of_all(rounds)))
 }
 
 #[derive(Args, Debug)]
@@ -180,6 +228,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         let counted: RoundJson = answers::read(&session.post(&url, request(true)).await?)?;
         if counted.asked > 0 {
             lines(screen, &counted).iter().for_each(|line| screen.note(line));
+            session.remark_missing();
             asking::confirm_or_end(session, consent, "ask-everybody-confirm", &Facts::none()).await?;
         }
     }
@@ -200,9 +249,11 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         return Err(CliError::failed(Code::Failed, "ask-everybody-stopped", facts));
     }
     if screen.is_json() {
-        return screen.json(&answer);
+        screen.json(&answer)?;
+    } else {
+        lines(screen, &round).iter().try_for_each(|line| screen.print(line))?;
     }
-    lines(screen, &round).iter().try_for_each(|line| screen.print(line))
+    if args.dry_run { Ok(()) } else { session.fail_if_missing("ask-everybody-shards-missing") }
 }
 
 fn lines(screen: &Screen, round: &RoundJson) -> Vec<String> {

@@ -65,6 +65,7 @@ async fn all(context: PageContext) -> Shown {
     let content = html! {
         (back("/", locale.word("page-place-today")))
         div.top { h1 { (locale.say("page-asks-title", [("count", asks.len().into())])) } }
+        (context.one_shard_note("page-shards-asks"))
         ul.ledger {
             @for ask in context.paged(&asks) {
                 li {

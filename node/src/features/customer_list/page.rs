@@ -65,6 +65,7 @@ async fn list(context: PageContext, asked: Sent) -> Shown {
     let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
     let content = html! {
         div.top { h1 { (title) } (company_places(locale, LIST)) p.lead { (locale.word("customer-list-lead")) } }
+        (context.shard_places("page-shards-list", LIST))
         div.actions { a.button.second[linked + unlinked > 0] href="/import" { (locale.word("customer-list-bring")) } }
         @if unlinked > 0 {
             form.part method="post" action=(context.to("/customer-list/link-all")) {

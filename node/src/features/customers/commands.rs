@@ -60,7 +60,11 @@ async fn write(session: &Session, to: &Path, search: Option<&str>, purpose: Opti
     file.finish()?;
     let facts = Facts::none().number("count", recorded.rows as u64).text("file", to.display().to_string());
     let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
-    screen.json_or_say(&json!(recorded), done, &facts)
+    let (mut answer, missing) = (json!(recorded), session.client.missing().all());
+    if !missing.is_empty() {
+        answer["missing"] = missing.into();
+    }
+    screen.json_or_say(&answer, done, &facts)
 }
 
 fn name(screen: &Screen, who: &CustomerNameJson) -> String {
@@ -114,8 +118,10 @@ enum Action {
 pub async fn downloads(session: &Session, args: DownloadsArgs) -> Done {
     let url = Url::new("/v1/downloads");
     if let Some(Action::Gone { download }) = args.action {
-        let url = url.part(&download).word("gone");
-        return session.order(&url, json!({}), "downloads-forgotten", &Facts::none()).await;
+        let answer = session.post(&url.part(&download).word("gone"), json!({})).await?;
+        let is_complete = session.client.missing().take().is_empty();
+        let done = if is_complete { "downloads-forgotten" } else { "downloads-forgotten-partly" };
+        return session.screen.json_or_say(&answer, done, &Facts::none());
     }
     let row = |screen: &Screen, one: &DownloadJson| {
         let names = one.delete_for.iter().map(|who| name(screen, who));

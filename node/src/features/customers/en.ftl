@@ -23,6 +23,7 @@ customers-column-lends = Lends
 customers-column-last = Last change
 customers-column-rest = Other things
 customers-file-stem = customers
+customers-file-stem-incomplete = customers-incomplete
 
 customers-title = { $count ->
         [0] No customer has connected yet
@@ -126,6 +127,7 @@ downloads-column-rows = Customers
 downloads-column-delete = Delete it because of
 downloads-column-file = File
 downloads-forgotten = Noted. That file is no longer listed.
+downloads-forgotten-partly = Noted. Some customers can’t be reached now, so that file may be listed again later. Then say once more that it is gone.
 downloads-form = Download for a spreadsheet
 downloads-form-values = <b>A download can’t be taken back.</b> Each customer in it reads that you downloaded their data. When one of them takes it back, you have to delete the file, and Today names it.
 downloads-form-names = The file holds names and customer numbers, and no lent value. To include values, choose above what you need them for. When you erase one of these customers, Today names the file to delete.
@@ -154,3 +156,45 @@ downloads-why = You downloaded it on { $day }. It holds data that you may no lon
 downloads-say-gone = The file is gone
 downloads-notice = Delete a file that you downloaded
 downloads-notice-why = It holds data of a customer that you may no longer keep.
+
+## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
+
+shards-missing = { $count ->
+        [one] Shard { $shards } does not answer, so its
+       *[other] Shards { $shards } do not answer, so their
+    } customers are left out.
+shards-only-this = This covers only shard { $shard }, one of the company’s { $count }. “allod customers” lists the customers of all.
+shards-names = Names are looked up on this shard only. For a customer of another, give the id from “allod customers”.
+shards-records-of-one = This customer is on shard { $shard }, one of { $count }. An answer covers only the records of that shard.
+watching-shards-missing = The customers of { $count ->
+        [one] shard
+       *[other] shards
+    } { $shards } may not have been told, since no answer came from there. You still have to tell them.
+    .try = run the same command again once all shards are up; whoever still has the notice open does not get it twice
+ask-everybody-shards-missing = The customers of { $count ->
+        [one] shard
+       *[other] shards
+    } { $shards } may not have been asked, since no answer came from there.
+    .try = run the same command again once all shards are up; whoever lends it or still has the question is not asked twice
+page-shards-missing = Some customers can’t be shown now, and are left out of the lists and counts here.
+page-shards-operator = If this lasts, tell whoever runs your Allod that { $count ->
+        [0] the database does not answer.
+        [one] shard { $shards } does not answer.
+       *[other] shards { $shards } do not answer.
+    }
+page-shards-incomplete = Not everything can be shown now
+page-shards-away = This can’t be shown now
+page-shards-away-why = The computer that looks after some of your customers does not answer. Try again in a minute.
+page-shards-away-unsure = If you were changing something, it may or may not have been saved. Look again when it answers.
+page-shards-groups = Groups of customers
+page-shards-group = Group { $shard }
+page-shards-records = Your customers are kept in several groups, and each group has its own records. These are those of group { $shard }.
+page-shards-list = Your customers are kept in several groups, and each group has its own list. This is that of group { $shard }. Its rows can be linked only to customers of this group.
+page-shards-import = What you bring in here is kept with group { $shard } of your customers, and can be linked only to them. For another group, bring it in on that group’s computer.
+page-shards-asks = This shows only what customers of group { $shard } ask. Today counts all groups.
+page-shards-copy = This covers only group { $shard } of your customers. Each other group has its own, on its computer.
+page-shards-request = This customer is in group { $shard }, and Allod has looked only at that group’s records. If you brought in records about them with another group, see to those yourself.
+page-shards-not-asked = Some customers were not asked this time. To include them, ask again when all can be shown.
+page-shards-leak-title = Some customers have not been told yet
+page-shards-leak-again = They can’t be reached now, and Allod does not try again by itself. Keep this screen open, and send the report again. Whoever still has it open does not get it twice.
+page-shards-leak-do = Send it again

@@ -23,6 +23,7 @@ customers-column-lends = Prête
 customers-column-last = Dernier changement
 customers-column-rest = Autres informations
 customers-file-stem = clients
+customers-file-stem-incomplete = clients-incomplet
 
 customers-title = { $count ->
         [0] Aucun client n’est encore relié
@@ -127,6 +128,7 @@ downloads-column-rows = Clients
 downloads-column-delete = À supprimer pour
 downloads-column-file = Fichier
 downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
+downloads-forgotten-partly = C’est noté. Certains clients sont injoignables pour l’instant : ce fichier reviendra peut-être dans la liste. Dites alors de nouveau qu’il n’existe plus.
 downloads-form = Télécharger pour un tableur
 downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client qui y figure lit que vous avez téléchargé ses données. Dès que l’un d’eux les reprend, vous devez supprimer le fichier, et la page Aujourd’hui vous le rappelle.
 downloads-form-names = Le fichier contient les noms et les numéros de client, sans aucune valeur prêtée. Pour y mettre les valeurs, choisissez plus haut pour quoi vous en avez besoin. Si vous effacez un de ces clients, la page Aujourd’hui nomme le fichier à supprimer.
@@ -155,3 +157,45 @@ downloads-why = Vous l’avez téléchargé le { $day }. Il contient des donnée
 downloads-say-gone = Le fichier n’existe plus
 downloads-notice = Supprimez un fichier que vous avez téléchargé
 downloads-notice-why = Il contient des données d’un client que vous ne pouvez plus garder.
+
+## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
+
+shards-missing = { $count ->
+        [one] La partition { $shards } ne répond pas : ses
+       *[other] Les partitions { $shards } ne répondent pas : leurs
+    } clients manquent ici.
+shards-only-this = Ceci ne couvre que la partition { $shard }, l’une des { $count } de l’entreprise. « allod customers » liste les clients de toutes.
+shards-names = Les noms ne sont cherchés que sur cette partition. Pour un client d’une autre, donnez l’identifiant que montre « allod customers ».
+shards-records-of-one = Ce client est sur la partition { $shard }, l’une des { $count }. Une réponse ne couvre que les fiches de cette partition.
+watching-shards-missing = Les clients { $count ->
+        [one] de la partition
+       *[other] des partitions
+    } { $shards } n’ont peut-être pas été prévenus, faute de réponse. Il vous reste à les prévenir.
+    .try = relancez la même commande quand toutes les partitions répondent ; qui a encore le signalement ouvert ne le reçoit pas deux fois
+ask-everybody-shards-missing = Les clients { $count ->
+        [one] de la partition
+       *[other] des partitions
+    } { $shards } n’ont peut-être pas reçu la demande, faute de réponse.
+    .try = relancez la même commande quand toutes les partitions répondent ; qui prête déjà ou a encore la demande ne la reçoit pas deux fois
+page-shards-missing = Certains clients ne peuvent pas être affichés pour l’instant. Ils manquent ici dans les listes et les totaux.
+page-shards-operator = Si cela dure, dites à la personne qui s’occupe de votre Allod que { $count ->
+        [0] la base de données ne répond pas.
+        [one] la partition { $shards } ne répond pas.
+       *[other] les partitions { $shards } ne répondent pas.
+    }
+page-shards-incomplete = Tout ne peut pas être affiché pour l’instant
+page-shards-away = Impossible de l’afficher pour l’instant
+page-shards-away-why = L’ordinateur qui s’occupe d’une partie de vos clients ne répond pas. Réessayez dans une minute.
+page-shards-away-unsure = Si vous faisiez un changement, il a peut-être été enregistré, peut-être pas. Vérifiez-le dès qu’il répond.
+page-shards-groups = Groupes de clients
+page-shards-group = Groupe { $shard }
+page-shards-records = Vos clients sont répartis en plusieurs groupes, qui ont chacun leurs fiches. Voici celles du groupe { $shard }.
+page-shards-list = Vos clients sont répartis en plusieurs groupes, qui ont chacun leur liste. Voici celle du groupe { $shard }. Ses lignes ne peuvent être associées qu’aux clients de ce groupe.
+page-shards-import = Ce que vous ajoutez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être associé qu’à eux. Pour un autre groupe, ajoutez-le sur l’ordinateur de ce groupe.
+page-shards-asks = Vous ne voyez ici que ce que demandent les clients du groupe { $shard }. Aujourd’hui compte tous les groupes.
+page-shards-copy = Ceci ne couvre que le groupe { $shard } de vos clients. Pour chaque autre groupe, faites de même sur son ordinateur.
+page-shards-request = Cette personne est dans le groupe { $shard }, et Allod n’a regardé que les fiches de ce groupe. Si vous avez ajouté des fiches sur elle dans un autre groupe, occupez-vous-en vous-même.
+page-shards-not-asked = Certains clients n’ont pas reçu cette demande. Pour les inclure, refaites-la quand tous peuvent être affichés.
+page-shards-leak-title = Certains clients ne sont pas encore prévenus
+page-shards-leak-again = Ils sont injoignables pour l’instant, et Allod ne réessaie pas tout seul. Gardez cet écran ouvert, et renvoyez le signalement. Qui l’a encore ouvert ne le reçoit pas deux fois.
+page-shards-leak-do = Le renvoyer

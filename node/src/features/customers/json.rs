@@ -89,6 +89,17 @@ pub struct CustomerTableJson {
     pub purposes: Vec<String>,
 }
 
+/// The order of one shard's table.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CustomerOrderJson {
+    /// How many of its customers fit.
+    pub found: usize,
+    /// All purposes that any of its customers lends for.
+    pub purposes: Vec<String>,
+    /// When the customer of each wanted row did something last, in milliseconds since 1970.
+    pub changed: Vec<u64>,
+}
+
 /// What a customer did, without any value.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct DeedJson {
@@ -151,6 +162,9 @@ pub struct DueRequestJson {
     pub request: String,
     pub who: CustomerNameJson,
     pub due: String,
+    /// Its shard, if that is another than this node's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shard: Option<u8>,
 }
 
 /// Confirmations that wait for the company's systems.

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     client::{ClientError, Url},
-    page::{Item, Locale, NEAR, Rank, Reader, bdi, time},
+    page::{Item, Locale, NEAR, Rank, Reader, bdi, on_shard, time},
 };
 
 /// A system that runs confirms within seconds. After this long it is worth a notification.
@@ -47,7 +47,7 @@ fn request(locale: &Locale, request: &DueRequestJson) -> Item {
     let line = locale.text(id, [("day", locale.date(due.before(Duration::from_secs(12 * 3_600))).into())]);
     let title = locale.say("customers-request", [("who", name(locale, &request.who).into())]);
     let said = html! { span.late[rank == Rank::Overdue] { (line) } };
-    let item = Item::new(rank, title, format!("/requests/{}", request.request), said);
+    let item = Item::new(rank, title, on_shard(request.shard, &format!("/requests/{}", request.request)), said);
     if due < now.after(NEAR) { item.notice(locale.text("customers-request-notice", []), line) } else { item }
 }
 

@@ -51,7 +51,8 @@ async fn table(context: PageContext, asked: Sent) -> Shown {
         (None, Some(_)) => locale.say("customers-lending", [count]),
         (None, None) => locale.say("customers-title", [count]),
     };
-    let is_empty = table.found == 0 && search.is_none() && purpose.is_none();
+    let title = context.counted(table.found, title);
+    let is_empty = table.found == 0 && search.is_none() && purpose.is_none() && context.is_complete();
     let content = html! {
         // Each showing of values is counted, so such a screen does not refresh by itself.
         div.top data-still[purpose.is_some()] { h1 { (title) } (company_places(locale, "/customers")) }
@@ -195,9 +196,10 @@ async fn download(context: PageContext, sent: Sent) -> Shown {
 async fn downloads(context: PageContext) -> Shown {
     let (locale, all) = (&context.locale, context.items::<DownloadJson>(&Url::new("/v1/downloads")).await?);
     let due = all.iter().filter(|download| !download.delete_for.is_empty()).count();
+    let title = locale.say("downloads-title", [("due", due.into()), ("count", all.len().into())]);
     let content = html! {
         div.top {
-            h1 { (locale.say("downloads-title", [("due", due.into()), ("count", all.len().into())])) }
+            h1 { (context.counted(due, title)) }
             (company_places(locale, "/downloads"))
             p.lead { (locale.word("downloads-lead")) }
         }
@@ -229,7 +231,8 @@ async fn downloads(context: PageContext) -> Shown {
 
 async fn gone(context: PageContext, id: String) -> Shown {
     context.post(&Url::new("/v1/downloads").part(&id).word("gone"), json!({})).await?;
-    Ok(context.done(&context.query.then(), context.locale.word("downloads-forgotten")))
+    let said = if context.is_complete() { "downloads-forgotten" } else { "downloads-forgotten-partly" };
+    Ok(context.done(&context.query.then(), context.locale.word(said)))
 }
 
 async fn activity(context: PageContext) -> Shown {

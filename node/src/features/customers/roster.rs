@@ -63,7 +63,7 @@ pub struct Customer {
     searched: String,
     pub state: PeerState,
     /// When the last deed happened, or else the pairing.
-    changed: Timestamp,
+    pub changed: Timestamp,
     /// What is lent for, each with the time when the last such loan ends.
     purposes: Vec<(Purpose, Timestamp)>,
     /// The hashes of each word with its purpose.

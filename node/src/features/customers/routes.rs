@@ -1,75 +1,42 @@
-//! Routes under `/v1/customers` and `/v1/downloads`. They are for a company, and none reads all relationships but the
-//! one that makes a file of them.
+//! Routes under `/v1/customers`. They are for a company, cover all its shards, and none reads all relationships.
 
-use std::collections::BTreeSet;
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use allod_core::failure::Failure;
 use allod_protocol::{
-    model::{id::RelationshipId, purpose::Purpose, refusal::Refusal, time::Timestamp},
+    model::{id::RelationshipId, purpose::Purpose, time::Timestamp},
     sharing::{
-        downloads::{BeginDownload, DownloadId, DownloadView, ForgetDownload, ListDownloads},
         feed::RecentActivity,
         systems::{System, WaitingPurges},
     },
     step::{
-        command::{PeerState, PersonView, Usage},
+        command::{Page, PeerState, Usage},
         task::Task,
         tx::{StepError, Tx},
     },
 };
 use axum::Json;
+use futures::future::join;
 
 use super::{
-    file::Sheet,
-    json::{
-        CustomerDeedJson, CustomerFileJson, CustomerNewsJson, CustomerTableJson, DownloadJson, DownloadRequest,
-        DueRequestJson, HeldPurgesJson, ListedCustomerJson, ListedLoanJson, WrittenFileJson,
-    },
-    roster::{self, Roster, Wanted},
+    json::{CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson},
+    merged::{self, NAMED},
+    roster::{self, Wanted},
+    rows::{ORDER, now, row, wanted},
 };
-use crate::{
-    api::{
-        Api, Body, DoneJson, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, input::read_purpose,
-        known_time, routes,
-    },
-    messages::Lang,
-    page::Locale,
+use crate::api::{
+    Api, Paged, Parameters, Reply, Routes, known_time, routes,
+    shards::{Others, Positions},
 };
 
-/// The longest search, in bytes.
-const SEARCH_MAX_BYTES: usize = 256;
-/// Values of one column in a row of the table, and in a row of a file.
+const TABLE: &str = "/v1/customers";
+/// Values of one column in a row of the table.
 const COLUMN_LISTED: usize = 5;
-const COLUMN_WRITTEN: usize = 10_000;
-/// People whose values are in memory at once while a file is made.
-const WRITTEN_AT_ONCE: usize = 50;
-/// Requests, asks and doubts that the news names.
-const NAMED: usize = 3;
 
 pub fn routes() -> Routes {
-    routes!("customers", [customer_table, customer_news, download_customers, list_downloads, forget_download])
-}
-
-fn wanted(search: Option<&str>, purpose: Option<&str>) -> Result<Wanted, Failure> {
-    let search = search.unwrap_or_default();
-    if search.len() > SEARCH_MAX_BYTES {
-        return Err(bad_parameter("search", &format!("is longer than {SEARCH_MAX_BYTES} bytes")));
-    }
-    Ok(Wanted::new(search, purpose.map(read_purpose).transpose()?))
-}
-
-fn now(api: &Api) -> Timestamp {
-    api.node().clock().now().wall
-}
-
-fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {
-    ListedCustomerJson {
-        who: roster.who(view.id),
-        state: view.state.as_str().to_owned(),
-        since: known_time(view.since),
-        lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
-        last: roster.people.get(&view.id).and_then(|known| known.standing.last.as_ref()).map(Into::into),
-    }
+    routes!("customers", [customer_table, customer_order, customer_news])
+        .merge(super::downloads::routes())
+        .merge(super::shards::routes())
 }
 
 /// The customers, those who did something last first. With a purpose, only those who lend for it are listed, with
@@ -77,30 +44,105 @@ fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJ
 #[utoipa::path(get, path = "/v1/customers", responses((status = 200, body = CustomerTableJson)),
     params(("purpose" = Option<String>, Query), Paged, ("search" = Option<String>, Query,
         description = "Parts of a name or a customer number. With a purpose, also whole words of lent values.")))]
-async fn customer_table(api: Api, parameters: Parameters) -> Reply<CustomerTableJson> {
+async fn customer_table(api: Api, others: Others, parameters: Parameters) -> Reply<CustomerTableJson> {
     let wanted = wanted(parameters.one("search")?.as_deref(), parameters.one("purpose")?.as_deref())?;
-    let (limit, skipped) = (parameters.page()?.limit, parameters.read::<u32>("after", "a cursor")?.unwrap_or(0));
-    let (roster, now) = (roster::current(&api).await?, now(&api));
-    let found = roster.find(&wanted, now);
-    let people = Vec::from_iter(found.iter().skip(skipped as usize).take(limit).copied());
+    let Page { limit, after } = parameters.page()?;
+    let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
+    let skipped = if at.0.is_empty() { parameters.read::<u32>("after", "a cursor")?.unwrap_or(0) as usize } else { 0 };
+    Ok(Json(if others.is_empty() {
+        own_table(&api, &wanted, skipped, limit).await?
+    } else {
+        whole_table(&api, &others, &wanted, at, (skipped, limit)).await?
+    }))
+}
+
+async fn own_table(api: &Api, wanted: &Wanted, skipped: usize, limit: usize) -> Result<CustomerTableJson, Failure> {
+    let (roster, now) = (roster::current(api).await?, now(api));
+    let found = roster.find(wanted, now);
+    let people = Vec::from_iter(found.iter().skip(skipped).take(limit).copied());
     let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
-    let views = roster::read(&api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
+    let views = roster::read(api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
     let fitting = views.iter().filter(|view| wanted.fits(view));
     let items = Vec::from_iter(fitting.map(|view| row(&roster, view, COLUMN_LISTED)));
-    let purposes = roster.people.values().flat_map(|one| one.purposes(now)).map(|purpose| purpose.as_str());
-    let lent_for = purposes.fold(BTreeSet::new(), |mut all, purpose| {
+    let end = skipped + people.len();
+    Ok(CustomerTableJson {
+        next: (end < found.len()).then(|| end.to_string()),
+        found: found.len() - (people.len() - items.len()),
+        purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
+        items,
+    })
+}
+
+/// A page of all shards' customers, so many rows after `at`. The order is settled before any value is read, so that
+/// only those who are shown are told of a use.
+async fn whole_table(
+    api: &Api,
+    others: &Others,
+    wanted: &Wanted,
+    mut at: Positions,
+    (skipped, limit): (usize, usize),
+) -> Result<CustomerTableJson, Failure> {
+    let start = |shard: u8| at.0.get(&shard).and_then(|at| at.parse::<u32>().ok()).unwrap_or(0) as usize;
+    let (own, first) = (others.own(), skipped + limit);
+    let url = |shard| others.url(ORDER).with("after", &start(shard).to_string()).with("first", &first.to_string());
+    let (order, mut orders) = join(own_order(api, wanted, start(own), first), others.get(|at| Some(url(at)))).await;
+    orders.push((own, order?));
+    let shares = merged::shares(&orders, skipped, limit);
+    let share = |shard: u8| {
+        let (before, on_it) = shares.get(&shard).copied().unwrap_or_default();
+        (start(shard) + before, on_it)
+    };
+    let url = |(after, limit): (usize, usize)| {
+        (limit > 0).then(|| others.url(TABLE).with("after", &after.to_string()).with("limit", &limit.to_string()))
+    };
+    let (after, count) = share(own);
+    let (table, mut tables) = join(own_table(api, wanted, after, count), others.get(|at| url(share(at)))).await;
+    tables.push((own, table?));
+    let missing = others.missing();
+    orders.retain(|(shard, _)| !missing.contains(shard));
+    let ends = Vec::from_iter(orders.iter().map(|(shard, order)| (*shard, share(*shard).0 + share(*shard).1, order)));
+    at.0.extend(ends.iter().map(|(shard, end, _)| (*shard, end.to_string())));
+    let found_on = |(shard, order): &(u8, CustomerOrderJson)| {
+        tables.iter().find(|(known, _)| known == shard).map_or(order.found, |(_, table)| table.found)
+    };
+    let found = orders.iter().map(found_on).sum();
+    let mut items = Vec::from_iter(tables.into_iter().flat_map(|(_, table)| table.items));
+    items.sort_by_cached_key(|one| Reverse(one.last.as_ref().map_or(&one.since, |last| &last.at).clone()));
+    Ok(CustomerTableJson {
+        next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
+        purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
+        found,
+        items,
+    })
+}
+
+/// Each of these purposes once. A customer can make one up, and nothing can be read for such a one.
+fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
+    let lent_for = lent_for.fold(BTreeSet::new(), |mut all, purpose| {
         all.insert(purpose);
         all
     });
-    // A customer can make up a purpose, and nothing can be read for such a one.
-    let known = Purpose::all().filter(|purpose| lent_for.contains(purpose));
-    let end = skipped as usize + people.len();
-    Ok(Json(CustomerTableJson {
-        next: (end < found.len()).then(|| end.to_string()),
-        found: found.len() - (people.len() - items.len()),
-        purposes: known.map(str::to_owned).collect(),
-        items,
-    }))
+    Purpose::all().filter(|purpose| lent_for.contains(purpose)).map(str::to_owned).collect()
+}
+
+/// The order of this shard's table, by which a node merges the tables of all shards. It counts no use.
+#[utoipa::path(get, path = "/v1/customers/order", responses((status = 200, body = CustomerOrderJson)),
+    params(("purpose" = Option<String>, Query), ("search" = Option<String>, Query), ("after" = Option<String>, Query),
+        ("first" = Option<u32>, Query, description = "How many rows are wanted. None by default.")))]
+async fn customer_order(api: Api, parameters: Parameters) -> Reply<CustomerOrderJson> {
+    let wanted = wanted(parameters.one("search")?.as_deref(), parameters.one("purpose")?.as_deref())?;
+    let number = |name| parameters.read::<usize>(name, "a number").map(Option::unwrap_or_default);
+    Ok(Json(own_order(&api, &wanted, number("after")?, number("first")?).await?))
+}
+
+async fn own_order(api: &Api, wanted: &Wanted, skipped: usize, first: usize) -> Result<CustomerOrderJson, Failure> {
+    let (roster, now) = (roster::current(api).await?, now(api));
+    let found = roster.find(wanted, now);
+    Ok(CustomerOrderJson {
+        found: found.len(),
+        purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
+        changed: found.iter().skip(skipped).take(first).map(|id| roster.people[id].changed.as_millis()).collect(),
+    })
 }
 
 /// Finds out who keeps confirmations of purges waiting.
@@ -129,10 +171,15 @@ impl Task for WhoHoldsPurges {
 
 /// What customers did last, and what waits for the company. It holds no lent value, and counts no use.
 #[utoipa::path(get, path = "/v1/customers/news", responses((status = 200, body = CustomerNewsJson)))]
-async fn customer_news(api: Api) -> Reply<CustomerNewsJson> {
+async fn customer_news(api: Api, others: Others) -> Reply<CustomerNewsJson> {
+    let (own, theirs) = join(own_news(&api), others.repeat()).await;
+    Ok(Json(theirs.into_iter().fold(own?, merged::news)))
+}
+
+async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
     let (activity, _) = api.run(RecentActivity).await?;
     let (purges, _) = api.run(WhoHoldsPurges).await?;
-    let (roster, now) = (roster::current(&api).await?, now(&api));
+    let (roster, now) = (roster::current(api).await?, now(api));
     let (mut connected, mut lending, mut requests, mut asks, mut doubted) = (0, 0, Vec::new(), Vec::new(), Vec::new());
     for (id, one) in &roster.people {
         connected += usize::from(one.state != PeerState::Closed);
@@ -148,8 +195,9 @@ async fn customer_news(api: Api) -> Reply<CustomerNewsJson> {
         request: request.long(),
         who: roster.who(*id),
         due: known_time(*due),
+        shard: None,
     });
-    Ok(Json(CustomerNewsJson {
+    Ok(CustomerNewsJson {
         connected,
         lending,
         deeds: activity.iter().map(|one| CustomerDeedJson { who: roster.who(one.person), did: one.into() }).collect(),
@@ -160,67 +208,5 @@ async fn customer_news(api: Api) -> Reply<CustomerNewsJson> {
         doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
         others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
         purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: known_time(since), systems }),
-    }))
-}
-
-/// Makes a CSV file of the customers that fit. It is recorded durably before the answer, and each customer whose values
-/// it holds is told.
-#[utoipa::path(post, path = "/v1/downloads", request_body = DownloadRequest,
-    responses((status = 200, body = CustomerFileJson)))]
-async fn download_customers(api: Api, Body(request): Body<DownloadRequest>) -> Reply<CustomerFileJson> {
-    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
-    let lang = Lang::ALL.into_iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
-    let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
-    let found = roster::current(&api).await?.find(&wanted, now(&api));
-    if found.is_empty() {
-        return Err(Refusal::NothingToDownload {}.into());
-    }
-    let id = DownloadId::random(&mut allod_platform::rng());
-    let file = request.file.filter(|file| !file.is_empty()).unwrap_or_else(|| {
-        let (stem, day) = (locale.text("customers-file-stem", []), locale.day_ahead(0));
-        format!("{stem}-{day}-{}.csv", id.short())
-    });
-    api.run(BeginDownload { id, file: file.clone(), purpose: wanted.purpose.clone() }).await?;
-    let mut sheet = Sheet::new(locale);
-    for people in found.chunks(WRITTEN_AT_ONCE) {
-        let purposes = Vec::from_iter(wanted.purpose.clone());
-        let mut views = roster::read(&api, people, Some(purposes), &Usage::Downloaded(id)).await?;
-        if wanted.purpose.is_none() {
-            views = roster::read(&api, people, None, &Usage::NoValues).await?;
-        }
-        let roster = roster::current(&api).await?;
-        views.iter().filter(|view| wanted.fits(view)).for_each(|view| sheet.add(&row(&roster, view, COLUMN_WRITTEN)));
-    }
-    let recorded = WrittenFileJson { download: id.long(), file, rows: sheet.rows() };
-    Ok(Json(CustomerFileJson { recorded, csv: sheet.written() }))
-}
-
-/// The downloads that are not yet deleted: first those that have to be, and then the newest.
-#[utoipa::path(get, path = "/v1/downloads", responses((status = 200, body = Items<DownloadJson>)))]
-async fn list_downloads(api: Api) -> Reply<Items<DownloadJson>> {
-    let (views, _) = api.run(ListDownloads).await?;
-    let roster = roster::current(&api).await?;
-    let shown = |DownloadView { download, due_for, is_cut }| DownloadJson {
-        download: download.id.long(),
-        file: download.file,
-        at: known_time(download.at),
-        purpose: download.purpose.map(|purpose| purpose.to_string()),
-        rows: download.people,
-        delete_for: due_for.into_iter().map(|id| roster.who(id)).collect(),
-        more: is_cut,
-    };
-    Ok(Json(Items::all(views.into_iter().map(shown).collect())))
-}
-
-/// Declares that a downloaded file and all its copies were deleted. It is then listed no more.
-#[utoipa::path(post, path = "/v1/downloads/{id}/gone", responses((status = 200, body = DoneJson)))]
-async fn forget_download(api: Api, PathPart(id): PathPart) -> Reply<DoneJson> {
-    let own = api.clone();
-    // A download that was forgotten by half would miss revocations, so this goes on if the caller hangs up.
-    let forgotten = api.node().to_its_end(|_| async move {
-        while !own.run(ForgetDownload(id.clone())).await?.0 {}
-        Ok(())
-    });
-    forgotten.await?;
-    Ok(Json(DoneJson::done()))
+    })
 }

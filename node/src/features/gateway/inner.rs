@@ -47,10 +47,14 @@ const OPEN: &[&str] = &[
     "rights",
     "search",
     "set",
+    "shards",
     "status",
     "sync",
     "terms",
+    "untold",
     "used",
+    "verify",
+    "watch",
 ];
 
 /// Answers a call whose path begins with [`CONTROL`].

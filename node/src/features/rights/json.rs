@@ -10,7 +10,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{letters::proceeding::LetterJson, probable::UnlinkedJson, right::RightWord};
-use crate::api::reply::{ToldJson, known_time};
+use crate::api::{
+    reply::{ToldJson, known_time},
+    shards::Listed,
+};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ValueEnum)]
 #[serde(rename_all = "lowercase")]
@@ -75,6 +78,10 @@ pub struct RequestJson {
     /// The `c-` id of who asks, in a request to us.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub person: Option<String>,
+    /// In a listing: its shard, if that is another than this node's. Customers choose the ids of their requests, so two
+    /// shards can have the same.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shard: Option<u8>,
     /// `in` or `out`.
     pub direction: String,
     pub right: RightWord,
@@ -98,6 +105,16 @@ pub struct RequestJson {
     pub in_doubt: bool,
     #[serde(flatten)]
     pub outcome: RightOutcomeJson,
+}
+
+impl Listed for RequestJson {
+    fn id(&self) -> &str {
+        &self.request
+    }
+
+    fn lies_on(&mut self, shard: u8) {
+        self.shard = Some(shard);
+    }
 }
 
 /// What our side should do next.
@@ -150,6 +167,7 @@ impl From<View> for RequestJson {
         Self {
             outcome: RightOutcomeJson::of(&request, transfer, copies_remain),
             person: (!request.is_ours).then(|| request.key().0.long()),
+            shard: None,
             request: request.shown.long(),
             next: request.end.is_none().then(|| NextStepJson {
                 what: what.to_owned(),

@@ -17,7 +17,7 @@ use crate::{
     client::{ClientError, Url},
     page::{
         Choice, Field, Item, Locale, NEAR, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi,
-        customer_path, get, go, indexed, post,
+        customer_path, get, go, indexed, on_shard, post,
         things::{self, kind_label},
     },
 };
@@ -74,8 +74,9 @@ pub fn standing(locale: &Locale, request: &RequestJson) -> Markup {
 /// Lists the requests that wait for the company's answer, the most urgent first.
 pub async fn queue(context: PageContext) -> Shown {
     let (locale, requests) = (&context.locale, context.all::<RequestJson>(&waiting(), LISTED_MAX).await?);
+    let title = context.counted(requests.len(), title(locale, &requests));
     let content = html! {
-        div.top { h1 { (title(locale, &requests)) } p.lead { (locale.word("page-queue-lead")) } }
+        div.top { h1 { (title) } p.lead { (locale.word("page-queue-lead")) } }
         (ledger(&context, &requests))
         p { a href=(EARLIER) { (locale.word("page-queue-earlier")) } }
     };
@@ -87,11 +88,10 @@ async fn earlier(context: PageContext) -> Shown {
     let mut requests: Vec<RequestJson> = context.all(&url, LISTED_MAX).await?;
     requests.retain(|request| request.next.is_none());
     requests.reverse();
+    let title = locale.word(if requests.is_empty() { "page-queue-no-earlier" } else { "page-queue-earlier" });
     let content = html! {
         (back(QUEUE, locale.word("page-queue")))
-        div.top {
-            h1 { (locale.word(if requests.is_empty() { "page-queue-no-earlier" } else { "page-queue-earlier" })) }
-        }
+        div.top { h1 { (context.counted(requests.len(), title)) } }
         (ledger(&context, &requests))
     };
     Ok(context.screen(Tab::Requests, &locale.text("page-queue-earlier", []), &content))
@@ -102,9 +102,10 @@ fn ledger(context: &PageContext, requests: &[RequestJson]) -> Markup {
     html! {
         ul.ledger {
             @for request in context.paged(requests) {
+                @let screen = on_shard(request.shard, &path(&request.request));
                 li {
                     div.row {
-                        h2.name { a href=(path(&request.request)) { (locale.word(&request.right.message("right"))) } }
+                        h2.name { a href=(screen) { (locale.word(&request.right.message("right"))) } }
                         @if let Some(answer) = &request.answer { p.end.soft { (locale.day(&answer.at)) } }
                     }
                     p.late[request.state == "overdue"] { (standing(locale, request)) }
@@ -188,7 +189,7 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Se
         }
         (systems(locale, &preview.systems, &preview.waiting_for))
         @if preview.is_partial() { p { b { (locale.word("rights-system-makes-partial")) } } }
-        @if is_open { (form(context, request, &preview, typed)) }
+        @if is_open { (context.one_shard_note("page-shards-request")) (form(context, request, &preview, typed)) }
     };
     Ok(context.screen(Tab::Requests, &locale.text(&request.right.message("right"), []), &content))
 }

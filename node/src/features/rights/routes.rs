@@ -14,7 +14,7 @@ use super::{
     probable::{self, GuessesJson, Sought},
 };
 use crate::{
-    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told},
+    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, shards::Others, told},
     features::companies::who,
 };
 
@@ -38,17 +38,24 @@ async fn request_right(api: Api, Body(new): Body<NewRightRequest>) -> Reply<Sent
     Ok(api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)?)
 }
 
-/// Requests both ways, oldest first.
+/// Requests both ways, oldest first, of all shards.
 #[utoipa::path(get, path = "/v1/rights", responses((status = 200, body = Items<RequestJson>)),
     params(("direction" = Option<String>, Query, description = "`in` or `out`"),
         ("waiting" = Option<bool>, Query, description = "Only those that wait for our answer, by due date"), Paged))]
-async fn list_rights(api: Api, parameters: Parameters) -> Reply<Items<RequestJson>> {
+async fn list_rights(api: Api, others: Others, parameters: Parameters) -> Reply<Items<RequestJson>> {
     let ours = parameters.word("direction", &[("in", false), ("out", true)])?;
-    let page = parameters.page()?;
-    if parameters.flag("waiting")? {
-        return Ok(Json(Items::of(api.run(rights::ListWaiting(page)).await?.0)));
-    }
-    Ok(letters::list(&api, ours, page).await.map(Json)?)
+    let (page, is_waiting) = (parameters.page()?, parameters.flag("waiting")?);
+    let own = if is_waiting {
+        Items::of(api.run(rights::ListWaiting(others.own_page(&page))).await?.0)
+    } else {
+        letters::list(&api, ours, others.own_page(&page)).await?
+    };
+    let is_by_due = is_waiting || ours == Some(false);
+    let order = |request: &RequestJson| {
+        let due = request.next.as_ref().filter(|_| is_by_due).map(|_| request.due.clone());
+        (due.is_none(), due, request.asked.clone())
+    };
+    Ok(Json(others.merge(&page, own, order).await))
 }
 
 /// One request.

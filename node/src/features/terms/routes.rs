@@ -21,6 +21,7 @@ use super::{
     letter, receipt,
 };
 use crate::{
+    api::shards::{Listed, Others},
     api::{
         Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, input::read_purpose,
         json::TermsChoiceJson, read_time, routes, told,
@@ -198,14 +199,25 @@ async fn list(api: &Api, parameters: Parameters, state: Option<terms::State>) ->
     Ok(terms::List { peer, state, page: parameters.page()? })
 }
 
-/// Proposals, oldest first.
+/// Proposals, oldest first, of all shards.
 #[utoipa::path(get, path = "/v1/proposals", responses((status = 200, body = Items<ProposalJson>)),
     params(("who" = Option<String>, Query),
         ("state" = Option<String>, Query, description = "`proposed` or `countered`"), Paged))]
-async fn list_proposals(api: Api, parameters: Parameters) -> Reply<Items<ProposalJson>> {
+async fn list_proposals(api: Api, others: Others, parameters: Parameters) -> Reply<Items<ProposalJson>> {
     let state =
         parameters.word("state", &[("proposed", terms::State::Proposed), ("countered", terms::State::Countered)])?;
-    Ok(Json(Items::of(api.run(list(&api, parameters, state).await?).await?.0)))
+    let mut wanted = list(&api, parameters, state).await?;
+    // A name is one shard's own.
+    let (others, page) = (if wanted.peer.is_some() { Others::default() } else { others }, wanted.page.clone());
+    wanted.page = others.own_page(&page);
+    let own = Items::of(api.run(wanted).await?.0);
+    Ok(Json(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.clone()).await))
+}
+
+impl Listed for ProposalJson {
+    fn id(&self) -> &str {
+        &self.proposal
+    }
 }
 
 /// One proposal, by its own id or that of its agreement.

@@ -38,10 +38,17 @@ pub async fn breach(session: &Session, args: BreachArgs) -> Done {
     if consent == Consent::Asked {
         let touched = answers::read::<BreachToldJson>(&report(true).await?)?.untold.len();
         let facts = Facts::none().number("count", touched as u64).text("text", &args.text);
+        session.remark_missing();
         asking::confirm_or_end(session, consent, "watching-ask", &facts).await?;
     }
     let answer = report(args.dry_run).await?;
-    let Some(BreachToldJson { told, untold }) = screen.json_or(&answer)? else { return Ok(()) };
+    if let Some(answer) = screen.json_or(&answer)? {
+        say_told(screen, answer)?;
+    }
+    if args.dry_run { Ok(()) } else { session.fail_if_missing("watching-shards-missing") }
+}
+
+fn say_told(screen: &Screen, BreachToldJson { told, untold }: BreachToldJson) -> Done {
     screen.say("watching-touched", &Facts::none().number("count", (told.len() + untold.len()) as u64))?;
     let names =
         |has_it| told.iter().filter(|one| (one.state == "delivered") == has_it).map(|one| one.peer.clone()).collect();

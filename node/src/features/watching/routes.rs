@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use allod_core::failure::Failure;
 use allod_protocol::exchanges::{
     breach::{self, Tell, View},
     rules::sort_of,
@@ -12,7 +13,7 @@ use utoipa::ToSchema;
 
 use crate::api::{
     Api, Body, DoneJson, Items, PathPart, Reply, Routes, ToldJson, input::selectors, known_time, read_time, routes,
-    time, told,
+    shards::Others, time, told,
 };
 
 pub fn routes() -> Routes {
@@ -76,11 +77,21 @@ impl From<View> for BreachJson {
     }
 }
 
-/// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption it can be
-/// repeated.
+/// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption, or if a
+/// shard was missing, it can be repeated.
 #[utoipa::path(post, path = "/v1/breaches", request_body = BreachRequest,
     responses((status = 200, body = BreachToldJson)))]
-async fn report_breach(api: Api, Body(new): Body<BreachRequest>) -> Reply<BreachToldJson> {
+async fn report_breach(api: Api, others: Others, Body(new): Body<BreachRequest>) -> Reply<BreachToldJson> {
+    let (own, theirs) = futures::future::join(tell(&api, new), others.repeat::<BreachToldJson>()).await;
+    let mut all = own?;
+    for (_, BreachToldJson { told, untold }) in theirs {
+        all.told.extend(told);
+        all.untold.extend(untold);
+    }
+    Ok(Json(all))
+}
+
+async fn tell(api: &Api, new: BreachRequest) -> Result<BreachToldJson, Failure> {
     let since = new.since.as_deref().map(read_time).transpose()?;
     let mut page =
         Tell { selectors: selectors(&new.selectors)?, since, text: new.text, dry_run: new.dry_run, after: None };
@@ -90,7 +101,7 @@ async fn report_breach(api: Api, Body(new): Body<BreachRequest>) -> Reply<Breach
         all.untold.extend(touched.into_iter().filter(|name| peers.iter().all(|told| told.peer != *name)));
         all.told.extend(told(peers));
         if next.is_none() {
-            return Ok(Json(all));
+            return Ok(all);
         }
         page.after = next;
     }

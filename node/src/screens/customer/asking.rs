@@ -102,6 +102,7 @@ async fn form_for_all(context: &PageContext, sent: &Sent) -> Shown {
                     "stopped" => { p.late { (locale.say("page-serve-all-stopped", asked())) } }
                     _ => { p.lead { (locale.say("ask-everybody-done", asked())) } }
                 }
+                @if !round.left_out.is_empty() { p.late { (locale.word("page-shards-not-asked")) } }
                 (summary(locale, &round))
                 @if is_running { p { a href=(ALL) { (locale.word("page-look-again")) } } }
             }
@@ -128,7 +129,8 @@ async fn ask_all(mut context: PageContext, sent: Sent) -> Shown {
             ask["dry_run"] = (!sends).into();
             match context.try_post_for::<RoundJson>(&Url::new(ROUTE), ask).await {
                 Err(error) => Some(late(context.refusal(&error)?)),
-                Ok(_) if sends => return Ok(go(ALL)),
+                Ok(_) if sends && context.is_complete() => return Ok(go(ALL)),
+                Ok(_) if sends => return Ok(context.tell(ALL, late(context.locale.word("page-shards-not-asked")))),
                 Ok(counted) => return confirm(&context, &sent, &counted),
             }
         }
@@ -138,9 +140,10 @@ async fn ask_all(mut context: PageContext, sent: Sent) -> Shown {
 
 fn confirm(context: &PageContext, sent: &Sent, counted: &RoundJson) -> Shown {
     let (locale, count) = (&context.locale, || [("count", counted.asked.into())]);
+    let title = locale.say("page-serve-all-confirm", count());
     let content = html! {
         (back(ALL, locale.word("page-serve-all")))
-        div.top { h1 { (locale.say("page-serve-all-confirm", count())) } }
+        div.top { h1 { (context.counted(counted.asked as usize, title)) } }
         div.tight {
             (summary(locale, counted))
             @if let Some(reason) = sent.some("reason") { p { q { (bdi(reason)) } } }

@@ -115,6 +115,7 @@ async fn report(mut context: PageContext, sent: Sent) -> Shown {
         let new = json!({ "selectors": selectors, "since": since, "text": text, "dry_run": !sends });
         match context.try_post_for::<BreachToldJson>(&Url::new("/v1/breaches"), new).await {
             Err(error) => Some(late(context.refusal(&error)?)),
+            Ok(answer) if sends && !context.is_complete() => return unfinished(&context, &sent, &answer),
             Ok(answer) if sends => return Ok(context.tell(HERE, outcome(&context.locale, &answer))),
             Ok(answer) => return confirm(&context, &sent, &selectors, answer.untold.len()),
         }
@@ -127,7 +128,7 @@ fn confirm(context: &PageContext, sent: &Sent, selectors: &[String], count: usiz
     let content = html! {
         (back(HERE, locale.word("page-serve-leak")))
         div.top {
-            h1 { (locale.say("page-serve-leak-confirm", [("count", count.into())])) }
+            h1 { (context.counted(count, locale.say("page-serve-leak-confirm", [("count", count.into())]))) }
             p.lead { (mention_theirs(locale, &texts(selectors))) }
             p { q { (bdi(sent.one("text"))) } }
         }
@@ -138,12 +139,36 @@ fn confirm(context: &PageContext, sent: &Sent, selectors: &[String], count: usiz
         }
         p { (locale.word("watching-authority")) }
         form.actions method="post" action=(context.to(HERE)) {
-            @for value in sent.all("what") { input type="hidden" name="what" value=(value); }
-            @for name in INPUTS { input type="hidden" name=(name) value=(sent.one(name)); }
+            (hidden(sent))
             @if count > 0 {
                 button name="step" value="send" { (locale.say("page-serve-leak-send", [("count", count.into())])) }
             }
             button.second name="step" value="change" { (locale.word("page-change-it")) }
+        }
+    };
+    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))
+}
+
+fn hidden(sent: &Sent) -> Markup {
+    html! {
+        @for value in sent.all("what") { input type="hidden" name="what" value=(value); }
+        @for name in INPUTS { input type="hidden" name=(name) value=(sent.one(name)); }
+    }
+}
+
+/// Keeps the report at hand while a shard has not passed it on. A customer stores a repeated one once.
+fn unfinished(context: &PageContext, sent: &Sent, answer: &BreachToldJson) -> Shown {
+    let (locale, missing) = (&context.locale, context.client.missing().take());
+    let content = html! {
+        (back(HERE, locale.word("page-serve-leak")))
+        div.top { h1 { (locale.word("page-shards-leak-title")) } p { q { (bdi(sent.one("text"))) } } }
+        div.note.bad role="alert" {
+            p { b { (locale.word("page-shards-leak-again")) } } p { (context.tell_operator(&missing)) }
+        }
+        p { (outcome(locale, answer)) }
+        form.actions method="post" action=(context.to(HERE)) {
+            (hidden(sent))
+            button name="step" value="send" { (locale.word("page-shards-leak-do")) }
         }
     };
     Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))

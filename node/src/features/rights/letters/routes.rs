@@ -103,6 +103,7 @@ fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> Reques
         request: proceeding.request.clone(),
         who: proceeding.who.clone(),
         person: None,
+        shard: None,
         direction: "out".to_owned(),
         right: proceeding.right,
         paths: proceeding.paths.clone(),

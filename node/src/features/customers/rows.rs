@@ -1,0 +1,37 @@
+//! What the table of customers and its downloads share: who is looked for, and the row of one customer.
+
+use allod_core::failure::Failure;
+use allod_protocol::{model::time::Timestamp, step::command::PersonView};
+
+use super::{
+    json::{ListedCustomerJson, ListedLoanJson},
+    roster::{Roster, Wanted},
+};
+use crate::api::{Api, bad_parameter, input::read_purpose, known_time};
+
+/// The route that says how many customers of one shard fit, and in which order.
+pub const ORDER: &str = "/v1/customers/order";
+/// The longest search, in bytes.
+const SEARCH_MAX_BYTES: usize = 256;
+
+pub fn wanted(search: Option<&str>, purpose: Option<&str>) -> Result<Wanted, Failure> {
+    let search = search.unwrap_or_default();
+    if search.len() > SEARCH_MAX_BYTES {
+        return Err(bad_parameter("search", &format!("is longer than {SEARCH_MAX_BYTES} bytes")));
+    }
+    Ok(Wanted::new(search, purpose.map(read_purpose).transpose()?))
+}
+
+pub fn now(api: &Api) -> Timestamp {
+    api.node().clock().now().wall
+}
+
+pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {
+    ListedCustomerJson {
+        who: roster.who(view.id),
+        state: view.state.as_str().to_owned(),
+        since: known_time(view.since),
+        lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
+        last: roster.people.get(&view.id).and_then(|known| known.standing.last.as_ref()).map(Into::into),
+    }
+}

@@ -1,0 +1,87 @@
+//! Routes under `/v1/shards`, which name a company's shards and find the one that has a customer's id.
+
+use allod_gateway::shards::homes_of;
+use allod_protocol::{
+    exchanges::rights::{Request, RequestId},
+    model::{
+        id::{AskId, GrantId, RelationshipId},
+        refusal::{Code, Refusal},
+    },
+    peer::{case::Case, relationship::Relationship},
+    sharing::{ask::Ask, grant::Grant, terms},
+    step::{
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+use axum::Json;
+
+use crate::{
+    api::{
+        Api, PathPart, Reply, Routes,
+        json::{ShardsJson, WhereJson},
+        routes,
+        shards::{Others, away},
+    },
+    client::shards::listed,
+};
+
+/// The prefix of an id, and its 26 letters.
+const WHOLE_LENGTH: usize = 28;
+
+pub fn routes() -> Routes {
+    routes!("customers", [list_shards, find_shard])
+}
+
+/// This node's shard, and all of the company's. Without PostgreSQL there is only shard 0.
+#[utoipa::path(get, path = "/v1/shards", responses((status = 200, body = ShardsJson)))]
+async fn list_shards(api: Api) -> Reply<ShardsJson> {
+    let Some(known) = api.shards() else { return Ok(Json(ShardsJson { shard: 0, shards: vec![0] })) };
+    let shards = Vec::from_iter(known.members().iter().map(|member| member.row.shard));
+    if shards.is_empty() { Err(known.unknown().into()) } else { Ok(Json(ShardsJson { shard: known.own(), shards })) }
+}
+
+/// Refuses unless this shard has an id that begins so.
+#[derive(Debug)]
+struct Find(String);
+
+impl Task for Find {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        match self.0.get(..2).unwrap_or_default() {
+            RelationshipId::PREFIX => Relationship::named(tx, &self.0).map(drop),
+            RequestId::PREFIX => Request::named(tx, &self.0).map(drop),
+            AskId::PREFIX => Ask::named(tx, &self.0).map(drop),
+            GrantId::PREFIX => Grant::named(tx, &self.0).map(drop),
+            _ => terms::Show(self.0).run(tx).map(drop),
+        }
+    }
+}
+
+/// The shard of a relationship, request, ask, grant, proposal or agreement, by its id or a beginning of it. It is
+/// `unreachable` while a shard that may have it does not answer.
+#[utoipa::path(get, path = "/v1/shards/{id}", responses((status = 200, body = WhereJson)))]
+async fn find_shard(api: Api, mut others: Others, PathPart(id): PathPart) -> Reply<WhereJson> {
+    let mut found = match api.run(Find(id.clone())).await {
+        Err(failure) if failure.code == Code::NotFound => Vec::new(),
+        // The call that follows says that several ids of this shard fit.
+        Err(failure) if failure.code != Code::Usage => return Err(failure.into()),
+        _ => vec![others.own()],
+    };
+    let is_whole = id.len() == WHOLE_LENGTH;
+    if let Some((person, shards)) = RelationshipId::whole(&id).zip(api.shards()) {
+        let homes = homes_of(person.as_bytes(), &shards.members());
+        others.retain(|shard| homes.contains(&shard));
+    }
+    if found.is_empty() || !is_whole {
+        found.extend(others.repeat::<WhereJson>().await.into_iter().filter_map(|(_, answer)| answer.shard));
+    }
+    match (&found[..], others.missing().first()) {
+        ([], Some(shard)) => Err(away(*shard).into()),
+        ([_, _, ..], _) if !is_whole => {
+            Err(Refusal::Ambiguous { beginning: id, fits: format!("shards {}", listed(&found)) }.into())
+        }
+        _ => Ok(Json(WhereJson { shard: found.first().copied() })),
+    }
+}

@@ -1,0 +1,81 @@
+//! Commands of a company with several shards. One that names an id runs whole on the shard that has it, since it may go
+//! on by a name, and names are each shard's own.
+
+use allod_protocol::model::refusal::Code;
+use allod_store::postgres::MARKS_FILE;
+use clap::ArgMatches;
+
+use crate::{
+    api::json::{ShardsJson, WhereJson},
+    cli::{CliError, Done, Session},
+    client::Url,
+    messages::Facts,
+};
+
+/// The arguments that can name a customer, or something of theirs.
+const NAMING: [&str; 11] =
+    ["peer", "who", "old", "from", "about", "target", "request", "ask", "grant", "proposal", "id"];
+/// The beginnings of the ids that `/v1/shards/{id}` finds.
+const FOUND: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
+/// The commands that cover this node's shard only, unless they name an id.
+const OF_ONE_SHARD: [&str; 12] = [
+    "peers",
+    "grants",
+    "asks",
+    "used",
+    "access",
+    "agreements",
+    "log",
+    "watch",
+    "list",
+    "export",
+    "import",
+    "customer-list",
+];
+
+/// What a command names, with its subcommands.
+fn named(matches: &ArgMatches) -> Vec<&str> {
+    let values = NAMING.iter().filter_map(|name| matches.try_get_raw(name).ok()?).flatten();
+    let below = matches.subcommand().into_iter().flat_map(|(_, below)| named(below));
+    values.filter_map(|value| value.to_str()).chain(below).collect()
+}
+
+/// Keeps the session to the shard of the id that the command names, or says that it covers this node's shard only.
+/// Returns whether it names a customer by something else, which only this node's shard is asked for.
+pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
+    let (verb, named) = (matches.subcommand_name().unwrap_or_default(), named(matches));
+    if named.is_empty() && !OF_ONE_SHARD.contains(&verb) || !session.home.join(MARKS_FILE).exists() {
+        return Ok(false);
+    }
+    // If the node does not answer this, the command meets the same failure, and reports it.
+    let Ok(ShardsJson { shard, shards }) = session.client.fetch(&Url::new("/v1/shards")).await else {
+        return Ok(false);
+    };
+    if shards.len() == 1 {
+        return Ok(false);
+    }
+    let facts = |shard: u8| Facts::none().number("shard", shard.into()).number("count", shards.len() as u64);
+    if let Some(id) = named.iter().find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix))) {
+        let found = session.client.afresh().fetch::<WhereJson>(&Url::new("/v1/shards").part(id)).await;
+        if let Some(shard) = found.map_err(|error| session.explain(error))?.shard {
+            session.client.keep_to(shard);
+            if verb == "rights" {
+                session.screen.remark("shards-records-of-one", &facts(shard));
+            }
+        }
+        return Ok(false);
+    }
+    if OF_ONE_SHARD.contains(&verb) {
+        session.screen.remark("shards-only-this", &facts(shard));
+        return Ok(false);
+    }
+    Ok(named.iter().any(|name| name.get(1..2) != Some("-")))
+}
+
+/// Says which shards an answer has left out, or why a name may not have been found.
+pub fn after(session: &Session, outcome: &Done, is_by_name: bool) {
+    session.remark_missing();
+    if is_by_name && matches!(outcome, Err(CliError::Failed(failure)) if failure.code() == Code::NotFound) {
+        session.screen.remark("shards-names", &Facts::none());
+    }
+}

@@ -1,0 +1,94 @@
+//! A browser test of the page of a company with two shards, of which the other one stops.
+
+use allod_tests::process::{
+    Company, Engine, World,
+    browser::{Browser, Habits},
+    postgres::Postgres,
+    until,
+};
+
+use super::{BUTTON, RUNS};
+use crate::{answering::asks, shop_shards::two_shards};
+
+#[test]
+fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
+    let Some(postgres) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(RUNS[0])) else { return };
+    browser.audits = true;
+    let ([shop, mut second], [_ana, ben, _cleo]) = two_shards(&world, &Company::at(&world, &postgres.url()));
+    browser.go(shop.does("open --print")["url"].as_str().unwrap());
+    let request = asks(&ben, &second, "access");
+    browser.awaits(".needs", "Ben");
+    browser.look("shards-today");
+
+    browser.go("/customers?q=ben");
+    browser.follow("table a");
+    browser.follow("a[href$='/invoice']");
+    browser.fill("#number", "7");
+    browser.fill("#total", "42");
+    browser.follow(BUTTON);
+    browser.follow("#records a");
+    browser.awaits("#link", "Ben");
+    assert_eq!((shop.items("list invoice").len(), second.items("list invoice").len()), (0, 1));
+    browser.follow("#link a");
+    browser.click("[name=purpose]");
+    browser.follow("#lent button");
+    browser.awaits(".record", "3 quai des Tanneurs");
+    browser.follow("main .back");
+    browser.follow("#given a");
+    browser.follow(BUTTON);
+    until("the gift has ended", 20, || second.items("grants --given")[0]["state"] == "revoked");
+
+    browser.go("/requests");
+    browser.follow(".ledger a");
+    browser.look("shards-request");
+    browser.click("#outcome-done");
+    browser.follow("main form > .actions button");
+    assert_eq!(second.does(&format!("rights show {request}"))["state"], "answered");
+    for screen in ["data", "data?q=42", "customer-list"] {
+        browser.go(&format!("/{screen}"));
+        browser.follow("a[href^='/shard/1/']");
+        browser.awaits("main", "of group 1");
+    }
+    browser.look("shards-list");
+
+    let his = format!("/customers/{}", second.does("peers show Ben")["id"].as_str().unwrap());
+    browser.go("/customers");
+    browser.awaits("h1", "3 customers");
+    second.stop();
+    browser.awaits("#missing", "shard 1");
+    while_the_second_is_down(&browser, &his);
+    drop(browser);
+
+    crate::insights::enter(&shop).submit("/settings", "/settings/language", "lang=fr");
+    let mut browser = Browser::start(world.place(), Habits::of(0b00110)).unwrap();
+    browser.audits = true;
+    browser.go(shop.does("open --print")["url"].as_str().unwrap());
+    while_the_second_is_down(&browser, &his);
+    second.start();
+    until("the shard is back", 60, || shop.does("customers")["missing"].is_null());
+    browser.follow("[value=send]");
+    until("Ben has the notice", 90, || !ben.items("breaches").is_empty());
+}
+
+/// Ends on the screen that offers to send the report of a leak again.
+fn while_the_second_is_down(browser: &Browser, his: &str) {
+    let says = |english, french| if browser.habits.french { french } else { english };
+    for (path, name) in [("/", "today"), ("/customers", "customers"), ("/requests", "requests")] {
+        browser.go(path);
+        browser.awaits("#missing", says("shard 1", "partition 1"));
+        browser.look(&format!("shards-down-{name}"));
+    }
+    browser.awaits("h1", says("Not everything", "Tout ne peut pas"));
+    browser.go(his);
+    browser.awaits("[role=alert]", says("shard 1", "partition 1"));
+    browser.look("shards-down-customer");
+    browser.go("/shop/leak");
+    browser.click("#everything");
+    browser.fill("#text", "A laptop was stolen.");
+    browser.follow(BUTTON);
+    browser.follow("[value=send]");
+    browser.awaits("h1", says("not been told", "pas encore prévenus"));
+    browser.look("shards-down-leak");
+}

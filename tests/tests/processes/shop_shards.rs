@@ -1,0 +1,93 @@
+//! A test that the commands of one shard's node reach the customers of all, or say whom they leave out.
+
+use allod_tests::process::{Company, Engine, Member, Node, World, postgres::Postgres, until};
+use serde_json::{Value, json};
+
+use super::{answering::asks, shop::customer};
+
+/// A company of two shards, with Ana on the first, and Ben and Cleo on the second. All lend an address.
+pub fn two_shards(world: &World, company: &Company) -> ([Member; 2], [Node; 3]) {
+    let (shop, second) = (company.first("shop"), company.new_shard("second").started());
+    for node in [&shop, &second] {
+        until("each shard reaches the other", 60, || {
+            let knows = node.types("peers").stderr.contains("only shard");
+            knows && node.tries("customers").is_ok_and(|all| all["missing"].is_null())
+        });
+    }
+    let ben = customer(world, &second, "Ben", ["3 quai des Tanneurs", "Lyon"]);
+    let ana = customer(world, &shop, "Ana", ["12 rue Oberkampf", "Paris"]);
+    let cleo = customer(world, &second, "Cleo", ["8 rue des Glycines", "Lyon"]);
+    ([shop, second], [ana, ben, cleo])
+}
+
+fn names(listing: &Value) -> Vec<&str> {
+    listing["items"].as_array().unwrap().iter().map(|row| row["who"]["name"].as_str().unwrap()).collect()
+}
+
+/// The pages of a listing, one item at a time.
+fn one_by_one(node: &Node, command: &str) -> Value {
+    let (mut page, mut items) = (node.does(&format!("{command} --limit 1")), Vec::new());
+    loop {
+        items.extend(page["items"].as_array().unwrap().clone());
+        let Some(next) = page["next"].as_str() else { return json!({ "items": items }) };
+        page = node.does(&format!("{command} --limit 1 --after {next}"));
+    }
+}
+
+#[test]
+fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
+    let Some(postgres) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let ([shop, mut second], [ana, ben, cleo]) = two_shards(&world, &Company::at(&world, &postgres.url()));
+    assert_eq!(names(&one_by_one(&shop, "customers")), ["Cleo", "Ana", "Ben"]);
+    let found = shop.does("customers --purpose delivery --search lyon");
+    assert_eq!(names(&found), ["Cleo", "Ben"]);
+    let his = found["items"][1]["who"]["person"].as_str().unwrap();
+
+    // Ana gets his name on her own shard, where a command that went on by name would meet her.
+    shop.does("peers rename Ana Ben");
+    shop.does(&format!("set invoice/7/total=42 --about {}", &his[..10]));
+    assert_eq!((shop.items("list invoice").len(), second.items("list invoice").len()), (0, 1));
+    assert!(shop.types("forget Cleo --yes").stderr.contains("this shard only"));
+
+    let requests = [asks(&ben, &shop, "access"), asks(&ana, &second, "access")];
+    let listed = one_by_one(&shop, "rights --in");
+    assert_eq!(
+        Vec::from_iter(listed["items"].as_array().unwrap().iter().map(|one| &one["request"])),
+        [&requests[0], &requests[1]]
+    );
+    shop.does(&format!("rights answer {} done --yes", requests[0]));
+    until("Ben has his invoice", 30, || ben.types("export").said().contains("invoice"));
+
+    let file = world.place().join("round.csv");
+    assert_eq!(shop.does(&format!("customers --purpose delivery --csv {}", file.display()))["rows"], 3);
+    assert!(std::fs::read_to_string(file).unwrap().contains("8 rue des Glycines"));
+    cleo.does("revoke shop --yes");
+    until("the file is due", 30, || shop.items("downloads")[0]["delete_for"][0]["name"] == "Cleo");
+    let [download] = &shop.items("downloads")[..] else { panic!("one file is one line") };
+    assert_eq!(download["rows"], 3);
+    shop.does(&format!("downloads gone {}", download["download"].as_str().unwrap()));
+    assert!(second.items("downloads").is_empty());
+    let ask = "ask everybody contact/me/phone --purpose delivery --yes";
+    assert_eq!(shop.does(ask)["asked"], 3);
+
+    second.stop();
+    let rest = shop.does("customers");
+    assert_eq!((names(&rest).len(), &rest["missing"]), (1, &json!([1])));
+    assert!(shop.types("rights").good().stderr.contains("Shard 1 does not answer"));
+    for line in [format!("peers show {his}"), format!("rights show {}", requests[0])] {
+        assert_eq!(shop.refused(&line).code, "unreachable");
+    }
+    let leak = "breach contact/me/city --text Stolen --yes";
+    for line in [ask, leak] {
+        let outcome = shop.types(line);
+        assert!(outcome.exit == 8 && outcome.stderr.contains("customers of shard 1"), "{}", outcome.stderr);
+    }
+    second.start();
+    until("all are told", 60, || shop.tries(leak).is_ok());
+    for person in [&ana, &ben] {
+        until("each has the notice once", 90, || person.items("breaches").len() == 1);
+    }
+    shop.does(&format!("forget {his} --yes"));
+    assert_eq!([&shop, &second].map(|node| node.does("peers show Ben")["state"].clone()), ["paired", "closed"]);
+}
