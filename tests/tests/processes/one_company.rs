@@ -87,6 +87,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     ana.does(&format!("revoke {grant}"));
     first.does("systems add crm");
     first.does("keys remove old");
+    assert_eq!(first.does("systems")["missing"], json!([1]));
     // It can't read the new rows at first, as if the database were slow.
     database.sql("ALTER TABLE allod_store.company RENAME value TO hidden");
     second.start();
@@ -98,6 +99,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     assert_eq!(status(&second, &old), 401);
     awaits_revocation(&second, &ana);
     assert!(!is_purged(&second, &grant));
+    until("the listing counts both shards", 60, || first.items("systems")[0]["behind"] == 1);
     first.does("systems remove crm --yes");
     awaits_purge(&ana, &grant);
 }
@@ -130,7 +132,7 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     second.kill();
 
     let lock = database.lock("allod.lent WHERE fields->>'city' = 'Brest'");
-    first.does("mirror remove");
+    assert_eq!(first.does("mirror remove")["waiting"], json!([1]));
     awaits_cities(&database, "Brest");
     ben.does(&format!("revoke {bens}"));
     awaits_revocation(&third, &ben);

@@ -6,7 +6,7 @@ use allod_core::failure::NodeRefusal;
 use allod_gateway::shards::CONTROL;
 use axum::{
     Router,
-    http::{Request, Uri},
+    http::{Method, Request, Uri},
     response::{IntoResponse, Response},
 };
 use hyper::body::Incoming;
@@ -57,9 +57,12 @@ const OPEN: &[&str] = &[
     "watch",
 ];
 
+/// The listings that another node may read, to add up what each shard counts. They hold no secret.
+const COUNTED: [&str; 3] = ["/v1/keys", "/v1/mirror", "/v1/systems"];
+
 /// Answers a call whose path begins with [`CONTROL`].
 pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace) -> Response {
-    let Some(uri) = opened(request.uri()) else {
+    let Some(uri) = opened(request.method(), request.uri()) else {
         return ApiError::from(NodeRefusal::GatewayNoRoute { path: shown(request.uri()) }).into_response();
     };
     *request.uri_mut() = uri;
@@ -68,9 +71,10 @@ pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace)
 }
 
 /// The address as the control socket has it, if it is open.
-fn opened(uri: &Uri) -> Option<Uri> {
+fn opened(method: &Method, uri: &Uri) -> Option<Uri> {
     let uri: Uri = uri.path_and_query()?.as_str().strip_prefix(CONTROL)?.parse().ok()?;
-    OPEN.contains(&uri.path().strip_prefix("/v1/")?.split('/').next()?).then_some(uri)
+    let is_counted = method == Method::GET && COUNTED.contains(&uri.path());
+    (is_counted || OPEN.contains(&uri.path().strip_prefix("/v1/")?.split('/').next()?)).then_some(uri)
 }
 
 #[cfg(test)]
@@ -79,11 +83,12 @@ mod tests {
 
     #[test]
     fn another_node_reaches_customers_and_never_the_home() {
-        let opened = |path: &str| opened(&format!("{CONTROL}/v1/{path}").parse().unwrap());
-        assert_eq!(opened("peers/ana?limit=1").unwrap(), "/v1/peers/ana?limit=1");
+        let opened = |method, path: &str| opened(&method, &format!("{CONTROL}/v1/{path}").parse().unwrap());
+        assert_eq!(opened(Method::GET, "peers/ana?limit=1").unwrap(), "/v1/peers/ana?limit=1");
         for path in "export backup backups stop lock unlock passphrase open query import keys agents mirror".split(' ')
         {
-            assert_eq!(opened(path), None, "{path}");
+            assert_eq!(opened(Method::POST, path), None, "{path}");
+            assert_eq!(opened(Method::GET, path).is_some(), ["keys", "mirror"].contains(&path), "{path}");
         }
     }
 }

@@ -14,7 +14,7 @@ use rand_core::Rng;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, read_time, routes, time};
+use crate::api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, read_time, routes, shards::Others, time};
 
 /// The beginning of every secret, by which scanners of source code can find one.
 const SECRET_PREFIX: &str = "allod_";
@@ -104,10 +104,17 @@ impl From<SystemView> for SystemJson {
     }
 }
 
-/// The keys of the gateway, without their secrets.
+/// The keys of the gateway, without their secrets, each with its last use on any shard.
 #[utoipa::path(get, path = "/v1/keys", responses((status = 200, body = Items<KeyJson>)))]
-async fn key_list(api: Api) -> Reply<Items<KeyJson>> {
-    Ok(Json(Items::all(api.run(ListKeys).await?.0)))
+async fn key_list(api: Api, others: Others) -> Reply<Items<KeyJson>> {
+    let mut keys = Items::<KeyJson>::all(api.run(ListKeys).await?.0);
+    let at = |key: &KeyJson| read_time(key.last_use.as_deref()?).ok();
+    for theirs in others.repeat::<Items<KeyJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
+        if let Some(ours) = keys.items.iter_mut().find(|ours| ours.key == theirs.key && at(ours) < at(&theirs)) {
+            ours.last_use = theirs.last_use;
+        }
+    }
+    Ok(Json(keys))
 }
 
 /// Makes a key of the gateway.
@@ -129,10 +136,20 @@ async fn key_remove(api: Api, PathPart(id): PathPart) -> Reply<KeyJson> {
     Ok(Json(api.run(RemoveKey(id)).await?.0.into()))
 }
 
-/// The systems that purges wait for.
+/// The systems that purges wait for, on any shard.
 #[utoipa::path(get, path = "/v1/systems", responses((status = 200, body = Items<SystemJson>)))]
-async fn system_list(api: Api) -> Reply<Items<SystemJson>> {
-    Ok(Json(Items::all(api.run(ListSystems).await?.0)))
+async fn system_list(api: Api, others: Others) -> Reply<Items<SystemJson>> {
+    let mut systems = Items::<SystemJson>::all(api.run(ListSystems).await?.0);
+    for theirs in others.repeat::<Items<SystemJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
+        match systems.items.iter_mut().find(|ours| ours.system == theirs.system) {
+            Some(ours) => {
+                ours.behind = ours.behind.saturating_add(theirs.behind);
+                ours.oldest = ours.oldest.take().into_iter().chain(theirs.oldest).min_by_key(|at| read_time(at).ok());
+            }
+            None => systems.items.push(theirs),
+        }
+    }
+    Ok(Json(systems))
 }
 
 /// Registers a system. From then on no purge is confirmed before it has followed the feed.

@@ -13,7 +13,7 @@ use serde_json::json;
 use super::routes::{MirrorJson, MirrorRemovedJson};
 use crate::{
     cli::{Done, Session, error::CliError, forms, screen::Screen},
-    client::Url,
+    client::{Url, shards::listed},
     messages::Facts,
 };
 
@@ -51,6 +51,13 @@ pub async fn mirror(session: &Session, args: MirrorArgs) -> Done {
             let answer = session.post(&route.word("remove"), json!({ "copies_are_gone": yes })).await?;
             let Some(removed) = screen.json_or::<MirrorRemovedJson>(&answer)? else { return Ok(()) };
             screen.say("mirror-removed", &Facts::none())?;
+            if !removed.waiting.is_empty() {
+                let count = Facts::none().number("count", removed.waiting.len() as u64);
+                forms::say_with_try(screen, "mirror-waiting", &count.text("shards", listed(&removed.waiting)))?;
+                if !removed.left_copies {
+                    return Ok(());
+                }
+            }
             return screen.say(if removed.left_copies { "mirror-left" } else { "mirror-emptied" }, &Facts::none());
         }
     };

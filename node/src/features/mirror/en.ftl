@@ -67,6 +67,11 @@ mirror-locked = The database does not let Allod change the rows of { $count ->
 mirror-answers = no fault has been seen
 mirror-removed = There is no mirror any more.
 mirror-emptied = Its tables no longer hold your customers' rows. The database's logs and backups may still hold them.
+mirror-waiting = { $count ->
+    [one] Shard { $shards } may still have
+   *[other] The shards { $shards } may still have
+ } rows in its tables. A shard removes them once it runs and reaches that database. Until then its customers don't hear that their copies were dropped.
+    .try = on that shard: allod mirror
 mirror-left = The former database could not be emptied. You have declared that its copies are gone, and customers will be told so.
 mirror-file-open = Others on this computer can read the URL: chmod go-rwx { SHELL($path) }
 check-mirror = mirror

@@ -1,16 +1,24 @@
 //! Routes that set, show and remove a company's mirror.
 
+use std::time::Duration;
+
 use allod_core::{config::KindWord, daemon::doctor::Check, failure::Failure};
 use allod_gateway::mirror::{Mirror, State, Status};
 use allod_protocol::{
     model::refusal::{Fact, Refusal},
-    sharing::mirror::DatabaseUrl,
+    sharing::{mirror::DatabaseUrl, systems::MIRROR},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Api, Body, Reply, Routes, routes};
+use crate::{
+    api::{Api, Body, Items, Reply, Routes, routes, shards::Others},
+    client::Url,
+};
+
+/// How often, and how far apart, a removal asks the other shards whether they have emptied their rows.
+const LEAVING_LOOKS: (u32, Duration) = (10, Duration::from_millis(500));
 
 pub fn routes() -> Routes {
     routes!("mirror", [show_mirror, set_mirror, remove_mirror])
@@ -73,12 +81,25 @@ impl From<Status> for MirrorJson {
     }
 }
 
+impl MirrorJson {
+    /// Adds another shard's part. The worse state counts.
+    fn and(self, other: Self) -> Self {
+        let (due, locked) = (self.due.saturating_add(other.due), self.locked.saturating_add(other.locked));
+        let rank = |part: &Self| ["current", "behind", "filling", "down"].iter().position(|state| *state == part.state);
+        let (lag_s, database) = (self.lag_s.max(other.lag_s), self.database.clone());
+        Self { due, locked, lag_s, database, ..if rank(&other) > rank(&self) { other } else { self } }
+    }
+}
+
 /// A mirror that was removed.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct MirrorRemovedJson {
     pub removed: bool,
     /// The database could not be emptied, and its copies were declared gone.
     pub left_copies: bool,
+    /// The other shards that may still have rows there. Each confirms no further purge until it has removed them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting: Vec<u8>,
 }
 
 /// Starts the mirror's worker.
@@ -103,31 +124,51 @@ pub async fn examine(api: &Api) -> Option<Check> {
     Some(Check { name: "mirror", ok, id, facts })
 }
 
-async fn checked(api: &Api) -> Result<MirrorJson, Failure> {
-    Ok(api.kept::<Mirror>().check(api.node()).await?.ok_or(Refusal::NoMirror {})?.into())
+async fn checked(api: &Api, others: &Others) -> Result<MirrorJson, Failure> {
+    let ours = api.kept::<Mirror>().check(api.node()).await?.ok_or(Refusal::NoMirror {})?.into();
+    let theirs = others.get(|_| Some(Url::new("/v1/mirror"))).await;
+    Ok(theirs.into_iter().map(|(_, part)| part).fold(ours, MirrorJson::and))
 }
 
-/// How the mirror is doing. It looks at the database first, for up to five seconds.
+/// Gives the other shards some seconds to leave the mirror, and returns those that are not known to have.
+async fn still_leaving(others: &Others) -> Vec<u8> {
+    let (mut leaving, (looks, pause)) = (Vec::new(), LEAVING_LOOKS);
+    for _ in 0..looks {
+        let listed = others.get::<Items<serde_json::Value>>(|_| Some(Url::new("/v1/systems"))).await;
+        let has_it = |systems: &Items<serde_json::Value>| systems.items.iter().any(|one| one["system"] == MIRROR);
+        leaving = listed.iter().filter(|(_, systems)| has_it(systems)).map(|(shard, _)| *shard).collect();
+        if leaving.is_empty() {
+            break;
+        }
+        tokio::time::sleep(pause).await;
+    }
+    leaving.extend(others.missing());
+    leaving.sort_unstable();
+    leaving.dedup();
+    leaving
+}
+
+/// How the mirror is doing on all shards. It looks at the database first, for up to five seconds.
 #[utoipa::path(get, path = "/v1/mirror", responses((status = 200, body = MirrorJson)))]
-async fn show_mirror(api: Api) -> Reply<MirrorJson> {
-    Ok(Json(checked(&api).await?))
+async fn show_mirror(api: Api, others: Others) -> Reply<MirrorJson> {
+    Ok(Json(checked(&api, &others).await?))
 }
 
 /// Creates the schema `allod` in a database and fills it from now on. A former database is emptied first.
 #[utoipa::path(post, path = "/v1/mirror", request_body = MirrorRequest, responses((status = 200, body = MirrorJson)))]
-async fn set_mirror(api: Api, Body(request): Body<MirrorRequest>) -> Reply<MirrorJson> {
+async fn set_mirror(api: Api, others: Others, Body(request): Body<MirrorRequest>) -> Reply<MirrorJson> {
     let (mirror, url, are_gone) = (api.kept::<Mirror>(), DatabaseUrl(request.url), request.copies_are_gone);
     let company = api.company();
     let left = api.node().to_its_end(|node| async move { mirror.set(&node, &company, url, are_gone).await }).await?;
-    Ok(Json(MirrorJson { left_copies: left.then_some(true), ..checked(&api).await? }))
+    Ok(Json(MirrorJson { left_copies: left.then_some(true), ..checked(&api, &others).await? }))
 }
 
-/// Empties the database of this node's rows, and removes the mirror. The schema stays.
+/// Removes the mirror, and has each shard empty the database of its rows. The schema stays.
 #[utoipa::path(post, path = "/v1/mirror/remove", request_body = RemoveMirrorRequest,
     responses((status = 200, body = MirrorRemovedJson)))]
-async fn remove_mirror(api: Api, Body(request): Body<RemoveMirrorRequest>) -> Reply<MirrorRemovedJson> {
+async fn remove_mirror(api: Api, others: Others, Body(request): Body<RemoveMirrorRequest>) -> Reply<MirrorRemovedJson> {
     let (mirror, company, are_gone) = (api.kept::<Mirror>(), api.company(), request.copies_are_gone);
     let left_copies =
         api.node().to_its_end(|node| async move { mirror.remove(&node, &company, are_gone).await }).await?;
-    Ok(Json(MirrorRemovedJson { removed: true, left_copies }))
+    Ok(Json(MirrorRemovedJson { removed: true, left_copies, waiting: still_leaving(&others).await }))
 }
