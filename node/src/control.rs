@@ -52,7 +52,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let (router, openapi) = with_routes().split_for_parts();
     let document = document::completed(&openapi, document::REFUSED);
     let api = Api::new(node, document.to_string());
-    let router = document::enforced(router, document);
+    let router = document::enforced(features::offers::shards::around(router, &api), document);
     api.shards().into_iter().for_each(|shards| page.belongs_to(shards));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
@@ -64,6 +64,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::mirror::routes::start(api.clone()));
     tokio::spawn(features::customers::roster::follow(api.clone()));
     tokio::spawn(features::offers::keep_selling(api.clone()));
+    tokio::spawn(features::markets::keep_up(api.clone()));
+    tokio::spawn(allod_core::daemon::ways::keep_announcing(Arc::clone(api.node())));
     tokio::spawn(features::agents::summary::sweep(api.clone()));
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());

@@ -511,6 +511,7 @@ impl Live {
                 self.decline_pairing(tx, link, &request);
             }
         }
+        self.redial_counters(tx);
         let received = std::mem::take(&mut tx.received);
         if !received.is_empty() {
             self.tell_changes(tx, &received, &[])?;

@@ -5,17 +5,19 @@ import datetime
 import functools
 import http.server
 import json
+import os
 import random
 import re
 import shutil
 import threading
 import time
 import types
+import urllib.request
 import zoneinfo
 from decimal import Decimal as D
 
-from lab import run, shows
-from nodes import eventually, pair
+from lab import EXE, WEB, Home, run, shows
+from nodes import eventually, free_port, pair
 
 BASE32, BASE58 = "0123456789abcdefghjkmnpqrstvwxyz", "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz"
 PARIS = zoneinfo.ZoneInfo("Europe/Paris")
@@ -303,6 +305,80 @@ def strangers(lab):
     assert len(ana.do("peers")) == 1
 
 
+def two_shards(lab, first):
+    """Moves a company into the database that ALLOD_DATABASE names, and returns its second shard."""
+    second = Home(EXE, lab.base, "second")
+    lab.nodes.append(second)
+    second.listen, second.domain = [f"/ip4/{WEB}/tcp/{free_port()}"], first.domain
+    url, secret = file(lab, "url", os.environ["ALLOD_DATABASE"]), file(lab, "secret", os.urandom(32).hex())
+    first.stop()
+    for node, how in ((first, ["move"]), (second, ["join", "--shard", "new"])):
+        node.do("store", *how, "--url-file", url, "--secret-file", secret)
+        node.gateway = f"127.0.0.1:{free_port()}"
+        with open(node.home / "config.toml", "a") as config:
+            config.write(f'\n[gateway]\naddress = "{node.gateway}"\n')
+        node.start()
+    soon(lambda: all(len(json.loads(n.do("domain")["file"])["shards"][1]) for n in (first, second)), "both shards")
+    return second
+
+
+def shards(lab):
+    "Two shards post an offer once, tell their followers, list all wishes, and are found again after a move."
+    if "ALLOD_DATABASE" not in os.environ:
+        return print("skipped: ALLOD_DATABASE names no database")
+    m, price = lab.market(), lambda once: {"currency": "EUR", "once": once}
+    volt = lab.company("volt")
+    volt.do("offer", "publish", tariff(lab, "Cart", price("90.00"), category="moving"))
+    second = two_shards(lab, volt)
+    assert second.do("domain")["is_outdated"]
+    lab.sites[volt.domain] = second.do("domain")["file"]
+    second.do("market", "add", m.url, "--sell", "moving", "--area", "FR", "--yes")
+    key = second.do("keys", "add", "pricing", "--scope", "offers")["secret"]
+
+    def call(node, path, body=None):
+        headers, data = {"Authorization": f"Bearer {key}"}, body and json.dumps(body).encode()
+        request = urllib.request.Request(f"http://{node.gateway}/v1/{path}", data, headers)
+        return json.load(urllib.request.urlopen(request))
+
+    ana, ben = person(lab, m), person(lab, name="bonaventure")
+    pair(second, ben)
+    ben.do("offer", "follow", "volt", "--category", "moving")
+    van = second.do("offer", "publish", tariff(lab, "Van", price("810.00"), category="moving"))
+    his, hers = wish(ben, "moving"), published(ana, "moving")
+    offers(ben, his, 2)
+    soon(lambda: len(m.board("offers/moving/FR")) == 2, "each offer on the board, once")
+    ben.do("intent", "send", his, "volt", "--yes")
+    soon(lambda: len(volt.do("intents")) == 2, "the wishes of both shards")
+    page = call(second, "intents?limit=1")
+    wishes = page["items"] + call(volt, f"intents?limit=1&after={page['next']}")["items"]
+    assert [one.get("peer", "")[:2] for one in wishes] == ["", "c-"] and page["found"] == 2, wishes
+    second.do("offer", "make", wishes[0]["intent"], "--price", "20.00 EUR", "--ask", NAME)
+    call(volt, f"intents/{wishes[1]['intent']}/offers", {"price": "30.00 EUR"})
+    assert offers(ben, his, 3)[0]["price"] == "30.00 EUR"
+    choose(ana, next(one for one in offers(ana, hers, 3) if one["name"] == "Van"), volt)
+    ben.do("offer", "accept", next(one for one in offers(ben, his, 3) if one["name"] == "Van")["offer"], "--yes")
+    soon(lambda: len(call(second, f"offers/{van['offer']}")["chosen_by"]) == 2, "the choices on both shards")
+    soon(lambda: volt.do("offers") == second.do("offers"), "one view for the commands")
+    soon(lambda: call(volt, "offers") == call(second, "offers"), "one view at the gateways")
+    page = call(volt, "offers?limit=3")
+    both = [one["offer"] for one in page["items"] + call(second, f"offers?after={page['next']}")["items"]]
+    assert both == [one["offer"] for one in volt.do("offers")] and both.index(van["offer"]) == len(both) - 2 == 2, both
+
+    volt.stop()
+    gone = second.do("offer", "withdraw", van["offer"])
+    assert (gone["state"], gone["missing"]) == ("queued", [0]), gone
+    volt.start()
+    soon(lambda: call(second, f"offers/{van['offer']}")["state"] == "sent", "the withdrawal at the market")
+
+    soon(lambda: second.get(NAME, "bonaventure") and ben.do("peers")[0]["domain"]["state"] == "proven", "his loan")
+    second.stop()
+    second.listen = [f"/ip4/{WEB}/tcp/{free_port()}"]
+    second.start()
+    ben.do("revoke", "volt", "--yes")
+    lab.sites[volt.domain] = second.do("domain")["file"]
+    eventually(lambda: not ben.do("peers", "show", "volt").get("untold"), 120, 1, "the revocation at the moved shard")
+
+
 def gossip(lab):
     "Their markets are two links apart, and the middle one is killed. A one-sided link brings nothing in."
     one, two, three, alien = (lab.market(name, gossip=True) for name in ("market", "second", "third", "fourth"))
@@ -554,6 +630,7 @@ if __name__ == "__main__":
             midata,
             alone,
             strangers,
+            shards,
             gossip,
             asleep,
             unchosen,

@@ -31,6 +31,7 @@ pub mod passphrase;
 pub mod reach;
 pub mod restore;
 pub mod vault_file;
+pub mod ways;
 
 use std::{path::PathBuf, time::Duration};
 

@@ -3,14 +3,15 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    peer::domain::{Claim, Found},
+    model::limits::ADDRESSES_MAX,
+    peer::domain::{Claim, Found, Listed, usable},
     sharing::grant::hex,
 };
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::http_client::{self, Reach, WebError};
 
-const FILE_MAX_BYTES: u64 = 16 * 1_024;
+const FILE_MAX_BYTES: usize = 16 * 1_024;
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
 
 /// Formats a key as it appears in a domain's file.
@@ -30,10 +31,43 @@ fn url_of(domain: &str) -> String {
 }
 
 /// Fetches the domain's file. Returns whether it names the key, and the addresses that it lists.
-pub async fn fetch(claim: &Claim) -> (Found, Vec<String>) {
+pub async fn fetch(claim: &Claim) -> (Found, Listed) {
     let file = read(&claim.domain).await;
     let keys = file.as_ref().map(keys_in);
-    (found(keys.as_deref(), &claim.key), file.map(|file| texts(&file["addresses"])).unwrap_or_default())
+    (found(keys.as_deref(), &claim.key), file.as_ref().map(listed_in).unwrap_or_default())
+}
+
+/// The text of a file that names this key, and what it lists.
+///
+/// A file that is too large would deny the claim. So the shards of a very large company get fewer addresses each, and
+/// the last ones none.
+#[must_use]
+pub fn write(key: &[u8; 32], mut listed: Listed) -> (String, Listed) {
+    let mut most = ADDRESSES_MAX;
+    loop {
+        let mut file = json!({ "format": 1, "keys": [key_text(key)], "addresses": listed.addresses });
+        if !listed.shards.is_empty() {
+            file["shards"] = json!(listed.shards);
+        }
+        let text = file.to_string();
+        // An editor may add a line's end.
+        if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
+            return (text, listed);
+        }
+        most = (most - 1).max(1);
+        listed.shards.iter_mut().for_each(|shard| shard.truncate(most));
+    }
+}
+
+/// Whether a published file leads to all that `wanted` lists.
+#[must_use]
+pub fn covers(published: &Listed, wanted: &Listed) -> bool {
+    let has_all = |published: Option<&Vec<String>>, wanted: &[String]| {
+        let published = published.map(|addresses| usable(addresses)).unwrap_or_default();
+        wanted.iter().all(|address| published.contains(address))
+    };
+    has_all(Some(&published.addresses), &wanted.addresses)
+        && wanted.shards.iter().enumerate().all(|(number, shard)| has_all(published.shards.get(number), shard))
 }
 
 /// Fetches the keys that a domain names, in the form of [`key_text`]. `None` if it did not answer.
@@ -53,7 +87,7 @@ async fn read(domain: &str) -> Option<Value> {
     if domain.ends_with(".localhost") {
         return None;
     }
-    match http_client::get(&url_of(domain), FILE_MAX_BYTES, ANSWER_WITHIN, Reach::PublicOnly).await {
+    match http_client::get(&url_of(domain), FILE_MAX_BYTES as u64, ANSWER_WITHIN, Reach::PublicOnly).await {
         Ok(bytes) => Some(serde_json::from_slice(&bytes).unwrap_or_default()),
         Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => Some(Value::Null),
         _ => None,
@@ -64,6 +98,30 @@ fn keys_in(file: &Value) -> Vec<String> {
     if file["format"] == 1 { texts(&file["keys"]) } else { Vec::new() }
 }
 
+fn listed_in(file: &Value) -> Listed {
+    let shards = file["shards"].as_array().into_iter().flatten().map(texts).collect();
+    Listed { addresses: texts(&file["addresses"]), shards }
+}
+
 fn texts(list: &Value) -> Vec<String> {
     list.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_file_of_the_largest_company_is_not_too_large_to_be_read() {
+        for (host_bytes, kept) in [(20, 256..257), (60, 100..256)] {
+            let address = |port| format!("/dns/{}.example/tcp/{port}", "a".repeat(host_bytes));
+            let shards = Vec::from_iter((1..=256).map(|shard| vec![address(shard), address(shard + 1_000)]));
+            let all = Listed { addresses: Vec::new(), shards };
+            let (text, listed) = write(&[7; 32], all.clone());
+            assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
+            let read = listed_in(&serde_json::from_str(&text).unwrap());
+            assert!(covers(&read, &listed) && !covers(&read, &all));
+            assert_eq!(read.shards[99], [address(100)]);
+        }
+    }
 }

@@ -124,6 +124,8 @@ impl PeerConnections {
 
 /// Counts connections and refuses those over a limit.
 pub(super) struct Admission {
+    /// Whether anybody may begin a handshake with us.
+    pub(super) is_open: bool,
     seats: Seats,
     rates: RateLimits,
     pending_in: HashSet<ConnectionId>,
@@ -134,7 +136,7 @@ pub(super) struct Admission {
 impl Admission {
     pub(super) fn new(seats: Seats, rates: RateLimits) -> Self {
         let none = HashSet::new;
-        Self { seats, rates, pending_in: none(), pending_out: none(), peers: HashMap::new() }
+        Self { is_open: true, seats, rates, pending_in: none(), pending_out: none(), peers: HashMap::new() }
     }
 
     /// Stops counting a connected peer as a stranger, until its last connection ends.
@@ -192,7 +194,7 @@ impl NetworkBehaviour for Admission {
         _: &Multiaddr,
         _: &Multiaddr,
     ) -> Result<(), ConnectionDenied> {
-        if self.pending_in.len() >= self.seats.pending_in {
+        if !self.is_open || self.pending_in.len() >= self.seats.pending_in {
             return Err(ConnectionDenied::new(Full::PendingIn));
         }
         self.pending_in.insert(id);

@@ -4,8 +4,8 @@
 //! address is dialled separately. QUIC comes before TCP, because its TLS agrees on a post-quantum key. The next address
 //! is dialled as soon as the previous one fails or is slow to answer, and the first to connect wins.
 //!
-//! A host name is resolved for each attempt. Its addresses take its place in the list, and pass the same checks as the
-//! others.
+//! A host name is resolved for each attempt. A few of its addresses take its place in the list, and the rest goes to
+//! the end. They pass the same checks as the others.
 
 use std::{
     collections::{HashMap, HashSet, VecDeque},
@@ -17,7 +17,7 @@ use allod_crypto::pairing::{DialAddress, Host};
 use allod_protocol::model::address::{dial_address, multiaddr};
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
-use crate::{DialFailure, OutboundId, limits, reach};
+use crate::{DialFailure, OutboundId, limits, names::by_family, reach};
 
 /// An attempt that the engine asked for.
 struct Attempt {
@@ -59,7 +59,7 @@ impl Attempt {
 
     /// Queues the addresses that are known so far and have not been tried.
     fn line_up(&mut self) {
-        let spelled_out = |address: &String| {
+        let spelled_out = |address: &String, most: usize| {
             let Some((name, read)) = named(address) else { return vec![address.clone()] };
             let at = |ip: &IpAddr| {
                 let host = match *ip {
@@ -68,9 +68,11 @@ impl Attempt {
                 };
                 multiaddr(&DialAddress { host, ..read.clone() })
             };
-            self.names.get(&name).into_iter().flatten().flatten().map(at).collect()
+            let families = self.names.get(&name).into_iter().flatten().flat_map(|found| by_family(found));
+            families.flat_map(|family| family.iter().take(most)).map(at).collect()
         };
-        let known: Vec<String> = self.given.iter().flat_map(spelled_out).collect();
+        let up_to = |most| self.given.iter().flat_map(move |address| spelled_out(address, most));
+        let known: Vec<String> = up_to(limits::NAME_ADDRESSES_PER_FAMILY).chain(up_to(usize::MAX)).collect();
         let untried = ranked(&known, self.we_are_local).into_iter().filter(|address| !self.tried.contains(address));
         self.waiting = untried.take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len())).collect();
     }
@@ -345,6 +347,18 @@ mod tests {
             let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
             assert_eq!(dialling.due(now), is_dialled.then_some((outbound_id, address)), "{ip}");
         }
+    }
+
+    #[test]
+    fn many_addresses_of_one_family_leave_room_for_the_other() {
+        let (mut dialling, now) = (Dialling::default(), Instant::now());
+        dialling.begin(OutboundId(1), &strings(&[NAME, TCP]), false, now).unwrap();
+        let found = (1..=8).map(|host| format!("2001:db8::{host}")).chain(["192.0.2.9".to_owned()]);
+        dialling.found("shop.example", &Vec::from_iter(found.map(|ip| ip.parse().unwrap())), now);
+        let dialled = (1..).map_while(|turn| dialling.due(now + limits::DIAL_STAGGER * turn));
+        let hosts = Vec::from_iter(dialled.map(|(_, address)| reach::ip(&address).unwrap().to_string()));
+        let expected = "::1 ::2 192.0.2.9 192.0.2.1 ::3 ::4 ::5 ::6";
+        assert_eq!(hosts.join(" ").replace("2001:db8", ""), expected);
     }
 
     #[test]

@@ -241,6 +241,7 @@ impl SwarmLoop {
                 }
             }
             NetworkCommand::Expect { addresses } => self.expected = addresses,
+            NetworkCommand::Admit { is_open } => self.swarm.behaviour_mut().admission.is_open = is_open,
             // The caller may have stopped waiting.
             NetworkCommand::Listen { addresses, done } => drop(done.send(self.listen_instead(&addresses))),
             NetworkCommand::Hide => self.hide(),

@@ -148,6 +148,8 @@ pub enum NetworkCommand {
     Protect { link: Link },
     /// Allows dialling these addresses even if they are on this machine, because a person typed them.
     Expect { addresses: Vec<String> },
+    /// Whether new connections of others are taken. One that is not fails its dial, which goes on to the next address.
+    Admit { is_open: bool },
     /// Replaces the loopback listeners by these addresses. If binding fails, the old listeners stay.
     Listen { addresses: Vec<String>, done: oneshot::Sender<Result<(), StartError>> },
     /// Closes the listeners and all connections, until the next `Listen`. The listen addresses stay as they were told.

@@ -132,7 +132,7 @@ pub(crate) const CLOSE_GRACE: Duration = Duration::from_secs(2);
 pub(crate) const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 /// Simultaneous DNS lookups, each on a thread. That is four for each of the engine's dials.
 pub(crate) const LOOKUPS_AT_ONCE: usize = 64;
-/// IPv4 addresses of one name that are dialled, and as many of IPv6. With both transports they fill one dial.
+/// IPv4 addresses of one name that take its place in a dial, and as many of IPv6. With both transports they fill it.
 pub(crate) const NAME_ADDRESSES_PER_FAMILY: usize = 2;
 /// Addresses tried in one dial; a pairing code and a profile hold a handful.
 pub(crate) const DIAL_ADDRESSES: usize = 8;
@@ -221,7 +221,7 @@ mod tests {
     const TABLE: &[Limit] = table! {
         LOOKUP_TIMEOUT ["ms"] "the name is passed over": "a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt";
         LOOKUPS_AT_ONCE ["names"] "not looked up": "a_name_is_looked_up_once_at_a_time_and_only_so_many_at_once";
-        NAME_ADDRESSES_PER_FAMILY ["addresses"] "not dialled": "many_addresses_of_one_family_leave_room_for_the_other";
+        NAME_ADDRESSES_PER_FAMILY ["addresses"] "dialled last": "many_addresses_of_one_family_leave_room_for_the_other";
         DIAL_ADDRESSES ["addresses"] "not dialled": "more_addresses_than_the_limit_are_not_dialled";
         DIAL_STAGGER ["ms"] "the next address is tried beside it": "a_dead_address_before_a_live_one_is_no_obstacle";
         PENDING_OUT ["dials"] "DialFailed(Busy)": "a_dial_more_than_the_limit_fails_at_once";

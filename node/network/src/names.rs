@@ -4,7 +4,11 @@
 //! interrupted. So a lookup counts against the limit until it really ends, even if no dial waits for it any more. Dials
 //! of the same name share one lookup.
 
-use std::{collections::HashSet, net::IpAddr};
+use std::{
+    collections::HashSet,
+    hash::{BuildHasher, RandomState},
+    net::IpAddr,
+};
 
 use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
 
@@ -28,7 +32,7 @@ impl Names {
         let changes = self.changes;
         self.lookups.push(Box::pin(async move {
             let found = tokio::net::lookup_host((name.as_str(), 0)).await.into_iter().flatten();
-            let found = first_of_each_family(found.map(|address| address.ip()));
+            let found = shuffled(found.map(|address| address.ip()));
             (changes, name, found)
         }));
     }
@@ -51,16 +55,21 @@ impl Names {
     }
 }
 
-/// The first few addresses of each family, in the resolver's order.
-fn first_of_each_family(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
-    let mut kept: Vec<IpAddr> = Vec::new();
-    for address in found {
-        let alike = kept.iter().filter(|other| other.is_ipv4() == address.is_ipv4()).count();
-        if alike < limits::NAME_ADDRESSES_PER_FAMILY && !kept.contains(&address) {
-            kept.push(address);
-        }
-    }
-    kept
+/// As many addresses of each family as one dial takes, beginning with the resolver's first family.
+///
+/// Within a family the order is random. A name may stand for several nodes, and a resolver would always put the same
+/// one first, also if that one is busy or does not know us.
+fn shuffled(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
+    let (mut all, order) = (Vec::from_iter(found), RandomState::new());
+    let first = all.first().map(IpAddr::is_ipv4);
+    all.sort_by_key(|address| (Some(address.is_ipv4()) != first, order.hash_one(address)));
+    all.dedup();
+    by_family(&all).flat_map(|family| family.iter().take(limits::DIAL_ADDRESSES)).copied().collect()
+}
+
+/// The runs of addresses of one family in the result of a lookup.
+pub(super) fn by_family(found: &[IpAddr]) -> impl Iterator<Item = &[IpAddr]> {
+    found.chunk_by(|one, other| one.is_ipv4() == other.is_ipv4())
 }
 
 #[cfg(test)]
@@ -92,9 +101,10 @@ mod tests {
     }
 
     #[test]
-    fn many_addresses_of_one_family_leave_room_for_the_other() {
-        let ips = |text: &str| text.split(' ').map(|one| one.parse().unwrap()).collect::<Vec<IpAddr>>();
-        let found = ips("2001:db8::1 2001:db8::1 2001:db8::2 2001:db8::3 192.0.2.1");
-        assert_eq!(first_of_each_family(found.into_iter()), ips("2001:db8::1 2001:db8::2 192.0.2.1"));
+    fn each_address_of_a_name_comes_first_in_some_lookup() {
+        let found = || (1..=20).chain([1]).map(|host| IpAddr::from([192, 0, 2, host])).chain("2001:db8::1".parse());
+        let lookups = Vec::from_iter((0..1_000).map(|_| shuffled(found())));
+        assert!(lookups.iter().all(|one| one.len() == limits::DIAL_ADDRESSES + 1 && one[one.len() - 1].is_ipv6()));
+        assert_eq!(HashSet::<IpAddr>::from_iter(lookups.iter().map(|one| one[0])).len(), 20);
     }
 }

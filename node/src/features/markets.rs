@@ -7,9 +7,9 @@ pub mod routes;
 
 use std::time::Duration;
 
-use allod_core::{failure::Failure, market::client::Client};
+use allod_core::{daemon::node::reached, failure::Failure, market::client::Client};
 use allod_protocol::{
-    model::market::MarketUrl,
+    model::market::{MarketUrl, NamedBy},
     peer::markets::{self, Market, Markets},
 };
 use tokio::sync::watch;
@@ -48,6 +48,31 @@ pub async fn client(api: &Api, url: &MarketUrl) -> Result<Client, Failure> {
 #[must_use]
 pub fn changes(api: &Api) -> watch::Receiver<()> {
     api.node().markets.changes()
+}
+
+/// Drops the clients of markets that are no longer ours, and wakes all who work at markets.
+fn took_effect(api: &Api, ours: &[Market]) {
+    let is_ours = |access: &_| ours.iter().any(|market| market.access() == *access);
+    api.node().markets.retain(|access| access.named_by == NamedBy::Others || is_ours(access));
+}
+
+/// Acts on the changes that other shards make to the company's markets. It returns at once without PostgreSQL.
+pub async fn keep_up(api: Api) {
+    if api.shards().is_none() {
+        return;
+    }
+    let (mut shared, mut known) = (api.event_buffer().changes.shared(), None);
+    loop {
+        if let Ok((ours, _)) = api.run(Markets::List).await
+            && known.replace(ours.clone()).as_ref() != Some(&ours)
+        {
+            took_effect(&api, &ours);
+        }
+        tokio::select! {
+            Ok(()) = shared.changed() => {}
+            () = reached(api.stopping()) => return,
+        }
+    }
 }
 
 /// The markets that come with Allod as suggestions. None is contacted before a person adds it.

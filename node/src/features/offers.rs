@@ -13,9 +13,11 @@ pub mod own;
 pub mod page;
 mod posting;
 pub mod routes;
+pub mod shards;
 pub mod wording;
 
 use allod_core::{config::KindWord, daemon::node::reached};
+use allod_protocol::exchanges::offers::SELLING_SHARD;
 use futures::future::join_all;
 
 use self::json::{IntentJson, OwnOfferJson};
@@ -29,7 +31,7 @@ super::commands! {
 
 /// Works at a company's markets until the node stops. All begins anew when they change, and rests while it is locked.
 pub async fn keep_selling(api: Api) {
-    if api.node().settings().kind != KindWord::Vendor {
+    if api.node().settings().kind != KindWord::Vendor || !works_at_markets(&api) {
         return;
     }
     let mut changes = markets::changes(&api);
@@ -41,6 +43,11 @@ pub async fn keep_selling(api: Api) {
             () = reached(api.stopping()) => return,
         }
     }
+}
+
+/// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
+fn works_at_markets(api: &Api) -> bool {
+    api.shards().is_none_or(|shards| shards.own() == SELLING_SHARD)
 }
 
 async fn work(api: &Api) {

@@ -125,7 +125,7 @@ impl Live {
             AnyCommand::InviteCustomer { lifetime, account, customer, ask } => {
                 self.invite(tx, command::InviteCustomer { lifetime, account, customer, ask })?
             }
-            AnyCommand::AddCode { ask } => command::AddCode::output(self.add_code(tx, ask)?),
+            AnyCommand::AddCode { ask, at } => command::AddCode::output(self.add_code(tx, ask, at)?),
             AnyCommand::Codes {} => command::Codes::output(self.codes(tx)?),
             AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
             AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),

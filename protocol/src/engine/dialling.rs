@@ -11,10 +11,15 @@ use crate::{
         address::any_is_public,
         id::{OutboundId, RelationshipId},
     },
-    peer::relationship::{PeerRef, Relationship},
+    peer::{
+        domain,
+        relationship::{PeerRef, Relationship},
+        whereabouts::Turn,
+    },
     step::{
-        command::PeerState,
+        command::{NodeKind, PeerState},
         effect::Effect,
+        store::StoreFault,
         table::{Key, Table},
         tx::{StepError, Tx},
     },
@@ -43,26 +48,38 @@ impl Live {
                 self.release_reads_of(tx, id)?;
                 continue;
             };
-            self.dial_peer(tx, &relationship);
+            self.dial_peer(tx, &relationship)?;
         }
         Ok(())
     }
 
     /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes get every second
     /// turn for themselves.
-    fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) {
+    fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
         let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
         let routes = relationship.boxes.routes(&relationship.box_seed());
         let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
-        let told = &relationship.their_profile.addresses;
         let addresses = if turn % turns == 0 {
-            relationship.whereabouts.to_dial(told, turn / turns, met_stranger)
+            addresses_of_turn(tx, relationship, turn / turns, met_stranger)?
         } else {
             Vec::new()
         };
         let outbound_id = self.outbound_id();
         self.dialler.dialling(outbound_id, relationship.id);
         tx.effect(dial(outbound_id, addresses, routes));
+        Ok(())
+    }
+
+    /// Makes the further dials of those who scanned a counter code.
+    pub(super) fn redial_counters(&mut self, tx: &mut Tx<'_>) {
+        for redial in self.pairings.take_redials() {
+            if let Some(link) = redial.former {
+                self.let_go(tx, link, None);
+            }
+            let outbound_id = self.outbound_id();
+            self.pairings.on_outbound(outbound_id, redial.pairing);
+            tx.effect(Effect::Dial { outbound_id, addresses: redial.addresses });
+        }
     }
 
     /// Dials the public address of a peer that is connected only through a market.
@@ -107,4 +124,22 @@ impl Live {
         }
         Ok(())
     }
+}
+
+/// The addresses for one turn of dials. Some turns may go to the other shards of a company.
+fn addresses_of_turn(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    turn: usize,
+    met_stranger: bool,
+) -> Result<Vec<String>, StoreFault> {
+    let told = &peer.their_profile.addresses;
+    if peer.their_profile.kind != NodeKind::Vendor {
+        return Ok(peer.whereabouts.to_dial(told, turn, met_stranger));
+    }
+    Ok(match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
+        Turn::Other(addresses) => addresses,
+        Turn::Own(turn) if met_stranger => peer.whereabouts.to_dial_past_one(told, turn),
+        Turn::Own(turn) => peer.whereabouts.to_dial(told, turn, false),
+    })
 }

@@ -5,6 +5,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{Exchange, InvitationId, Link, OutboundId},
+        refusal::Refusal,
     },
     operations::restore,
     peer::relationship::Relationship,
@@ -54,6 +55,14 @@ impl Live {
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
             let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
             if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed) && self.pair_through_boxes(tx, id)? {
+                return Ok(());
+            }
+            let refusal = match answer {
+                PairAnswer::Busy => Some(Refusal::CounterBusy {}),
+                PairAnswer::NoSuchCode => Some(Refusal::CodeUnknownThere {}),
+                _ => None,
+            };
+            if refusal.is_some_and(|why| self.pairings.turned_away(tx, id, why)) {
                 return Ok(());
             }
             let profile = self.first_profile(tx);

@@ -15,7 +15,7 @@ use crate::{
     },
     operations::restore,
     peer::{
-        log,
+        domain, log,
         relationship::{KeySet, Relationship},
         watch_event,
     },
@@ -117,7 +117,7 @@ impl Live {
         if link.is_through_market() {
             self.dialler.unanswered(id, tx.now, &mut *tx.rng);
         } else {
-            self.dialler.refused(id, tx.now, &mut *tx.rng);
+            self.refused(tx, id)?;
         }
         self.unreached(tx, id)?;
         self.let_go(tx, link, Some(id));
@@ -126,12 +126,21 @@ impl Live {
             && let Some(relationship) = Relationship::find(tx, id)?
             // At a private address, whoever refuses us may be a stranger, while the peer waits behind a silent market.
             && (relationship.boxes.theirs.is_empty() || any_is_open_to_all(&relationship.their_profile.addresses))
+            // Of a company's shards, all but one refuse us.
+            && !domain::shards(tx, id)?.are_listed()
             && (relationship.is_unheard(tx.wall()) || relationship.may_stand_alone(tx)?)
         {
             // The peer's user never confirmed the pairing or cancelled it, and its node forgot us.
             relationship.erase(tx)?;
         }
         self.release_reads_of(tx, id)
+    }
+
+    /// Records a refused hello. Where a company has shards, that says nothing about the one that knows us.
+    pub(super) fn refused(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+        let why = if domain::shards(tx, id)?.are_listed() { "peer-unreachable" } else { "peer-refused" };
+        self.dialler.refused(id, why, tx.now, &mut *tx.rng);
+        Ok(())
     }
 
     /// Ends a session that the peer does not know or answers wrongly, and its link. The dialler then reconnects.

@@ -9,6 +9,7 @@ use std::time::Duration;
 use super::{Live, boxes};
 use crate::{
     model::{
+        address::by_place,
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
         limits::ADDRESSES_MAX,
@@ -19,6 +20,7 @@ use crate::{
     peer::{domain, log, pairing::invitation::read_invitation, relationship::Relationship},
     step::{
         command::{self, Command, PeerState, Ticket},
+        effect::Effect,
         tx::{StepError, Tx},
     },
     wire::session::SessionAnswer,
@@ -37,6 +39,9 @@ pub(super) struct Search {
     greeted: Option<(Link, Duration)>,
     /// Whether the hello uses the restore keys, because the current ones were refused.
     is_second: bool,
+    /// The hosts and ports that are dialled alone once a hello was refused, since they may lead to different shards.
+    alone: Vec<Vec<String>>,
+    was_refused: bool,
 }
 
 impl Live {
@@ -57,7 +62,10 @@ impl Live {
         }
         let outbound_id = self.outbound_id();
         boxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
-        let search = Search { ticket, peer: relationship.id, addresses, markets, greeted: None, is_second: false };
+        let alone = Some(by_place(&addresses)).filter(|places| places.len() > 1).unwrap_or_default();
+        let peer = relationship.id;
+        let search =
+            Search { ticket, peer, addresses, markets, greeted: None, is_second: false, alone, was_refused: false };
         self.searches.insert(outbound_id, search);
         Ok(())
     }
@@ -68,12 +76,12 @@ impl Live {
     }
 
     fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> Result<(), StepError> {
-        let Some(relationship) = Relationship::find(tx, search.peer)? else { return self.give_up(tx, &search, false) };
+        let Some(relationship) = Relationship::find(tx, search.peer)? else { return self.give_up(tx, search, false) };
         let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
         let search = Search { greeted: Some((link, tx.now.running)), ..search };
         match self.greet(tx, &relationship, &keys, link) {
             Some(outbound_id) => drop(self.searches.insert(outbound_id, search)),
-            None => self.give_up(tx, &search, false)?,
+            None => self.give_up(tx, search, false)?,
         }
         Ok(())
     }
@@ -87,7 +95,7 @@ impl Live {
     ) -> Result<(), StepError> {
         let Some(search) = self.searches.remove(&outbound_id) else { return Ok(()) };
         let (Some((link, at)), Some(hello)) = (search.greeted, self.sessions.take_hello(outbound_id)) else {
-            return self.give_up(tx, &search, false);
+            return self.give_up(tx, search, false);
         };
         if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
             && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
@@ -110,21 +118,29 @@ impl Live {
             // A company that moved may have been restored from a backup.
             return self.search_greets(tx, Search { is_second: true, ..search }, link);
         }
-        self.give_up(tx, &search, is_refused && !link.is_through_market())
+        self.give_up(tx, search, is_refused && !link.is_through_market())
     }
 
     pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
         let cut = self.searches.extract_if(.., |_, search| search.greeted.is_some_and(|(its, _)| its == link));
-        cut.collect::<Vec<_>>().iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
+        cut.collect::<Vec<_>>().into_iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
     }
 
-    fn give_up(&mut self, tx: &mut Tx<'_>, search: &Search, is_refused: bool) -> Result<(), StepError> {
+    /// Gives up the addresses that were dialled, and with the last of them the search.
+    fn give_up(&mut self, tx: &mut Tx<'_>, mut search: Search, is_refused: bool) -> Result<(), StepError> {
         if let Some((link, _)) = search.greeted {
             self.let_go(tx, link, None);
             self.dial_again_later(tx, search.peer);
         }
+        search.was_refused |= is_refused;
+        if let Some(addresses) = search.alone.pop().filter(|_| search.was_refused) {
+            let outbound_id = self.outbound_id();
+            tx.effect(Effect::Dial { outbound_id, addresses: addresses.clone() });
+            self.searches.insert(outbound_id, Search { addresses, greeted: None, is_second: false, ..search });
+            return Ok(());
+        }
         let peer = Relationship::find(tx, search.peer)?.map(|relationship| relationship.petname).unwrap_or_default();
-        let refusal = if is_refused { Refusal::NotThatPeer { peer } } else { Refusal::MovedSilent { peer } };
+        let refusal = if search.was_refused { Refusal::NotThatPeer { peer } } else { Refusal::MovedSilent { peer } };
         tx.reply(search.ticket, Err(refusal));
         Ok(())
     }

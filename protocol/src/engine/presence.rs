@@ -4,7 +4,10 @@ use std::time::Duration;
 
 use super::Live;
 use crate::{
-    model::{id::RelationshipId, limits::ADDRESSES_MAX},
+    model::{
+        address::{is_loopback, reachable},
+        id::RelationshipId,
+    },
     peer::relationship::Relationship,
     step::{
         command::{NodeKind, PeerState},
@@ -19,10 +22,6 @@ const PEERS_AT_ONCE: usize = 250;
 /// How long our addresses must be stable before peers are told or dialled. Addresses appear and disappear one at a
 /// time.
 const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
-
-fn is_loopback(address: &str) -> bool {
-    address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/")
-}
 
 impl Live {
     pub(super) fn listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
@@ -83,15 +82,9 @@ impl Live {
             && told.addresses.iter().any(|address| !is_loopback(address))
     }
 
-    /// The addresses at which others can dial us. Loopback addresses are included only if there are no others.
+    /// The addresses at which others can dial us.
     pub(super) fn reachable(&self) -> Vec<String> {
-        // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC address.
-        let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
-        let is_nobodys = |address: &&String| nobodys.iter().any(|beginning| address.starts_with(*beginning));
-        let all: Vec<&String> = self.listening.iter().filter(|address| !is_nobodys(address)).collect();
-        let outside: Vec<&String> = all.iter().copied().filter(|address| !is_loopback(address)).collect();
-        let chosen = if outside.is_empty() { all } else { outside };
-        chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
+        reachable(&self.listening)
     }
 
     /// Our profile for this peer. Each peer gets a random mailbox, since a shared one would let them link us.

@@ -72,7 +72,7 @@ impl Live {
             let waits = incarnation::waits(tx, &relationship)?;
             if asking == Asking::Us && !waits {
                 // Neither side was restored, so our hello was refused for another reason.
-                self.dialler.refused(id, tx.now, &mut *tx.rng);
+                self.refused(tx, id)?;
                 self.drop_session(tx, session);
             }
             return Ok(());

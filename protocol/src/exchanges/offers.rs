@@ -11,6 +11,7 @@ mod own;
 mod peer_wish;
 mod posting;
 mod quoting;
+mod standing;
 
 pub(crate) use choosing::open_choice;
 pub use entries::{Chosen, Followed, Offered, Told, WishEnded, Wished, Withdrawn};
@@ -19,8 +20,9 @@ pub(crate) use following::{catch_up, tell_followers};
 use own::{Audience, OwnOffer, Shop};
 pub use own::{Ending, STANDING_MAX, Target};
 pub use peer_wish::PeerWish;
-pub use posting::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf};
+pub use posting::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf, SELLING_SHARD};
 pub use quoting::{PeerWishView, PeerWishes, QuoteBoard, QuotePeer, QuotesFor, ShowPeerWish};
+pub(crate) use standing::SHARED;
 
 use crate::{
     model::{
@@ -129,25 +131,16 @@ impl Task for Publish {
             return Err(Refusal::TooManyOffers { most: STANDING_MAX as u64 }.into());
         }
         posting::sign_standing(tx, &mut own)?;
-        if let Some(former) = former {
-            end(tx, former, Ending::Replaced, Some(&own))?;
-        }
-        Shop::change(tx, |shop| shop.standing.push(own.id))?;
-        own.save(tx);
-        following::plan(tx);
+        standing::put_up(tx, &own, former)?;
         Ok(view(tx, own)?)
     }
 }
 
 /// Ends an offer, and tells those who have it. A stranger's quote stays in her box, and her choice of it is refused.
-fn end(tx: &mut Tx<'_>, mut own: OwnOffer, why: Ending, next: Option<&OwnOffer>) -> Result<OwnOffer, StepError> {
-    own.ended = Some(why);
+fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> Result<OwnOffer, StepError> {
+    own.ended = Some(Ending::Withdrawn);
     match own.audience {
-        Audience::Everybody => {
-            Shop::change(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
-            posting::withdraw(tx, &mut own, next)?;
-            following::plan(tx);
-        }
+        Audience::Everybody => return Ok(standing::take_down(tx, own, Ending::Withdrawn, None)?),
         Audience::Stranger { .. } => own.outgoing = None,
         Audience::Peer { relationship, wish, .. } => {
             if let Some(mut wish) = PeerWish::find(tx, relationship, wish)? {
@@ -170,7 +163,7 @@ impl Task for Withdraw {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
         let own = OwnOffer::named(tx, &self.0)?;
-        let own = if own.ending(tx.wall()).is_none() { end(tx, own, Ending::Withdrawn, None)? } else { own };
+        let own = if own.ending(tx.wall()).is_none() { withdraw(tx, own)? } else { own };
         Ok(view(tx, own)?)
     }
 }

@@ -248,9 +248,9 @@ impl Dialler {
         }
     }
 
-    /// Records that the peer refused our hello.
-    pub fn refused(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
-        self.failed(peer, "peer-refused", now, rng);
+    /// Records that our hello was refused. `why` is a message id.
+    pub fn refused(&mut self, peer: RelationshipId, why: &'static str, now: Now, rng: &mut dyn CryptoRng) {
+        self.failed(peer, why, now, rng);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.refusals = contact.refusals.saturating_add(1);
             contact.refused_since.get_or_insert(now.running);

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 
-use crate::model::limits::DOMAIN_MAX_BYTES;
+use crate::model::limits::{ADDRESSES_MAX, DOMAIN_MAX_BYTES};
 
 /// Converts a multiaddr to an invitation's address, if an invitation can hold it.
 #[must_use]
@@ -37,6 +37,39 @@ pub fn multiaddr(address: &DialAddress) -> String {
         Transport::Tcp => format!("{host}/tcp/{}", address.port),
         Transport::Quic => format!("{host}/udp/{}/quic-v1", address.port),
     }
+}
+
+/// Whether a multiaddr leads to this machine, wherever it is dialled.
+#[must_use]
+pub fn is_loopback(address: &str) -> bool {
+    address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/")
+}
+
+/// Those of a node's addresses at which others can dial it. Loopback ones are included only if there are no others.
+#[must_use]
+pub fn reachable(own: &[String]) -> Vec<String> {
+    // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC address.
+    let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
+    let is_nobodys = |address: &&String| nobodys.iter().any(|beginning| address.starts_with(*beginning));
+    let all: Vec<&String> = own.iter().filter(|address| !is_nobodys(address)).collect();
+    let outside: Vec<&String> = all.iter().copied().filter(|address| !is_loopback(address)).collect();
+    let chosen = if outside.is_empty() { all } else { outside };
+    chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
+}
+
+/// Groups multiaddrs by host and port, in the order in which these first occur. Each group leads to one node, unless a
+/// name or a load balancer stands for several.
+#[must_use]
+pub fn by_place(multiaddrs: &[String]) -> Vec<Vec<String>> {
+    let mut places: Vec<(_, Vec<String>)> = Vec::new();
+    for text in multiaddrs {
+        let place = dial_address(text).map(|address| (address.host, address.port));
+        match places.iter_mut().find(|(known, _)| *known == place) {
+            Some((_, addresses)) => addresses.push(text.clone()),
+            None => places.push((place, vec![text.clone()])),
+        }
+    }
+    places.into_iter().map(|(_, addresses)| addresses).collect()
 }
 
 /// Whether an address is outside this machine and all private networks.

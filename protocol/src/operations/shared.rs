@@ -14,8 +14,9 @@ use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
-    peer::{about, domain},
+    peer::{about, domain, markets, pairing::code},
     sharing::{api_keys, mirror, systems},
     step::{
         shared::{self, Membership, Sort},
@@ -26,7 +27,16 @@ use crate::{
     },
 };
 
-const SORTS: &[Sort] = &[systems::SHARED, api_keys::SHARED, domain::SHARED, mirror::SHARED, records::SHARED];
+const SORTS: &[Sort] = &[
+    systems::SHARED,
+    api_keys::SHARED,
+    domain::SHARED,
+    mirror::SHARED,
+    markets::SHARED,
+    code::SHARED,
+    offers::SHARED,
+    records::SHARED,
+];
 
 /// Most items that one step lists.
 const LISTED_AT_ONCE: usize = 500;

@@ -18,7 +18,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, log, relationship::Relationship, watch_event},
+    peer::{about, log, relationship::Relationship, watch_event, whereabouts::Shards},
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
@@ -185,6 +185,7 @@ struct Checks {
     fetched: Timestamp,
     /// The peer was not reached, and the file is to be read for its addresses.
     is_sought: bool,
+    shards: Shards,
 }
 
 impl Coded for Checks {}
@@ -243,6 +244,11 @@ pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Tim
         watch_event::of_case(tx, peer, "peer_unreached", claim.domain);
     }
     Ok(())
+}
+
+/// The shards that the file of a peer's domain listed when it was last read.
+pub(crate) fn shards(tx: &Tx<'_>, peer: RelationshipId) -> Result<Shards, StoreFault> {
+    Ok(Checks::of(tx, peer)?.shards)
 }
 
 /// Drops the rows of a relationship that is erased.
@@ -304,15 +310,39 @@ impl Task for Due {
     }
 }
 
+/// The multiaddrs in a domain's file, as it has them.
+#[derive(Clone, Debug, Default)]
+pub struct Listed {
+    pub addresses: Vec<String>,
+    /// Those of each shard, by its number. If there are any, `addresses` is only for readers that know no shards.
+    pub shards: Vec<Vec<String>>,
+}
+
 /// Stores the result of a check with the addresses that the file lists, and plans the next one.
 #[derive(Debug)]
-pub struct Checked(pub Check, pub Found, pub Vec<String>);
+pub struct Checked(pub Check, pub Found, pub Listed);
 
 /// The first [`ADDRESSES_MAX`] of a file's addresses that can be dialled, in canonical form.
 #[must_use]
 pub fn usable(listed: &[String]) -> Vec<String> {
     let usable = listed.iter().filter_map(|address| dial_address(address)).map(|address| multiaddr(&address));
     usable.filter(|address| address.len() <= ADDRESS_MAX_BYTES).take(ADDRESSES_MAX).collect()
+}
+
+/// Keeps the addresses at which the file says that the peer is, and has it dialled if one of them is new.
+fn note_addresses(tx: &mut Tx<'_>, peer: &mut Relationship, shards: &mut Shards, file: &Listed) {
+    let all = Vec::from_iter(file.shards.iter().take(usize::from(u8::MAX) + 1).map(|shard| usable(shard)));
+    let have_changed = all != shards.all;
+    let own = shards.learn(all, &usable(&peer.their_profile.addresses));
+    let is_to_be_searched = have_changed && shards.are_listed() && own.is_empty();
+    let listed = if shards.are_listed() { own } else { usable(&file.addresses) };
+    if is_to_be_searched || listed.iter().any(|address| !peer.addresses().contains(address)) {
+        tx.touch(peer.id);
+    }
+    if peer.whereabouts.listed != listed {
+        peer.whereabouts.listed = listed;
+        peer.save(tx);
+    }
 }
 
 impl Task for Checked {
@@ -332,14 +362,9 @@ impl Task for Checked {
             return Ok(());
         }
         let is_current = claim_of(tx, &peer).as_ref() == Some(&claim);
-        let listed = if found == Found::Named && is_current { usable(&listed) } else { Vec::new() };
-        if found != Found::NoAnswer && peer.whereabouts.listed != listed {
-            let is_news = listed.iter().any(|address| !peer.addresses().contains(address));
-            peer.whereabouts.listed = listed;
-            peer.save(tx);
-            if is_news {
-                tx.touch(peer.id);
-            }
+        if found != Found::NoAnswer {
+            let listed = if found == Found::Named && is_current { listed } else { Listed::default() };
+            note_addresses(tx, &mut peer, &mut checks.shards, &listed);
         }
         // No answer neither lifts a denial nor transfers an earlier proof to another claim.
         if found == Found::NoAnswer && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed) {

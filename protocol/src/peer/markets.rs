@@ -10,6 +10,7 @@ use crate::{
         refusal::Refusal,
     },
     step::{
+        shared::{self, Sort},
         store::StoreFault,
         table::Key,
         task::Task,
@@ -41,9 +42,34 @@ struct Row(Vec<Market>);
 
 impl Coded for Row {}
 
+impl Row {
+    fn stored(tx: &Tx<'_>) -> Result<Option<Self>, StoreFault> {
+        tx.get(&Key::meta("markets"))
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Key::meta("markets"), self);
+        tx.note(Note::MarketsChanged);
+        tx.note(Note::ProfileChanged);
+        SHARED.changed(tx, "");
+    }
+}
+
+/// A company has one list. Each shard has its own boxes there.
+pub(crate) const SHARED: Sort = Sort {
+    word: "markets",
+    rank: 50,
+    ids: |tx| Ok(Row::stored(tx)?.map(|_| String::new()).into_iter().collect()),
+    read: |tx, _| Ok(Row::stored(tx)?.map(|row| row.encode())),
+    adopt: |tx, _, bytes| {
+        bytes.map(shared::decode::<Row>).transpose()?.unwrap_or_default().save(tx);
+        Ok(())
+    },
+};
+
 /// Our markets, in ascending order of address.
 pub(crate) fn ours(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
-    Ok(tx.get::<Row>(&Key::meta("markets"))?.unwrap_or_default().0)
+    Ok(Row::stored(tx)?.unwrap_or_default().0)
 }
 
 /// How a market that somebody named may be contacted: like our own if it is one, else only at a public address.
@@ -81,9 +107,7 @@ impl Task for Markets {
                 markets.remove(index.ok_or(Refusal::NoSuchMarket { market: url.to_string() })?);
             }
         }
-        tx.put(&Key::meta("markets"), &Row(markets.clone()));
-        tx.note(Note::MarketsChanged);
-        tx.note(Note::ProfileChanged);
+        Row(markets.clone()).save(tx);
         Ok(markets)
     }
 }

@@ -25,6 +25,7 @@ mod roster;
 mod scanner;
 mod shelf;
 mod state;
+mod tries;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -40,6 +41,7 @@ use self::{
     roster::Roster,
     shelf::Shelf,
     state::{Handshake, PairedRest, Pairing},
+    tries::Redial,
 };
 use crate::{
     model::{
@@ -90,6 +92,8 @@ pub struct Pairings {
     late: Vec<(Link, PairRequest)>,
     /// The links of pairings that ended after showing their words, until the engine takes them.
     compared: Vec<Link>,
+    /// The further dials of scanners, until the engine takes them.
+    redials: Vec<Redial>,
 }
 
 /// A rate limiter: the start of the present second, and the count in it.
@@ -170,13 +174,6 @@ impl Pairings {
     fn is_in_pace(&mut self, link: Link, running: Duration) -> bool {
         let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
         pace.allows(running)
-    }
-
-    /// Handles a failed dial or request, which ends a pairing that has not shown its words yet.
-    pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
-        if let Some(pairing) = self.pairings.get(id).filter(|pairing| pairing.stage == PairingStage::Open) {
-            self.end(tx, id, pairing.silence());
-        }
     }
 
     /// Creates the pending relationship and shows the words to compare, once both sides have the same secret.
@@ -452,7 +449,7 @@ impl Pairings {
             let pairing = self.pairings.get(id).expect("it has a deadline");
             match pairing.stage {
                 PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
-                PairingStage::Open if pairing.role == Role::Scanner => self.end(tx, id, pairing.silence()),
+                PairingStage::Open if pairing.role == Role::Scanner => self.unanswered(tx, id),
                 PairingStage::Open if pairing.attempt.is_none() => self.end(tx, id, Refusal::PairingTimedOut {}),
                 PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
                 PairingStage::Comparing => {

@@ -3,8 +3,15 @@
 //! A company that moves can't notify a customer whom it can't dial. The customer learns the new address from the
 //! company's proven domain, or from an invitation that the person attributes to it. Neither is trusted, since the
 //! session's handshake authenticates the peer.
+//!
+//! The file of a company with several shards lists each apart. Only one of them knows a customer, and she keeps away
+//! from the others while she can: the customers of a shard that is down would use up their allowance for strangers.
 
 use serde::{Deserialize, Serialize};
+
+use crate::model::{address::by_place, time::Timestamp};
+
+const DAY_MS: u64 = 86_400_000;
 
 /// Part of a relationship's row. It is cleared when the peer announces different addresses.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,6 +63,71 @@ impl Whereabouts {
             }
         }
         addresses
+    }
+
+    /// Like [`Self::to_dial`] after a stranger has answered, for a company. From a list's second turn on, each of its
+    /// hosts and ports is left out once, since one of them may lead to another node that always answers first.
+    pub(crate) fn to_dial_past_one(&self, told: &[String], turn: usize) -> Vec<String> {
+        let (lists, mut addresses) = (self.lists(told), self.to_dial(told, turn, true));
+        let count = lists.len().max(1);
+        let places = by_place(lists.get(turn % count).copied().unwrap_or_default());
+        if let Some(left_out) = (turn / count % (places.len() + 1)).checked_sub(1).filter(|_| places.len() > 1) {
+            addresses.retain(|address| !places[left_out].contains(address));
+        }
+        addresses
+    }
+}
+
+/// The shards in the file of a peer's domain.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Shards {
+    /// The addresses of each, by its number.
+    pub(super) all: Vec<Vec<String>>,
+    /// The number under which the file once listed the peer's own addresses. It stays when the shard moves.
+    own: Option<u8>,
+}
+
+/// Whose turn it is to be dialled.
+pub(crate) enum Turn {
+    /// The peer's known addresses, counted without the turns of the others.
+    Own(usize),
+    /// A shard that may be the peer's.
+    Other(Vec<String>),
+}
+
+impl Shards {
+    /// Takes what the file lists now, and returns the addresses of the peer's shard if that is known.
+    pub(super) fn learn(&mut self, all: Vec<Vec<String>>, told: &[String]) -> Vec<String> {
+        let shared = Vec::from_iter(all.iter().map(|shard| shard.iter().filter(|one| told.contains(one)).count()));
+        let most = shared.iter().copied().max().unwrap_or_default();
+        let best = Vec::from_iter((0..=u8::MAX).zip(shared).filter(|(_, count)| *count == most && most > 0));
+        if let [(number, _)] = best[..] {
+            self.own.get_or_insert(number);
+        }
+        self.all = all;
+        self.own.and_then(|own| self.all.get(usize::from(own))).cloned().unwrap_or_default()
+    }
+
+    /// Whether the file lists any.
+    pub(crate) fn are_listed(&self) -> bool {
+        !self.all.is_empty()
+    }
+
+    /// Gives every second turn to one shard after the other while the peer's is not known. Where it is known, every
+    /// fourth turn goes to them once a stranger has answered, since the file may have been wrong when we learned it.
+    pub(crate) fn turn(mut self, turn: usize, met_stranger: bool, now: Timestamp) -> Turn {
+        self.all.retain(|shard| !shard.is_empty());
+        let every = match self.own {
+            None if self.are_listed() => 2,
+            Some(_) if self.are_listed() && met_stranger => 4,
+            _ => return Turn::Own(turn),
+        };
+        if turn % every != every - 1 {
+            return Turn::Own(turn - turn / every);
+        }
+        // The turns are counted in memory, so a computer that never runs for long begins at another shard each day.
+        let day = usize::try_from(now.as_millis() / DAY_MS).unwrap_or_default();
+        Turn::Other(self.all.swap_remove((turn / every + day) % self.all.len()))
     }
 }
 

@@ -41,6 +41,8 @@ pub struct SimNode {
     pub moved: u32,
     /// Addresses that another node has left, at which this one answers too.
     pub took_over: Vec<String>,
+    /// It takes connections and answers no request, like a node that waits for its database.
+    pub is_mute: bool,
     pub disk: SimDisk,
     pub engine: Option<Engine>,
     pub rng: TestRng,
@@ -80,6 +82,7 @@ impl SimNode {
             reach,
             moved: 0,
             took_over: Vec::new(),
+            is_mute: false,
             disk,
             engine: None,
             rng,

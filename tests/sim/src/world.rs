@@ -465,7 +465,7 @@ impl World {
             Coming::DialledBoxes { from, places, outbound_id } => self.dialled_boxes(from, &places, outbound_id),
             Coming::Collect { place, index, flipped } => self.hand_out(&place, index, flipped),
             Coming::Request { link, to, asker, outbound_id, channel, bytes } => {
-                let up = self.network.links.contains_key(&link);
+                let up = self.network.links.contains_key(&link) && !self.nodes[to.node.0].is_mute;
                 if up && self.is_there(to) && !self.network.is_cut(to.node, asker.node) {
                     let exchange = Exchange(self.network.number());
                     self.network.exchanges.insert(exchange, OpenRequest { link, asker, outbound_id });

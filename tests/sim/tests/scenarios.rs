@@ -45,6 +45,7 @@ mod scenarios {
     mod revoking;
     mod rights;
     mod rules;
+    mod shards;
     mod stolen_backup;
     mod terms;
     mod versions;

@@ -21,6 +21,7 @@ mod buying;
 mod computed;
 mod contract;
 mod counter;
+mod counter_shards;
 mod customers;
 mod denied;
 mod desktop;

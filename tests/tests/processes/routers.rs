@@ -10,6 +10,11 @@ fn holds(story: &str) {
 
 /// Runs one story of a file in `tests/lab`.
 pub fn holds_in(file: &str, story: &str) {
+    holds_with(file, story, &[]);
+}
+
+/// The same, with these variables in its environment.
+pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
     if !["unshare", "ip", "nft", "openssl", "python3"].into_iter().all(has_tool) {
         return;
     }
@@ -18,6 +23,7 @@ pub fn holds_in(file: &str, story: &str) {
         return;
     }
     let mut lab = Command::new("python3");
+    lab.envs(environment.iter().copied());
     let ended = lab.arg("-B").arg(root().join("tests/lab").join(file)).arg(story).env("ALLOD_BIN", binary()).output();
     let ended = ended.unwrap();
     assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));

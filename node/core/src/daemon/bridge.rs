@@ -52,6 +52,12 @@ impl Listening {
         if self.announced.is_empty() { self.get() } else { self.announced.clone() }
     }
 
+    /// Wakes its holder when the listen addresses change.
+    #[must_use]
+    pub fn changes(&self) -> watch::Receiver<Vec<String>> {
+        self.bound.subscribe()
+    }
+
     /// Waits until the addresses satisfy `wanted`, or the time is up.
     pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
         let mut changes = self.bound.subscribe();

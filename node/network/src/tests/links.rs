@@ -41,6 +41,21 @@ async fn a_name_is_looked_up_and_dialled() {
 }
 
 #[tokio::test]
+async fn a_dial_passes_a_node_that_admits_nobody_and_one_that_is_frozen() {
+    for transport in [TCP, QUIC] {
+        let (mut alice, link, mut former, _) = linked(transport).await;
+        former.send(NetworkCommand::Admit { is_open: false }).await;
+        speak(&mut alice, link, &mut former).await;
+        let frozen = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let frozen = format!("/ip4/127.0.0.1/tcp/{}", frozen.local_addr().unwrap().port());
+        let mut serving = Node::listening(&[TCP]).await;
+        let link = alice.dial(&[former.addresses[0].clone(), frozen, serving.addresses[0].clone()]).await.unwrap();
+        serving.link_up().await;
+        speak(&mut alice, link, &mut serving).await;
+    }
+}
+
+#[tokio::test]
 async fn dials_that_failed_leave_their_places_to_others() {
     let mut node = Node::listening(&[]).await;
     // This port is bound, but nobody listens on it.

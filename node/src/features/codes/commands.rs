@@ -28,16 +28,26 @@ pub struct CodeArgs {
 
 #[derive(Subcommand, Debug)]
 enum Action {
-    Add(Box<RequestArgs>),
-    Show { code: String },
-    Remove { code: String },
+    Add {
+        #[command(flatten)]
+        request: Box<RequestArgs>,
+        #[arg(long, value_name = "MULTIADDR")]
+        front: Vec<String>,
+    },
+    Show {
+        code: String,
+    },
+    Remove {
+        code: String,
+    },
 }
 
 pub async fn code(session: &Session, args: CodeArgs) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/codes"));
     let answer = match &args.action {
-        Some(Action::Add(request)) => {
-            session.post(&url, forms::without_nulls(json!({ "ask": request.json()? }))).await?
+        Some(Action::Add { request, front }) => {
+            let front = Some(front).filter(|front| !front.is_empty());
+            session.post(&url, forms::without_nulls(json!({ "ask": request.json()?, "front": front }))).await?
         }
         Some(Action::Show { code }) => named(session, Some(code)).await?,
         Some(Action::Remove { code }) => {
@@ -55,7 +65,8 @@ pub async fn code(session: &Session, args: CodeArgs) -> Done {
     }
     let facts = Facts::none().text("id", forms::short(&code.id));
     let (how, reach) = (screen.text("code-how", &facts), screen.word(&format!("code-reach-{}", code.reach)));
-    pictures.show(screen, format!("{text}\n\n{how}\n{reach}\n"), "code-too-small")
+    let risk = code.risk.as_ref().map(|risk| screen.word(&format!("code-risk-{risk}")) + "\n").unwrap_or_default();
+    pictures.show(screen, format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
 }
 
 /// The code whose id begins like this, or else the only one.
@@ -77,11 +88,13 @@ fn row(screen: &Screen, code: &CodeJson) -> Row {
         let optional = |selector| screen.text("optional", &Facts::none().text("selector", forms::text(selector)));
         ask.selectors.iter().map(forms::text).chain(ask.optional.iter().map(optional))
     });
+    let risk = code.risk.iter().map(|risk| screen.term("code-only", risk));
+    let reach = Vec::from_iter([screen.term("code-from", &code.reach)].into_iter().chain(risk));
     vec![
         ("code-column-id", forms::short(&code.id)),
         ("column-since", forms::day(screen, &code.made)),
         ("code-column-asks", forms::cell(Vec::from_iter(asked).join(", "))),
         ("column-purpose", code.ask.as_ref().map(|ask| screen.purpose(&ask.purpose)).unwrap_or_default()),
-        ("code-column-reach", screen.term("code-from", &code.reach)),
+        ("code-column-reach", reach.join(", ")),
     ]
 }

@@ -83,9 +83,14 @@ fn picture(locale: &Locale, code: &CodeJson) -> Markup {
 /// Says from where the code works, as far as its addresses tell.
 fn warning(locale: &Locale, code: &CodeJson) -> Markup {
     let said = locale.word(&format!("page-code-reach-{}", code.reach));
-    match code.reach.as_str() {
-        "internet" | "market" => html! { p.soft { (said) } },
-        reach => html! { div.note.bad[reach != "network"] { p { (said) } } },
+    html! {
+        @match code.reach.as_str() {
+            "internet" | "market" => p.soft { (said) },
+            reach => div.note.bad[reach != "network"] { p { (said) } },
+        }
+        @if let Some(risk) = &code.risk {
+            div.note.bad[risk == "down"] { p { (locale.word(&format!("code-risk-{risk}"))) } }
+        }
     }
 }
 

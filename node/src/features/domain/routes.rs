@@ -1,14 +1,17 @@
 //! Routes that manage this node's own domain, and check the domains that peers claim.
 
-use allod_core::domain_file::{self, key_text};
+use allod_core::{
+    daemon::ways,
+    domain_file::{self, key_text},
+    failure::Failure,
+};
 use allod_protocol::{
     model::refusal::Refusal,
-    peer::domain::{Due, Found, Lost, Ours, usable},
+    peer::domain::{Due, Found, Listed, Lost, Ours, usable},
     step::command::{self},
 };
 use axum::Json;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use utoipa::ToSchema;
 
 use super::check;
@@ -54,17 +57,27 @@ pub struct LostDomainJson {
 async fn own(api: &Api, task: Ours, looks: bool) -> Reply<OwnDomainJson> {
     let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
     let (status, _) = api.run(command::Status {}).await?;
-    let (found, listed) = if looks { domain_file::fetch(&claim).await } else { (Found::NoAnswer, Vec::new()) };
-    let (addresses, listed) = (usable(&status.addresses), usable(&listed));
-    let is_outdated = found == Found::Named && !addresses.iter().all(|address| listed.contains(address));
+    let (found, listed) = if looks { domain_file::fetch(&claim).await } else { (Found::NoAnswer, Listed::default()) };
+    let (file, wanted) = domain_file::write(&claim.key, to_list(api, &status.addresses)?);
+    let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
     let state = match found {
         Found::Named => "proven",
         Found::NotNamed => "denied",
         Found::NoAnswer => "unchecked",
     };
     let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
-    let file = json!({ "format": 1, "keys": [key], "addresses": addresses }).to_string();
     Ok(Json(OwnDomainJson { domain: claim.domain, key, url, file, state: state.to_owned(), is_outdated }))
+}
+
+/// What the file is to list: this node's addresses, or those of each shard if there are several.
+fn to_list(api: &Api, own: &[String]) -> Result<Listed, Failure> {
+    let members = api.node().shards_with_addresses()?;
+    let [_, .., last] = &members[..] else { return Ok(Listed { addresses: usable(own), shards: Vec::new() }) };
+    let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
+    for member in &members {
+        shards[usize::from(member.row.shard)] = usable(&ways::one_for_each_place(&member.row.notice.addresses));
+    }
+    Ok(Listed { addresses: usable(&ways::across(&members)), shards })
 }
 
 /// Names our domain to all peers from now on, and looks whether its file is in place.

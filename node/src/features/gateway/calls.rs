@@ -18,7 +18,7 @@ use crate::{
         errors::{ErrorBody, ErrorJson},
         shown,
     },
-    features::codes::routes as codes,
+    features::{codes::routes as codes, offers},
 };
 
 /// The one path that needs no key.
@@ -32,6 +32,7 @@ const REFUSED: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 4
 macro_rules! scope {
     ($word:literal, [$($handler:path),+]) => {
         document::tagged($word, Routes::new()$(.routes(utoipa_axum::routes!($handler)))+)
+            .route_layer(middleware::from_fn(offers::shards::at_gateway))
             .route_layer(middleware::from_fn(shards::direct))
             .route_layer(middleware::map_request_with_state($word, has_scope))
     };

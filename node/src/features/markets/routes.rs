@@ -11,7 +11,7 @@ use allod_core::{
 use allod_protocol::{
     model::{
         limits::OFFER_ITEMS_MAX,
-        market::{Area, Category, MarketUrl, NamedBy},
+        market::{Area, Category, MarketUrl},
     },
     peer::{
         domain::{Found, Ours},
@@ -116,9 +116,7 @@ async fn remove_market(api: Api, Body(request): Body<RemoveMarketRequest>) -> Re
 }
 
 async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
-    let (ours, _) = api.run(task).await?;
-    let is_ours = |access: &_| ours.iter().any(|market| market.access() == *access);
-    api.node().markets.retain(|access| access.named_by == NamedBy::Others || is_ours(access));
+    super::took_effect(api, &api.run(task).await?.0);
     Ok(())
 }
 

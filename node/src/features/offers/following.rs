@@ -145,6 +145,9 @@ pub async fn keep_following(api: &Api, client: &Client) {
 
 /// Reads what is new at all our markets, for at most [`WAIT_MAX`].
 pub async fn ask(api: &Api) -> Result<(), Failure> {
+    if !super::works_at_markets(api) {
+        return Ok(());
+    }
     let (following, ours) = (api.kept::<Following>(), markets::clients(api).await?);
     following.follow(&ours);
     following.boards().expire(now());

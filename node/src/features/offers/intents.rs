@@ -120,6 +120,11 @@ impl Wanted {
     }
 }
 
+/// The cursor of the same run at which a listing from the newest on has nothing left.
+pub fn before_all(cursor: &str) -> String {
+    format!("{}.0", cursor.split_once('.').unwrap_or_default().0)
+}
+
 /// An open wish, of either kind.
 pub enum Open {
     Sent(Box<PeerWishView>),

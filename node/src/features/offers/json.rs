@@ -84,7 +84,7 @@ pub struct IntentFilter {
 }
 
 /// A page of the open wishes, in the order in which they came.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct IntentsJson {
     pub items: Vec<IntentJson>,
     /// Give it as `after` to read on; absent on the last page.
@@ -124,7 +124,7 @@ pub struct QuoteRequest {
 }
 
 /// A standing offer or a quote of ours.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OwnOfferJson {
     pub offer: String,
     pub name: String,
@@ -134,6 +134,9 @@ pub struct OwnOfferJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended: Option<String>,
     pub until: String,
+    /// When it was made, in milliseconds since 1970. It is present if the company's store is in PostgreSQL.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub issued_ms: Option<u64>,
     /// The wish that it answers, if it is a quote.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub intent: Option<String>,
@@ -159,7 +162,7 @@ pub struct OwnOfferJson {
 }
 
 /// One market that an offer is for.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OfferPlaceJson {
     pub market: String,
     /// `sent` or `queued`

@@ -185,6 +185,7 @@ fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster)
         state: state(&view, followers).to_owned(),
         ended: view.ended.map(ending).map(str::to_owned),
         until: known_time(view.offer.until),
+        issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
         intent: view.wish.map(|id| id.long()),
         peer: if is_owner { view.peer.clone() } else { view.person.map(|id| id.long()) },
         takes_terms: view.takes_terms,

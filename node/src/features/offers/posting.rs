@@ -234,7 +234,8 @@ pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
 /// Posts all that waits. It never returns.
 pub async fn keep_posting(api: &Api) {
     let outbox = api.kept::<Outbox>();
-    let mut woken = outbox.woken.subscribe();
+    // Another shard may publish or withdraw an offer.
+    let (mut woken, mut shared) = (outbox.woken.subscribe(), api.event_buffer().changes.shared());
     loop {
         woken.mark_unchanged();
         let (began, mut after) = (Instant::now(), None);
@@ -248,6 +249,7 @@ pub async fn keep_posting(api: &Api) {
         let latest = began + LOOK_EVERY;
         tokio::select! {
             _ = woken.changed() => {}
+            Ok(()) = shared.changed() => {}
             () = sleep_until(outbox.next_try(began).map_or(latest, |next| next.min(latest))) => {}
         }
     }

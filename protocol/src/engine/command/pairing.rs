@@ -19,7 +19,8 @@ use crate::{
     sharing::ask,
     step::{
         command::{
-            self, AnyOutput, Asking, CodeView, Command, InviteCustomer, PairingStage, PeerState, Ticket, WordsAre,
+            self, AnyOutput, Asking, CodeAt, CodeView, Command, InviteCustomer, PairingStage, PeerState, Ticket,
+            WordsAre,
         },
         tx::{StepError, Tx},
     },
@@ -36,9 +37,14 @@ impl Live {
         Ok(InviteCustomer::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
     }
 
-    pub(super) fn add_code(&self, tx: &mut Tx<'_>, ask: Option<Box<Asking>>) -> Result<CodeView, StepError> {
+    pub(super) fn add_code(
+        &self,
+        tx: &mut Tx<'_>,
+        ask: Option<Box<Asking>>,
+        at: CodeAt,
+    ) -> Result<CodeView, StepError> {
         let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall())).transpose()?.map(Box::new);
-        let row = CodeRow::add(tx, &self.reachable(), ask)?;
+        let row = CodeRow::add(tx, &self.reachable(), at, ask)?;
         self.code_view(tx, row)
     }
 
@@ -56,6 +62,7 @@ impl Live {
             id: row.id,
             text: code.to_text(),
             made: row.made,
+            is_front: row.is_front,
             addresses: code.addresses().iter().map(multiaddr).collect(),
             still_ours: code.addresses().iter().filter(|address| ours.contains(address)).map(multiaddr).collect(),
             ask: row.ask.map(|planned| ask::shown(*planned)),
@@ -89,10 +96,10 @@ impl Live {
             }
             Ok(None)
         };
-        let (id, scanned) = self.pairings.accept(tx, text, petname, connected_at)?;
+        let (id, scanned, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
         let outbound_id = self.outbound_id();
         self.pairings.on_outbound(outbound_id, id);
-        boxes::dial_inviter(tx, outbound_id, scanned.addresses(), &scanned)?;
+        boxes::dial_inviter(tx, outbound_id, addresses, &scanned)?;
         self.pairings.watch(tx, id, PairingStage::Open, ticket)
     }
 

@@ -119,8 +119,9 @@ impl Following {
     /// Sends a follower what she lacks of these offers, and withdraws the others.
     fn tell(mut self, tx: &mut Tx<'_>, peer: &Relationship, standing: &[OwnOffer]) -> Result<(), StepError> {
         let is_restless = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
-        let wanted: Vec<&OwnOffer> =
-            standing.iter().filter(|own| self.categories.contains(&own.offer.category)).collect();
+        // Two shards that publish at once can pass the limit together, and a follower takes no more than that.
+        let followed = standing.iter().filter(|own| self.categories.contains(&own.offer.category));
+        let wanted: Vec<&OwnOffer> = followed.take(STANDING_MAX).collect();
         let has: Vec<_> = wanted.iter().map(|own| (own.id, own.offer.category)).collect();
         if self.is_ours
             || is_restless

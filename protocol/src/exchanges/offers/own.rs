@@ -202,8 +202,31 @@ impl OwnOffer {
         if Shop::of(tx)?.kept >= KEPT_MAX {
             return Err(Refusal::TooManyOffers { most: KEPT_MAX }.into());
         }
+        let id = OfferId::random(&mut *tx.rng);
+        Ok(Self::enter(tx, id, offer, audience, wish_until)?)
+    }
+
+    /// Our row of a standing offer that another shard has checked and issued.
+    pub(super) fn adopted(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> Result<Self, StoreFault> {
+        if let Some(known) = Self::find(tx, id)? {
+            return Ok(Self { ended: None, ..known });
+        }
+        while tx.has(&issued_key(offer.issued))? {
+            offer.issued = offer.issued.after(Duration::from_millis(1));
+        }
+        Shop::change(tx, |shop| shop.last_issued = shop.last_issued.max(offer.issued))?;
+        Self::enter(tx, id, offer, Audience::Everybody, Timestamp::default())
+    }
+
+    fn enter(
+        tx: &mut Tx<'_>,
+        id: OfferId,
+        offer: Offer,
+        audience: Audience,
+        wish_until: Timestamp,
+    ) -> Result<Self, StoreFault> {
         Shop::change(tx, |shop| shop.kept += 1)?;
-        let (id, kept_until) = (OfferId::random(&mut *tx.rng), offer.until.max(wish_until).after(KEPT));
+        let kept_until = offer.until.max(wish_until).after(KEPT);
         tx.put(&issued_key(offer.issued), &id);
         let own =
             Self { id, offer, audience, ended: None, kept_until, post_ids: Vec::new(), signed: None, outgoing: None };

@@ -5,13 +5,17 @@ use serde::Serialize;
 
 use super::own::{Index, Outgoing, OwnOffer, Place, Shop, Signed, Target};
 use crate::{
-    model::market::{Area, BoxAddress, BoxSecret, MarketAccess, MarketUrl, OfferId},
+    model::{
+        market::{Area, BoxAddress, BoxSecret, MarketAccess, MarketUrl, OfferId},
+        time::Timestamp,
+    },
     peer::{
         domain::{self, Claim, Ours},
         markets::{self, Market},
     },
     step::{
         secret::StoredKey,
+        shared,
         store::StoreFault,
         task::Task,
         tx::{StepError, Tx},
@@ -23,13 +27,18 @@ use crate::{
     },
 };
 
+/// The shard that works at markets for its company. It is the one that has the keys and boxes from before a move.
+pub const SELLING_SHARD: u8 = 0;
 /// The most offers whose postings one call lists.
 const OFFERS_AT_ONCE: usize = 100;
 
 /// The markets at which we sell something. One that only serves to be reached gets no offers.
+///
+/// Of a company's shards only the first sells there, so that an offer is posted once and its choices have one reader.
 fn selling(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
     let mut ours = markets::ours(tx)?;
-    ours.retain(|market| !market.sells.is_empty());
+    let is_seller = shared::shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
+    ours.retain(|market| is_seller && !market.sells.is_empty());
     Ok(ours)
 }
 
@@ -81,6 +90,10 @@ fn places(markets: &[MarketUrl], offer: &Offer, countries: &[Area]) -> Vec<Place
 /// that it replaces it. The caller saves the offer.
 pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> Result<(), StoreFault> {
     let issued = if own.post_ids.is_empty() { own.offer.issued } else { Shop::issue(tx)? };
+    sign_as_issued(tx, own, issued)
+}
+
+pub(super) fn sign_as_issued(tx: &mut Tx<'_>, own: &mut OwnOffer, issued: Timestamp) -> Result<(), StoreFault> {
     let signed = sign(tx, Offer { issued, ..own.offer.clone() }, None)?;
     (own.signed, own.outgoing) = (None, None);
     let Some(signed) = signed else { return Ok(()) };

@@ -130,7 +130,7 @@ impl Pairings {
             return Ok(Err(ChoiceIs::Waiting));
         }
         match self.accept(tx, &invitation.to_text(), None, |_, _| Ok(None)) {
-            Ok((id, scanned)) => {
+            Ok((id, scanned, _)) => {
                 self.pairings.get_mut(id).expect("it was just made").by_offer = true;
                 self.choices.begun.insert(invitation.hash(), id);
                 Ok(Ok((id, scanned)))

@@ -2,12 +2,16 @@
 //!
 //! A withdrawn code keeps its row and its key, so that a scanner can be told so in a way that it can check.
 
-use allod_crypto::{SigningIdentity, pairing::CounterCode};
+use allod_crypto::{
+    SigningIdentity,
+    pairing::{CounterCode, Ways},
+};
 use serde::{Deserialize, Serialize};
 
 use super::entrances::Entrance;
 use crate::{
     model::{
+        address::dial_address,
         codec::Coded,
         id::{self, CodeId},
         limits::CODES_MAX,
@@ -16,7 +20,9 @@ use crate::{
     },
     peer::{about, arrival::PlannedAsk},
     step::{
+        command::CodeAt,
         secret::StoredKey,
+        shared::{self, Sort},
         store::StoreFault,
         table::{Key, Table},
         task::Task,
@@ -34,13 +40,35 @@ pub(crate) struct CodeRow {
     pub(crate) made: Timestamp,
     pub(super) is_withdrawn: bool,
     pub(crate) ask: Option<Box<PlannedAsk>>,
+    pub(crate) is_front: bool,
 }
 
 impl Coded for CodeRow {}
 
+/// Every shard answers every code. None is ever removed.
+pub(crate) const SHARED: Sort = Sort {
+    word: "code",
+    rank: 60,
+    ids: |tx| Ok(CodeRow::all(tx)?.iter().map(|row| row.id.long()).collect()),
+    read: |tx, id| {
+        let row: Option<CodeRow> = CodeId::whole(id).map_or(Ok(None), |id| tx.get(&Key::code(id)))?;
+        Ok(row.map(|row| row.encode()))
+    },
+    adopt: |tx, _, bytes| {
+        let row: CodeRow = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
+        row.save(tx);
+        Ok(())
+    },
+};
+
 impl CodeRow {
-    /// Makes and stores a code with a fresh key.
-    pub(crate) fn add(tx: &mut Tx<'_>, addresses: &[String], ask: Option<Box<PlannedAsk>>) -> Result<Self, StepError> {
+    /// Makes and stores a code with a fresh key. `own` are this node's addresses.
+    pub(crate) fn add(
+        tx: &mut Tx<'_>,
+        own: &[String],
+        at: CodeAt,
+        ask: Option<Box<PlannedAsk>>,
+    ) -> Result<Self, StepError> {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
@@ -48,7 +76,14 @@ impl CodeRow {
             return Err(Refusal::TooManyCodes { most: CODES_MAX as u64 }.into());
         }
         let key = SigningIdentity::random(&mut *tx.rng);
-        let ways = Some(Entrance::ways(tx, addresses)?.0).filter(|ways| !ways.is_empty());
+        let ways = match &at {
+            CodeAt::Here => Entrance::ways(tx, own)?.0,
+            CodeAt::Shards(given) | CodeAt::Front(given) => {
+                let addresses = given.iter().filter_map(|address| dial_address(address)).collect();
+                Ways { addresses, ..Entrance::ways(tx, given)?.0 }
+            }
+        };
+        let ways = Some(ways).filter(|ways| !ways.is_empty());
         let code = ways.and_then(|ways| CounterCode::new(key.public(), ways).ok()).ok_or(Refusal::NoAddress {})?;
         let row = Self {
             id: tx.invitation_tag(&code.name()).into(),
@@ -57,9 +92,19 @@ impl CodeRow {
             made: tx.wall(),
             is_withdrawn: false,
             ask,
+            is_front: matches!(at, CodeAt::Front(_)),
         };
-        tx.put(&Key::code(row.id), &row);
+        row.save(tx);
         Ok(row)
+    }
+
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&Key::code(self.id), self);
+        SHARED.changed(tx, &self.id.long());
+    }
+
+    fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+        Ok(tx.scan(&Key::table(Table::Codes), None, usize::MAX)?.into_iter().map(|(_, row)| row).collect())
     }
 
     /// The code that a scanner calls by this name, if it is ours.
@@ -69,8 +114,8 @@ impl CodeRow {
 
     /// The codes that are not withdrawn, newest first.
     pub(crate) fn in_use(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        let rows = tx.scan::<Self>(&Key::table(Table::Codes), None, usize::MAX)?;
-        let mut rows: Vec<Self> = rows.into_iter().map(|(_, row)| row).filter(|row| !row.is_withdrawn).collect();
+        let mut rows = Self::all(tx)?;
+        rows.retain(|row| !row.is_withdrawn);
         rows.sort_by_key(|row| std::cmp::Reverse(row.made));
         Ok(rows)
     }
@@ -105,7 +150,7 @@ impl Task for RemoveCode {
         }
         let row = fitting.pop().ok_or_else(|| Refusal::NoSuchCode { id: self.code.chars().take(32).collect() })?;
         let row = CodeRow { is_withdrawn: true, ask: None, ..row };
-        tx.put(&Key::code(row.id), &row);
+        row.save(tx);
         Ok(row.id)
     }
 }

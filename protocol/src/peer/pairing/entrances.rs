@@ -1,7 +1,8 @@
 //! The boxes that invitations and counter codes name (`docs/PROTOCOL.md` §27.1).
 //!
 //! A person has new ones for each invitation, so that two invitations share nothing. A company has one lasting set for
-//! all its invitations and codes, since a market allows few new boxes a day.
+//! all its invitations and codes, since a market allows few new boxes a day. Each of its shards draws its own set, so
+//! that no two read one box.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +14,13 @@ use serde::{Deserialize, Serialize};
 
 use super::invitation::{InvitationRow, InvitationState, to_name};
 use crate::{
-    model::{address::any_is_open_to_all, codec::Coded, id::InvitationId, market::MarketAccess, time::Timestamp},
+    model::{
+        address::{any_is_open_to_all, dial_address},
+        codec::Coded,
+        id::InvitationId,
+        market::MarketAccess,
+        time::Timestamp,
+    },
     peer::{
         about, boxes,
         markets::{self, Market},
@@ -21,6 +28,7 @@ use crate::{
     step::{
         effect::Serves,
         secret::StoredKey,
+        shared,
         store::StoreFault,
         table::{Key, Table},
         tx::Tx,
@@ -54,7 +62,9 @@ impl Entrance {
         addresses: &[String],
         ours: &[Market],
     ) -> Result<(Ways, Option<Self>), StoreFault> {
-        let mut ways = Ways::from(to_name(addresses));
+        // A shard's addresses include its standby's, and either of the two may be the one that serves.
+        let all = || addresses.iter().filter_map(|address| dial_address(address)).collect();
+        let mut ways = Ways::from(if shared::shard(tx)?.is_some() { all() } else { to_name(addresses) });
         if ours.is_empty() || any_is_open_to_all(addresses) {
             return Ok((ways, None));
         }

@@ -11,6 +11,7 @@ use super::{
     invitation::{Scanned, read_invitation},
     open_profile, seal_profile, shelf,
     state::{Handshake, Load, Pairing, take_keys},
+    tries::Tries,
 };
 use crate::{
     model::{
@@ -85,8 +86,8 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Res
 }
 
 impl Pairings {
-    /// Accepts an invitation or a counter code, and returns it for dialling. `connected_at` names a connected peer that
-    /// has these addresses.
+    /// Accepts an invitation or a counter code, and returns it with the addresses to dial. `connected_at` names a
+    /// connected peer that has these addresses.
     ///
     /// # Errors
     /// [`StepError::Refused`] if the invitation is invalid, expired or our own, or if too many pairings are open.
@@ -96,7 +97,7 @@ impl Pairings {
         text: &str,
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
-    ) -> Result<(InvitationId, Scanned), StepError> {
+    ) -> Result<(InvitationId, Scanned, Vec<String>), StepError> {
         let scanned = read_invitation(text)?;
         match &scanned {
             Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
@@ -105,7 +106,7 @@ impl Pairings {
         if self.pairings.count(Load::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
         }
-        let addresses = scanned.addresses();
+        let mut addresses = scanned.addresses();
         let id = InvitationId::random(&mut *tx.rng);
         let id = shared::of_this_shard(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
@@ -120,13 +121,14 @@ impl Pairings {
             if let Some(peer) = pairing.connected_as.take().filter(|_| pairing.markets.is_empty()) {
                 return Err(Refusal::ConnectedAlready { peer }.into());
             }
-            pairing.code = Some(code.name());
+            let (tries, first) = Tries::new(code, id.as_bytes()[0], tx.now.running);
+            (pairing.code, pairing.tries, addresses) = (Some(code.name()), Some(Box::new(tries)), first);
         }
         let text = Zeroizing::new(scanned.to_text());
         pairing.handshake = about_to_dial(tx, &text)?;
         pairing.fallback = (!pairing.markets.is_empty()).then_some(text);
         self.pairings.insert(id, pairing);
-        Ok((id, scanned))
+        Ok((id, scanned, addresses))
     }
 
     /// Starts over if a stranger answered at one of the addresses, as happens with private ones. Returns the stranger's
@@ -148,7 +150,7 @@ impl Pairings {
         let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
         if link.is_through_market() {
             // The addresses did not lead to it, so they say nothing about who it is.
-            (pairing.fallback, pairing.connected_as) = (None, None);
+            (pairing.fallback, pairing.tries, pairing.connected_as) = (None, None, None);
         }
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials { secrets, invitation } => {
@@ -168,7 +170,8 @@ impl Pairings {
             }
             Handshake::ScannerDialsCounter(code) => {
                 pairing.link = Some(link);
-                pairing.deadline = tx.now.running + STEP_DEADLINE;
+                let patience = pairing.tries.as_mut().map_or(STEP_DEADLINE, |tries| tries.connected(tx.now.running));
+                pairing.deadline = tx.now.running + patience;
                 let secret = Box::new(XWingSecret::generate(&mut *tx.rng));
                 let request = PairRequest::Fetch { code: code.name(), receiver: secret.public().to_vec() };
                 pairing.handshake = Handshake::ScannerAwaitsInvitation { code, secret };

@@ -10,6 +10,7 @@ use allod_crypto::{
     },
 };
 
+use super::tries::Tries;
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
@@ -83,6 +84,8 @@ pub(super) struct Pairing {
     pub(super) is_inviter_public: bool,
     /// The text that we scanned, until its boxes have had their turn or its maker has answered.
     pub(super) fallback: Option<Zeroizing<String>>,
+    /// What a scanner of a counter code has left to try.
+    pub(super) tries: Option<Box<Tries>>,
     /// The boxes that our profile listed, until the relationship's row holds them.
     pub(super) boxes: Boxes,
     /// Whether a choice of an offer began it.
@@ -125,6 +128,7 @@ impl Pairing {
             markets: Vec::new(),
             is_inviter_public: false,
             fallback: None,
+            tries: None,
             boxes: Boxes::default(),
             by_offer: false,
             sas: None,
@@ -160,7 +164,8 @@ impl Pairing {
 
     /// Why it ends if the other side does not answer.
     pub(super) fn silence(&self) -> Refusal {
-        if self.code.is_some() { Refusal::CounterSilent {} } else { Refusal::InviterSilent {} }
+        let silent = if self.code.is_some() { Refusal::CounterSilent {} } else { Refusal::InviterSilent {} };
+        self.tries.as_ref().and_then(|tries| tries.refusal.clone()).unwrap_or(silent)
     }
 
     pub(super) fn load(&self) -> Load {

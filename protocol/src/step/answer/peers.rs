@@ -113,6 +113,18 @@ pub struct InvitationView {
     pub markets: Vec<MarketUrl>,
 }
 
+/// The addresses that a new counter code names.
+#[derive(Clone, Debug, Default)]
+pub enum CodeAt {
+    /// This node's own.
+    #[default]
+    Here,
+    /// These multiaddrs of the company's shards.
+    Shards(Vec<String>),
+    /// These multiaddrs of a name or a load balancer in front of the company's nodes.
+    Front(Vec<String>),
+}
+
 /// A counter code that is not withdrawn.
 #[derive(Clone, Debug)]
 pub struct CodeView {
@@ -121,6 +133,8 @@ pub struct CodeView {
     pub text: String,
     pub made: Timestamp,
     pub addresses: Vec<String>,
+    /// Whether they are the company's front, which no node gives out as its own.
+    pub is_front: bool,
     /// Those of its addresses that are still ours.
     pub still_ours: Vec<String>,
     /// The markets at which it names a box, as far as they are still ours.

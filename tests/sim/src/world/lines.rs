@@ -107,13 +107,13 @@ impl World {
 
     // Links.
 
-    /// The node that answers at one of these addresses.
+    /// The node that answers at one of these addresses: the first that runs, whatever their order.
     pub(crate) fn found_at(&self, addresses: &[String]) -> Option<NodeId> {
         let answers = |node: &&SimNode| {
             let own = if node.reach == Reach::Private { Vec::new() } else { node.addresses() };
             own.iter().chain(&node.took_over).any(|has| addresses.contains(has))
         };
-        self.nodes.iter().find(answers).map(|node| node.id)
+        self.nodes.iter().filter(answers).min_by_key(|node| !self.runs(node.id)).map(|node| node.id)
     }
 
     pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, outbound_id: OutboundId) {
@@ -189,6 +189,11 @@ impl World {
             self.break_link(link);
         }
         self.listens(id);
+    }
+
+    /// A node gives out these addresses instead of its own, until its next start.
+    pub fn announce(&mut self, id: NodeId, addresses: Vec<String>) {
+        self.receive(id, Event::Listening { addresses });
     }
 
     /// Reports a node's addresses one by one, each time with all earlier ones.

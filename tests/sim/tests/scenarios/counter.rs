@@ -28,7 +28,7 @@ const CITY: &str = "contact/me/city";
 fn counter(seed: u64) -> (World, NodeId, CodeView) {
     let mut world = World::seeded(seed);
     let shop = world.vendor("shop");
-    let code = world.done(shop, command::AddCode { ask: Some(asking(CITY)) });
+    let code = world.done(shop, command::AddCode { ask: Some(asking(CITY)), at: command::CodeAt::Here });
     (world, shop, code)
 }
 
@@ -156,7 +156,10 @@ fn a_code_says_what_is_wrong_with_it_also_to_an_older_program() {
         format!("{}{}{}", &code.text[..30], if &code.text[30..31] == "A" { "B" } else { "A" }, &code.text[31..]);
     assert_eq!(refusal(&mut world, alice, &wrong), Some(Refusal::InvitationDamaged {}));
     assert_eq!(refusal(&mut world, alice, &format!("Scan web+allod:{} today", code.text.to_lowercase())), None);
-    assert_eq!(world.outcome(alice, command::AddCode { ask: None }).err(), Some(Refusal::OnlyCompaniesHaveCodes {}));
+    assert_eq!(
+        world.outcome(alice, command::AddCode { ask: None, at: command::CodeAt::Here }).err(),
+        Some(Refusal::OnlyCompaniesHaveCodes {})
+    );
 
     assert_eq!(code.still_ours, code.addresses);
     world.move_away(shop);

@@ -7,7 +7,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         time::Timestamp,
     },
-    peer::domain::{Checked, Due, Found, Ours},
+    peer::domain::{Checked, Due, Found, Listed, Ours},
     step::command::{self, Delivery, Mode, Unconfirmed},
 };
 use allod_sim::{World, network::NodeId, story::Terms};
@@ -30,7 +30,11 @@ fn seek(world: &mut World, alice: NodeId, inviter: NodeId) -> command::Outcome<(
 }
 
 /// Lets the checks that are due find a file with these addresses. Returns whether one was due.
-fn serves(world: &mut World, alice: NodeId, found: Found, listed: Vec<String>) -> bool {
+fn serves(world: &mut World, alice: NodeId, found: Found, addresses: Vec<String>) -> bool {
+    serves_file(world, alice, found, Listed { addresses, shards: Vec::new() })
+}
+
+pub fn serves_file(world: &mut World, alice: NodeId, found: Found, listed: Listed) -> bool {
     let due = world.outcome(alice, Due(None)).unwrap().filter(|check| check.wait.is_zero());
     due.map(|check| world.outcome(alice, Checked(check, found, listed)).unwrap()).is_some()
 }

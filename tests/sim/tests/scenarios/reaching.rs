@@ -110,7 +110,7 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
 fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     let mut world = World::seeded(3);
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
-    let code = world.done(shop, command::AddCode { ask: None });
+    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here });
     let (_, text) = world.invitation(shop);
     assert_eq!(read_invitation(&text).unwrap().boxes(), read_invitation(&code.text).unwrap().boxes());
     restart(&mut world, &[shop]);
@@ -133,7 +133,7 @@ fn a_flood_through_the_market_leaves_the_counter_open_for_those_who_dial() {
     let mut world = World::seeded(4);
     let (shop, ana) = (world.vendor("shop"), world.person_at_home("ana", &[]));
     world.add_market(shop, "one");
-    let text = world.done(shop, command::AddCode { ask: None }).text;
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
     world.wiretap = Some(Vec::new());
     let view = world.accepted(ana, &text);
     world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
@@ -180,7 +180,7 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
     restart(&mut world, &[ana, bo]);
     assert_eq!(world.peer(ana, bo).via, Some(Via::Market));
     // The shop has the private address of a connected peer too.
-    let text = world.done(shop, command::AddCode { ask: None }).text;
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
     assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
 }
 

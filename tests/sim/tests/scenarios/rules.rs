@@ -74,7 +74,7 @@ impl Night {
 
     fn finds(&mut self, found: Found) -> State {
         let check = self.world.outcome(self.alice, Due(None)).unwrap().unwrap();
-        self.world.outcome(self.alice, Checked(check, found, Vec::new())).unwrap();
+        self.world.outcome(self.alice, Checked(check, found, Default::default())).unwrap();
         self.world.peer(self.alice, self.shop).domain.unwrap().state
     }
 }

@@ -1,0 +1,76 @@
+//! Makes one view of an offer from those of the shards. Each list has them in the order of the shards.
+
+use std::cmp::Reverse;
+
+use crate::{
+    api::Items,
+    features::offers::json::{OwnOfferJson, SellingJson},
+};
+
+/// The most choosers that a view names, as on one shard.
+const CHOSEN_MAX: usize = 1_000;
+
+/// Joins the views of each offer, and sorts the offers from the oldest on. `is_whole` says that no shard is missing.
+pub fn offers(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> Vec<OwnOfferJson> {
+    let (mut views, mut all) = (Vec::from_iter(views), Vec::<OwnOfferJson>::new());
+    views.sort_by(|one, other| one.offer.cmp(&other.offer));
+    for view in views {
+        match all.last_mut().filter(|known| known.offer == view.offer) {
+            Some(known) => join(known, view),
+            None => all.push(view),
+        }
+    }
+    for offer in all.iter_mut().filter(|offer| !is_whole && offer.intent.is_none() && is_taken_down(offer)) {
+        // The followers of a missing shard may still hold it.
+        "queued".clone_into(&mut offer.state);
+    }
+    all.sort_by_key(|offer| offer.issued_ms);
+    all
+}
+
+fn is_taken_down(offer: &OwnOfferJson) -> bool {
+    offer.ended.as_ref().is_some_and(|why| why != "expired")
+}
+
+fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
+    // An offer is sent once anybody has it, and its withdrawal once everybody has.
+    let decisive = if is_taken_down(known) { "queued" } else { "sent" };
+    if view.state == decisive {
+        known.state = view.state;
+    }
+    known.followers = known.followers.map(|count| count + view.followers.unwrap_or_default());
+    known.markets.extend(view.markets);
+    known.chosen_by.extend(view.chosen_by);
+    known.choices.extend(view.choices);
+    // A program gets no times, so for it they stay newest first within each shard.
+    if known.choices.len() == known.chosen_by.len() {
+        let mut both = Vec::from_iter(known.choices.drain(..).zip(known.chosen_by.drain(..)));
+        both.sort_by(|(one, _), (other, _)| other.at.cmp(&one.at));
+        (known.choices, known.chosen_by) = both.into_iter().unzip();
+    }
+    known.choices.truncate(CHOSEN_MAX);
+    known.chosen_by.truncate(CHOSEN_MAX);
+}
+
+/// One page from the same page of each shard. Its cursor is a time, so offers of its last millisecond all stay on it.
+pub fn page((pages, is_whole): (Vec<Items<OwnOfferJson>>, bool), limit: usize) -> Items<OwnOfferJson> {
+    let has_more = pages.iter().any(|page| page.next.is_some());
+    let mut items = offers(pages.into_iter().flat_map(|page| page.items), is_whole);
+    items.sort_by_key(|offer| Reverse(offer.issued_ms));
+    let (count, last) = (items.len(), items.iter().take(limit).next_back().and_then(|offer| offer.issued_ms));
+    items.retain(|offer| offer.issued_ms >= last);
+    Items { next: last.filter(|_| has_more || items.len() < count).map(|at| at.to_string()), items }
+}
+
+/// How selling stands in the whole company.
+pub fn selling((parts, is_whole): (Vec<SellingJson>, bool)) -> Option<SellingJson> {
+    let mut all = parts.into_iter().reduce(|mut all, part| {
+        all.standing.extend(part.standing);
+        all.followers += part.followers;
+        all.unanswered += part.unanswered;
+        all.on_boards += part.on_boards;
+        all
+    })?;
+    all.standing = offers(all.standing, is_whole);
+    Some(all)
+}

@@ -1,0 +1,93 @@
+//! The list of standing offers, which all shards of a company have alike.
+//!
+//! A shared item is named after its offer's name, so of two shards that publish one name at once only one succeeds.
+//! Each shard tells its own followers, and keeps its own choosers.
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    following,
+    own::{Ending, OwnOffer, Shop},
+    posting,
+};
+use crate::{
+    model::{codec::Coded, market::OfferId},
+    sharing::grant::hex,
+    step::{
+        shared::{self, Sort},
+        store::StoreFault,
+        tx::{StepError, Tx},
+    },
+    wire::offer::Offer,
+};
+
+#[derive(Serialize, Deserialize)]
+struct Definition {
+    id: OfferId,
+    offer: Offer,
+}
+
+impl Coded for Definition {}
+
+pub(crate) const SHARED: Sort = Sort {
+    word: "offer",
+    rank: 70,
+    ids: |tx| Ok(OwnOffer::standing(tx)?.iter().map(item).collect()),
+    read: |tx, name| Ok(of_item(tx, name)?.map(|own| Definition { id: own.id, offer: own.offer }.encode())),
+    adopt,
+};
+
+fn item(own: &OwnOffer) -> String {
+    hex(own.offer.name.as_bytes())
+}
+
+fn of_item(tx: &Tx<'_>, name: &str) -> Result<Option<OwnOffer>, StoreFault> {
+    Ok(OwnOffer::standing(tx)?.into_iter().find(|own| item(own) == name))
+}
+
+fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+    let theirs = bytes.map(shared::decode::<Definition>).transpose()?.filter(|one| tx.wall() < one.offer.until);
+    match (theirs, of_item(tx, name)?) {
+        (None, None) => {}
+        (None, Some(ours)) => take_down(tx, ours, Ending::Withdrawn, None).map(drop)?,
+        (Some(theirs), Some(ours)) if theirs.id == ours.id => {}
+        (Some(Definition { id, offer }), former) => {
+            let mut own = OwnOffer::adopted(tx, id, offer)?;
+            // On a board the later post counts, and the other shard's clock may be behind ours.
+            let issued = Shop::issue(tx)?;
+            posting::sign_as_issued(tx, &mut own, issued)?;
+            put_up(tx, &own, former)?;
+        }
+    }
+    Ok(())
+}
+
+/// Stores an offer as a standing one, in the place of `former`.
+pub(super) fn put_up(tx: &mut Tx<'_>, own: &OwnOffer, former: Option<OwnOffer>) -> Result<(), StoreFault> {
+    if let Some(former) = former {
+        take_down(tx, former, Ending::Replaced, Some(own))?;
+    }
+    Shop::change(tx, |shop| shop.standing.push(own.id))?;
+    changed(tx, own);
+    Ok(())
+}
+
+/// Ends a standing offer, and tells the boards and followers that have it.
+pub(super) fn take_down(
+    tx: &mut Tx<'_>,
+    mut own: OwnOffer,
+    why: Ending,
+    next: Option<&OwnOffer>,
+) -> Result<OwnOffer, StoreFault> {
+    own.ended = Some(why);
+    Shop::change(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
+    posting::withdraw(tx, &mut own, next)?;
+    changed(tx, &own);
+    Ok(own)
+}
+
+fn changed(tx: &mut Tx<'_>, own: &OwnOffer) {
+    own.save(tx);
+    following::plan(tx);
+    SHARED.changed(tx, &item(own));
+}
