@@ -46,5 +46,5 @@ impl Secret {
 }
 
 fn aad(column: &str, row: &str) -> Vec<u8> {
-    Aad::new(b"store-column").bytes(column.as_bytes()).bytes(row.as_bytes()).finish()
+    Aad::new(b"column").bytes(column.as_bytes()).bytes(row.as_bytes()).finish()
 }
