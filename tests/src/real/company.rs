@@ -124,7 +124,9 @@ fn customer(plan: &Plan, dir: &Path, fleet: &mut Fleet, number: usize) -> Result
     let writer = fleet.writer(shard)?;
     let writer = &fleet.homes[writer];
     let names = pair(writer, &node).map_err(|fault| format!("{name} does not pair: {fault:?}"))?;
-    let person = writer.does(&["peers", "show", &names.inviters])?["id"].as_str().expect("an id").to_owned();
+    let shown = writer.api().get(&format!("/v1/peers/{}", names.inviters), &[]);
+    let person =
+        shown.map_err(|fault| format!("{name} is unknown: {fault:?}"))?["id"].as_str().expect("an id").to_owned();
     let customer = Customer::new(node, number, shard, names.acceptors, person);
     customer.lend(true).map(|_| customer)
 }

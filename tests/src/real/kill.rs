@@ -34,6 +34,8 @@ const LOOK_EVERY: usize = 25;
 const KILLS_PER_LIFE: usize = 250;
 /// A start after a kill: the goal is 2 s on a machine of its own.
 const STARTED_WITHIN: Duration = Duration::from_secs(10);
+/// On PostgreSQL each start has an empty cache, and a kill by the clock alone may come before any answer.
+const WARM_UP: u64 = 8;
 
 /// Kills on every engine.
 #[must_use]
@@ -62,7 +64,8 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
             None => Node::made(&plan.exe, &dir.join(name), name, engine),
             Some(server) => moved(plan, &dir, name, server),
         });
-        let found = live(homes, first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
+        let found =
+            live(homes, server.map_or(0, |_| WARM_UP), first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
         if found.is_empty() {
             let _ = fs::remove_dir_all(&dir);
         }
@@ -115,22 +118,32 @@ fn moved(plan: &Plan, dir: &Path, name: &str, server: &Postgres) -> Node {
     node
 }
 
-/// Two homes from their first start to their last look.
-fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, done: &mut Done) -> Findings {
+/// Two homes from their first start to their last look. Each round's clock starts after `warm_up` acknowledgements.
+fn live(
+    [mut alice, mut shop]: [Node; 2],
+    warm_up: u64,
+    rounds: Range<usize>,
+    rng: &TestRng,
+    done: &mut Done,
+) -> Findings {
     alice.must_start();
     shop.must_start();
     let names = pair(&shop, &alice).expect("two running nodes pair");
     let oracle = Mutex::new(Oracle::default());
     let mut findings = Findings::new();
+    let acknowledged = || oracle.lock().unwrap_or_else(PoisonError::into_inner).acknowledged;
     let end = rounds.end;
     for round in rounds {
         let mut now = rng.split(round as u64);
         let pause = Duration::from_micros(1_000 + now.below(140_000));
         let stop = AtomicBool::new(false);
-        let api = alice.api();
+        let (api, warm) = (alice.api(), acknowledged() + warm_up);
         thread::scope(|scope| {
             let calls =
                 scope.spawn(|| workload::run(&api, &names.acceptors, Sizes::Usual, &now.split(1), &oracle, &stop));
+            while acknowledged() < warm && !calls.is_finished() {
+                thread::sleep(Duration::from_millis(5));
+            }
             thread::sleep(pause);
             alice.kill();
             let faults = calls.join().expect("the workload does not panic");
