@@ -24,6 +24,7 @@ pub mod pair;
 pub mod prepared;
 pub mod read;
 pub mod revoke;
+pub mod shards;
 pub mod start;
 pub mod tariffs;
 pub mod through_market;
@@ -66,7 +67,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ") + ", and CUSTOMERS, MARKET and LINKED alone"
+            known.join(", ") + ", and CUSTOMERS, SHARDS, MARKET and LINKED alone"
         ));
     }
     machine::print();

@@ -31,6 +31,7 @@ pub use self::{
     fault::Fault,
     marks::{MARKS_FILE, marks_of},
     rows::PostgresStore,
+    schema::COMMIT,
     secret::{SECRET_MIN_BYTES, Secret},
     shard::{CURRENT_FOR, Calls, Ended, Look, Member, Pace, Shard, Watched},
     target::{BadUrl, Target},

@@ -103,6 +103,7 @@ impl Live {
         if page.len() == REVIEWED_AT_ONCE {
             self.review = Some(Review { after: page.last().map(|(_, PeerRef(id))| *id), is_first });
         }
+        tx.prefetch([Table::Relationships], page.iter().map(|(_, PeerRef(id))| *id))?;
         for (_, PeerRef(id)) in page {
             let mut relationship = Relationship::load(tx, id)?;
             let before = relationship.boxes.own.clone();

@@ -1,7 +1,8 @@
 //! Counts relationships and open grants, so that `status` does not read them all each time.
 //!
-//! They are read once in a run, when the counts are first needed. After that the counts follow what each step writes,
-//! so no writer of these rows has to remember them, and nothing that is stored can disagree.
+//! They are read once in a run, when the counts are first needed. In a large company that takes many steps, and
+//! `status` waits for the last. The counts follow what each step writes, so no writer of these rows has to remember
+//! them, and nothing that is stored can disagree.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +13,7 @@ use crate::{
     record,
     sharing::grant::Grant,
     step::{
-        command::{Direction, NodeKind, PeerState, StatusView},
+        command::{Command, Direction, NodeKind, PeerState, Status, StatusView, Ticket},
         job::Round,
         store::StoreFault,
         table::{Key, Table},
@@ -22,12 +23,19 @@ use crate::{
 
 /// Rows that are in memory at once during the first count.
 const PAGE: usize = 250;
+/// Pages that the first step counts, which is all of a small home, and pages that each later step counts.
+const PAGES_FIRST: usize = 20;
+const PAGES_LATER: usize = 4;
 /// Waiting changes are counted up to this number.
 const DUE_COUNTED_MAX: usize = 10_000;
 
 /// The counts as of the last step.
 #[derive(Default)]
 pub(super) struct Census {
+    /// Rows behind this key are not counted yet. Grants sort before relationships.
+    cursor: Option<Key>,
+    /// The `status` commands that wait for the end of the count.
+    waiting: Vec<Ticket>,
     paired: i64,
     /// The petnames of the peers that know a newer state of this home than it has itself.
     older_than: BTreeMap<RelationshipId, String>,
@@ -47,29 +55,43 @@ struct OpenGrants {
 }
 
 impl Census {
-    fn take(tx: &Tx<'_>) -> Result<Self, StoreFault> {
-        let mut census = Self::default();
-        census.count_all(tx, Table::Relationships, Self::count_peer)?;
-        census.count_all(tx, Table::Grants, Self::count_grant)?;
+    fn begin(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+        let mut census = Self { cursor: Some(Key::table(Table::Grants)), ..Self::default() };
+        census.count_pages(tx, PAGES_FIRST)?;
         Ok(census)
     }
 
-    fn count_all<T: Coded>(&mut self, tx: &Tx<'_>, table: Table, count: Count<T>) -> Result<(), StoreFault> {
-        let mut after = None;
-        loop {
-            let page = tx.scan::<T>(&Key::table(table), after.as_ref(), PAGE)?;
-            if page.is_empty() {
-                return Ok(());
-            }
-            for (key, row) in page {
-                count(self, row, 1);
-                after = Some(key);
-            }
+    fn count_pages(&mut self, tx: &Tx<'_>, pages: usize) -> Result<(), StoreFault> {
+        for _ in 0..pages {
+            let Some(after) = self.cursor.clone() else { break };
+            self.cursor = if Table::of(after.as_bytes()) == Some(Table::Grants) {
+                self.count_page(tx, Table::Grants, &after, Self::count_grant)?.or(Some(Table::Relationships.into()))
+            } else {
+                self.count_page(tx, Table::Relationships, &after, Self::count_peer)?
+            };
         }
+        Ok(())
+    }
+
+    /// Returns the page's last key, if more rows may follow.
+    fn count_page<T: Coded>(
+        &mut self,
+        tx: &Tx<'_>,
+        table: Table,
+        after: &Key,
+        count: Count<T>,
+    ) -> Result<Option<Key>, StoreFault> {
+        let page = tx.scan::<T>(&Key::table(table), Some(after), PAGE)?;
+        let last = page.get(PAGE - 1).map(|(key, _)| key.clone());
+        page.into_iter().for_each(|(_, row)| count(self, row, 1));
+        Ok(last)
     }
 
     fn follow(&mut self, tx: &Tx<'_>) -> Result<(), StoreFault> {
         for (key, _) in tx.written_keys() {
+            if self.cursor.as_ref().is_some_and(|cursor| key > *cursor) {
+                break;
+            }
             match Table::of(key.as_bytes()) {
                 Some(Table::Relationships) => self.count_again(tx, &key, Self::count_peer)?,
                 Some(Table::Grants) => self.count_again(tx, &key, Self::count_grant)?,
@@ -130,13 +152,38 @@ fn whole(count: i64) -> u64 {
 }
 
 impl Live {
-    /// What `status` shows. It must be called before the step writes anything.
-    pub(super) fn status(&mut self, tx: &Tx<'_>) -> Result<StatusView, StoreFault> {
-        let (counts, addresses) = (record::counts(tx)?, self.reachable());
+    /// Answers `status` as soon as all is counted. It must be called before the step writes anything.
+    pub(super) fn status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> Result<(), StoreFault> {
         let census = match &mut self.census {
             Some(census) => census,
-            none => none.insert(Census::take(tx)?),
+            none => none.insert(Census::begin(tx)?),
         };
+        census.waiting.push(ticket);
+        self.answer_status(tx)
+    }
+
+    /// Whether the first count has begun and is not finished.
+    pub(super) fn is_counting(&self) -> bool {
+        self.census.as_ref().is_some_and(|census| census.cursor.is_some())
+    }
+
+    /// Takes the next step of the first count. It must be called before the step writes anything.
+    pub(super) fn count_on(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        self.census.iter_mut().try_for_each(|census| census.count_pages(tx, PAGES_LATER))?;
+        self.answer_status(tx)
+    }
+
+    fn answer_status(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        let Some(census) = self.census.as_ref().filter(|census| census.cursor.is_none()) else { return Ok(()) };
+        let view = self.status_view(tx, census)?;
+        for ticket in self.census.iter_mut().flat_map(|census| census.waiting.drain(..)) {
+            tx.reply(ticket, Ok(Status::output(view.clone())));
+        }
+        Ok(())
+    }
+
+    fn status_view(&self, tx: &Tx<'_>, census: &Census) -> Result<StatusView, StoreFault> {
+        let (counts, addresses) = (record::counts(tx)?, self.reachable());
         let marks = tx.scan_raw(&Key::table(Table::Due), None, DUE_COUNTED_MAX)?.len() as u64;
         let mut older_than = Vec::from_iter(census.older_than.values().cloned());
         older_than.sort();
@@ -160,15 +207,37 @@ impl Live {
         let is_company = self.settings.kind == NodeKind::Vendor;
         match &mut self.census {
             Some(census) => census.follow(tx)?,
-            None if is_company && tx.started_job() => self.census = Some(Census::take(tx)?),
+            None if is_company && tx.started_job() => self.census = Some(Census::begin(tx)?),
             None => {}
         }
-        if let Some(census) = &mut self.census {
+        if let Some(census) = self.census.as_mut().filter(|census| census.cursor.is_none()) {
             let is_paced = is_company && whole(census.paired) > RESEALED_AT_ONCE_MAX;
             if census.is_paced.replace(is_paced) != Some(is_paced) {
                 Round::set_paced(tx, is_paced)?;
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side};
+
+    #[test]
+    fn rows_that_change_on_either_side_of_the_cursor_are_counted_once() {
+        let (mut ours, _) = Ours::with(Side::Inviter, &["one", "two", "three"], PeerState::Paired);
+        ours.sees(|tx| {
+            let mut peers = Relationship::all(tx).unwrap();
+            let mut census = Census { cursor: Some(Key::relationship(peers[0].id)), paired: 1, ..Census::default() };
+            for place in [0, 2] {
+                peers[place].state = PeerState::Closed;
+                peers[place].save(tx);
+            }
+            census.follow(tx).unwrap();
+            census.count_pages(tx, 1).unwrap();
+            assert_eq!((census.paired, census.cursor), (1, None));
+        });
     }
 }

@@ -90,7 +90,7 @@ impl Live {
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());
             }
-            AnyCommand::Status {} => command::Status::output(self.status(tx)?),
+            AnyCommand::Status {} => return Ok(self.status(tx, ticket)?),
             AnyCommand::Set { items, about } => return self.set(tx, ticket, &items, about),
             AnyCommand::Import { page } => command::Import::output(self.import(tx, page)?),
             AnyCommand::Imports { page } => command::Imports::output(import::list(tx, &page)?),
@@ -144,6 +144,11 @@ impl Live {
                 }
                 peers.sort_by(|one, other| one.peer.cmp(&other.peer));
                 command::Peers::output(peers)
+            }
+            AnyCommand::SomePeers { after, limit } => {
+                let page = view::page_of_peers(tx, after, limit)?;
+                let peers = page.iter().map(|peer| view::peer(tx, peer, &self.sessions, &self.dialler));
+                command::SomePeers::output(peers.collect::<Result<_, _>>()?)
             }
             AnyCommand::Peer { name } => {
                 let relationship = Relationship::named(tx, &name)?;

@@ -28,8 +28,10 @@ enum Runs {
     EveryTick,
 }
 
-/// A tick goes through these in order. Dialling is last, since the others can give it something to do.
+/// A tick goes through these in order. Counting is first, since it must not see what the others write. Dialling is
+/// last, since they can give it something to do.
 const TIMERS: &[(Runs, Left, Work)] = &[
+    (Runs::WhenDue, |live, _| at_once(live.is_counting()), |live, tx| Ok(live.count_on(tx)?)),
     (Runs::EveryTick, |live, now| live.pairings.next_in(now), Live::expire_pairings),
     (Runs::EveryTick, |live, now| running(live.waits.next_at(), now), Live::expire_waits),
     (Runs::EveryTick, |live, now| running(live.first_word.next_at(), now), Live::release_reads),

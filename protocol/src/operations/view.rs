@@ -83,6 +83,18 @@ const LINES: Lines = &[
     ("peer-misbehaved", &[]),
 ];
 
+/// A page of relationships, with the rows fetched that [`peer`] reads of each.
+pub(crate) fn page_of_peers(
+    tx: &Tx<'_>,
+    after: Option<RelationshipId>,
+    limit: usize,
+) -> Result<Vec<Relationship>, StoreFault> {
+    use Table::{Arrivals, Chosen, Grants, OwnLogs, TheirLogs, Vocabularies};
+    let page = Relationship::page(tx, after, limit)?;
+    tx.prefetch([OwnLogs, TheirLogs, Grants, Chosen, Arrivals, Vocabularies], page.iter().map(|peer| peer.id))?;
+    Ok(page)
+}
+
 /// The current view of a peer.
 pub fn peer(
     tx: &Tx<'_>,

@@ -37,7 +37,7 @@ impl Coded for WordRow {}
 
 impl Chosen {
     /// Replaces the labels of a relationship. An empty label counts as none.
-    pub(crate) fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+    pub fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
         let kept = |word: Option<String>| word.as_deref().map(normalised).filter(|word| !word.is_empty());
         let now = Self { account: kept(self.account), name: kept(self.name), customer: kept(self.customer) };
         let before = Self::of(tx, id)?;

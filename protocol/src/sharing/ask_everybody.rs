@@ -17,7 +17,7 @@ use crate::{
         command::{Asking, Mode, PeerState},
         job::Job,
         store::StoreFault,
-        table::Key,
+        table::{Key, Table},
         task::Task,
         tx::{StepError, Tx},
     },
@@ -124,6 +124,7 @@ impl Task for Count {
     fn run(mut self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let question = plan(tx, self.question)?;
         let page = Relationship::page(tx, self.after, COUNTED_AT_ONCE)?;
+        tx.prefetch([Table::Grants, Table::Asks], page.iter().map(|peer| peer.id))?;
         for peer in &page {
             if is_for(&question, tx, peer, &mut self.tally)? {
                 self.tally.asked += 1;
@@ -168,6 +169,7 @@ impl Task for Last {
 pub(crate) fn step(tx: &mut Tx<'_>) -> Result<bool, StepError> {
     let Some(mut round) = Last.run(tx)? else { return Ok(false) };
     let page = Relationship::page(tx, round.after, ASKED_AT_ONCE)?;
+    tx.prefetch([Table::Grants, Table::Asks, Table::OwnLogs], page.iter().map(|peer| peer.id))?;
     for peer in &page {
         if !is_for(&round.question, tx, peer, &mut round.tally)? {
             // It was counted, unless it is no customer.

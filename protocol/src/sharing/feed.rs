@@ -115,7 +115,7 @@ pub(crate) fn moved(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), Store
 }
 
 /// Puts a customer at the end of the feed.
-pub(crate) fn list(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), StoreFault> {
+pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), StoreFault> {
     let mut head = Head::find(tx)?.unwrap_or_default();
     if let Some(before) = tx.get::<Listed>(&Key::listed(person))? {
         tx.delete(&Key::feed(before.position, person));
@@ -161,7 +161,9 @@ impl Task for ReadFeed {
         let head = Head::of(tx)?;
         let known = self.after.filter(|cursor| head.knows(*cursor));
         let (mut cursor, mut people) = (known.unwrap_or(head.at(0)), Vec::new());
-        for (position, person) in after(tx, cursor.position, self.limit.min(PAGE_MAX))? {
+        let page = after(tx, cursor.position, self.limit.min(PAGE_MAX))?;
+        tx.prefetch([Table::Chosen], page.iter().map(|(_, person)| *person))?;
+        for (position, person) in page {
             cursor.position = position;
             people.push((person, Chosen::of(tx, person)?.number()));
         }
@@ -212,10 +214,14 @@ impl Task for ListPeople {
                 ids
             }
         };
-        let mut people = Vec::new();
-        for id in ids.into_iter().filter(|id| Some(*id) > self.after) {
+        let (ids, mut people) = (ids.into_iter().filter(|id| Some(*id) > self.after), Vec::new());
+        tx.prefetch([Table::Chosen, Table::Relationships], ids.clone().take(self.limit))?;
+        for id in ids {
+            if people.len() == self.limit {
+                break;
+            }
             let number = Chosen::of(tx, id)?.number();
-            if people.len() < self.limit && (wanted.is_none() || wanted == number && tx.has(&Key::listed(id))?) {
+            if wanted.is_none() || wanted == number && tx.has(&Key::listed(id))? {
                 people.push((id, number, Relationship::find(tx, id)?.map_or(PeerState::Closed, |peer| peer.state)));
             }
         }

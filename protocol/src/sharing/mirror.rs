@@ -272,6 +272,7 @@ impl Task for Unlisted {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut unlisted = Vec::new();
+        tx.prefetch([Table::Listed], self.0.iter().copied())?;
         for person in self.0 {
             if !tx.has(&Key::listed(person))? {
                 unlisted.push(person);

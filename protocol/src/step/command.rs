@@ -334,6 +334,8 @@ commands! {
     Invitations {} -> Vec<InvitationView>;
     CancelInvitations {} -> Vec<InvitationView>;
     Peers {} -> Vec<PeerView>;
+    /// Up to `limit` peers in the order of their ids, for a company that has too many for one step.
+    SomePeers { after: Option<RelationshipId>, limit: usize } -> Vec<PeerView>;
     Peer { name: String } -> PeerView;
     Rename { old: String, new: String } -> ();
     Sync { peer: Option<String> } -> Vec<PeerView>;

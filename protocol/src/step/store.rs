@@ -38,6 +38,16 @@ pub trait View {
 
     /// Up to `limit` rows whose key begins with `prefix`, in key order, strictly after `after` if it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault>;
+
+    /// Whether a read can cost a round trip, so that [`View::prefetch`] is worth preparing.
+    fn is_remote(&self) -> bool {
+        false
+    }
+
+    /// Says that the first few rows under each prefix are about to be read. It changes no answer.
+    fn prefetch(&self, _prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
+        Ok(())
+    }
 }
 
 /// How far the store's check has come since it was opened.
@@ -187,6 +197,14 @@ impl View for Overlay<'_> {
             };
         }
         Ok(rows.into_iter().take(limit).collect())
+    }
+
+    fn is_remote(&self) -> bool {
+        self.below.is_remote()
+    }
+
+    fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
+        self.below.prefetch(prefixes)
     }
 }
 

@@ -328,6 +328,12 @@ impl Key {
     }
 }
 
+impl From<Table> for Key {
+    fn from(table: Table) -> Self {
+        Self::table(table)
+    }
+}
+
 /// Declares the constructors of [`Key`]: each names its table, and the parts that follow the table's byte.
 macro_rules! keys {
     ($( $(#[$doc:meta])* $name:ident($($argument:ident: $type:ty),*) = $table:ident[$($part:expr),*]; )*) => {

@@ -404,6 +404,28 @@ impl<'a> Tx<'a> {
         Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
     }
 
+    /// Whether a read can cost a round trip.
+    pub(crate) fn is_remote(&self) -> bool {
+        self.view.is_remote()
+    }
+
+    /// Lets a remote store fetch the rows of these ids in these tables with one round trip. Work that reads a few rows
+    /// for each of many people calls it first.
+    pub fn prefetch<Id: Into<[u8; 16]>>(
+        &self,
+        tables: impl IntoIterator<Item = impl Into<Key>>,
+        ids: impl IntoIterator<Item = Id>,
+    ) -> Result<(), StoreFault> {
+        if !self.is_remote() {
+            return Ok(());
+        }
+        let (ids, mut prefixes) = (Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into)), Vec::new());
+        for table in tables.into_iter().map(Into::<Key>::into) {
+            prefixes.extend(ids.iter().map(|id| [table.as_bytes(), id].concat()));
+        }
+        self.view.prefetch(&prefixes)
+    }
+
     fn open(&self, key: &Key, stored: &[u8]) -> Result<Plain, StoreFault> {
         open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
@@ -471,7 +493,7 @@ impl<'a> Tx<'a> {
 
     /// The blinded form of a petname.
     #[must_use]
-    pub(crate) fn petname_tag(&self, petname: &str) -> [u8; 16] {
+    pub fn petname_tag(&self, petname: &str) -> [u8; 16] {
         self.tag(b"petname", petname)
     }
 

@@ -65,7 +65,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
     if !is_kept {
         grow(&mut shop, customers)?;
     }
-    screens(&mut shop)?;
+    screens(&mut shop, NAME)?;
     let peak = shop.peak_mib();
     line("CUSTOMERS peak memory", "", format_args!("{peak:.0} MiB  goal 256 MiB: {}", verdict(&[(peak, GOAL_MIB)])));
     // This comes last, since nobody drives the customers meanwhile.
@@ -148,14 +148,16 @@ fn spent(
     Ok((shop.processor_time() - before) / count as f64)
 }
 
-fn screens(shop: &mut Shop) -> Result<(), String> {
+/// Prints how long the shop's screens take, under the name of a workload.
+pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
     let api = shop.node.api();
     let link = api.post("/v1/open", &json!({})).map_err(|fault| format!("{fault:?}"))?;
     let customer = api.get("/v1/peers/Camille%20Martin", &[]).map_err(|fault| format!("{fault:?}"))?;
     let one = format!("/customers/{}", customer["id"].as_str().unwrap_or_default());
     let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
-    for path in ["/v1/status", "/", "/customers", "/customers?q=bernard-7", &one, "/requests", "/settings"] {
-        let heading = format!("CUSTOMERS {}", if path == one { "/customers/{id}" } else { path });
+    let by_value = "/customers?purpose=delivery&q=77";
+    for path in ["/v1/status", "/", "/customers", "/customers?q=bernard-7", by_value, &one, "/requests", "/settings"] {
+        let heading = format!("{name} {}", if path == one { "/customers/{id}" } else { path });
         let mut load = || {
             shop.crowd.run_for(Duration::from_millis(5));
             let began = Instant::now();

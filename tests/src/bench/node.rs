@@ -110,7 +110,8 @@ impl Node {
         self.over(Box::new(MemoryStore::new()))
     }
 
-    fn over(&self, mut store: Box<dyn Store>) -> Node {
+    /// The same node over this empty store.
+    pub fn over(&self, mut store: Box<dyn Store>) -> Node {
         let mut after: Option<Vec<u8>> = None;
         loop {
             let rows = self.store.scan(&[], after.as_deref(), COPY_ROWS).expect("memory can be read");

@@ -3,7 +3,10 @@
 //! A person and a vendor pair through the usual commands. The vendor listens, and the person dials. [`Pair::settle`]
 //! carries messages until both are idle.
 
-use std::{collections::VecDeque, time::Duration};
+use std::{
+    collections::VecDeque,
+    time::{Duration, Instant},
+};
 
 use allod_protocol::{
     model::{
@@ -48,6 +51,8 @@ pub struct Wire {
 pub struct Pair {
     pub person: Node,
     pub vendor: Node,
+    /// How long the vendor's steps and their commits have taken while messages were carried.
+    pub vendor_busy: Duration,
     links: u64,
     /// The exchanges that wait for an answer, each with its sender and outbound id.
     exchanges: Vec<(Exchange, Who, OutboundId)>,
@@ -106,6 +111,7 @@ impl Pair {
         let mut pair = Pair {
             person,
             vendor,
+            vendor_busy: Duration::ZERO,
             links: 0,
             exchanges: Vec::new(),
             next_exchange: 0,
@@ -189,7 +195,11 @@ impl Pair {
     pub fn settle(&mut self) {
         loop {
             while let Some((who, event)) = self.inbox.pop_front() {
+                let began = Instant::now();
                 let effects = self.node(who).step(event);
+                if who == Who::Vendor {
+                    self.vendor_busy += began.elapsed();
+                }
                 for effect in effects {
                     self.perform(who, effect);
                 }

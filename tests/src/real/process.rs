@@ -295,6 +295,16 @@ pub fn rss_bytes(process: u32) -> u64 {
     kib.unwrap_or(0u64) * 1024
 }
 
+/// The processor time of a process in seconds, with that of its threads that have ended. `None` if it is gone.
+#[must_use]
+pub fn processor_time(process: u32) -> Option<f64> {
+    let (process, mut clock, mut time) = (i32::try_from(process).ok()?, 0, libc::timespec { tv_sec: 0, tv_nsec: 0 });
+    // SAFETY: each call writes only to the local variable that it is given.
+    let is_read =
+        unsafe { libc::clock_getcpuclockid(process, &mut clock) == 0 && libc::clock_gettime(clock, &mut time) == 0 };
+    is_read.then(|| time.tv_sec as f64 + time.tv_nsec as f64 / 1e9)
+}
+
 impl Drop for Node {
     fn drop(&mut self) {
         self.kill();

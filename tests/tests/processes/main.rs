@@ -35,6 +35,7 @@ mod gifts;
 mod home;
 mod ids;
 mod insights;
+mod large_shard;
 mod ledger;
 mod lending;
 mod letters;

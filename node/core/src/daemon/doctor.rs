@@ -34,6 +34,9 @@ use super::{
 };
 use crate::config::{self, KindWord, Settings, port_of};
 
+/// A shard with more customers has only so many examined. Reading all rows and logs takes minutes, in which the engine
+/// would serve nobody.
+const SAMPLE: usize = 500;
 /// A clock that is this far behind the home's files was set back or has stopped.
 const CLOCK_BACK_MAX: Duration = Duration::from_secs(120);
 /// 2026-11-01, a date before this program's release. An earlier clock is wrong.
@@ -73,12 +76,20 @@ impl Check {
 pub async fn examine(node: &Node) -> Vec<Check> {
     if node.shard.is_none() {
         let disk = disk(Space::under(node.home()), Reserve::of(node.home()).held_bytes());
-        return examine_serving(node, vec![vault(node.vault_file()), store(node).await, disk]).await;
+        return examine_serving(node, vec![vault(node.vault_file()), store(node).await, disk], None).await;
     }
     let (dir, settings) = (node.home().to_owned(), node.settings().clone());
     let kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
     // A standby has no engine, and a writer's engine waits while the database is away.
-    let serving = async { examine_serving(node, [kept.clone(), vec![store(node).await]].concat()).await };
+    let serving = async {
+        let sample = node.engine().run(command::SomePeers { after: None, limit: SAMPLE + 1 }).await;
+        let sample = sample.ok().map(|(peers, _)| peers).filter(|peers| peers.len() > SAMPLE);
+        let store = match sample {
+            Some(_) => Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64),
+            None => store(node).await,
+        };
+        examine_serving(node, [kept.clone(), vec![store]].concat(), sample.as_ref().map(|peers| &peers[..SAMPLE])).await
+    };
     tokio::select! {
         biased;
         _ = node.lease.lapsed() => {}
@@ -92,8 +103,12 @@ pub async fn examine(node: &Node) -> Vec<Check> {
 }
 
 /// Runs the checks that ask the engine. `kept` are those about where its rows and keys are kept.
-async fn examine_serving(node: &Node, kept: Vec<Check>) -> Vec<Check> {
-    let peers = node.engine().run(command::Peers {}).await.ok().map(|(peers, _)| peers);
+/// With a `sample`, no other peer is examined.
+async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerView]>) -> Vec<Check> {
+    let peers = match sample {
+        Some(sample) => Some(sample.to_vec()),
+        None => node.engine().run(command::Peers {}).await.ok().map(|(peers, _)| peers),
+    };
     let known = peers.as_deref().unwrap_or_default();
     let (bound, kind) = (node.listening(), node.settings().kind);
     // A company is never advised to take a port other than the one that it has, or had.
@@ -116,11 +131,13 @@ async fn examine_serving(node: &Node, kept: Vec<Check>) -> Vec<Check> {
     let checks = [home(node.home())]
         .into_iter()
         .chain(kept)
-        .chain([logs(node).await, clock(node.home())])
+        .chain([logs(node, sample).await, clock(node.home())])
         .chain(reachability)
         .chain(markets(&silent, known, reach))
         .chain([reached(peers.as_deref()), memory()]);
-    checks.flat_map(|check| with_concerns(check, known)).collect()
+    // That finding counts the peers "in all".
+    let is_true = |check: &Check| sample.is_none() || check.id != "doctor-peers-ok";
+    checks.flat_map(|check| with_concerns(check, known)).filter(is_true).collect()
 }
 
 /// Adds the concerns about single peers to a check. They replace a check that passed.
@@ -232,15 +249,19 @@ fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
     Check::ok(NAME, "doctor-disk-ok").number("free", free)
 }
 
-async fn logs(node: &Node) -> Check {
+async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
-    match node.engine().run(command::Verify { peer: None }).await {
-        Ok((verified, _)) if verified.ok => Check::ok(NAME, "doctor-logs-ok").number("entries", verified.entries),
-        Ok((verified, _)) => Check::bad(NAME, "doctor-logs-gaps")
-            .number("entries", verified.entries)
-            .number("gaps", verified.gaps.len() as u64),
-        Err(failure) if failure.code == Code::Locked => Check::bad(NAME, "doctor-logs-locked"),
-        Err(failure) => Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
+    let (mut entries, mut gaps) = (0, 0);
+    for peer in sample.map_or(vec![None], |sample| sample.iter().map(|peer| Some(peer.id.long())).collect()) {
+        match node.engine().run(command::Verify { peer }).await {
+            Ok((verified, _)) => (entries, gaps) = (entries + verified.entries, gaps + verified.gaps.len() as u64),
+            Err(failure) if failure.code == Code::Locked => return Check::bad(NAME, "doctor-logs-locked"),
+            Err(failure) => return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
+        }
+    }
+    match gaps {
+        0 => Check::ok(NAME, "doctor-logs-ok").number("entries", entries),
+        _ => Check::bad(NAME, "doctor-logs-gaps").number("entries", entries).number("gaps", gaps),
     }
 }
 

@@ -5,7 +5,7 @@
 
 use std::{
     cmp::Reverse,
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     hash::{BuildHasher, RandomState},
     sync::Arc,
     time::Duration,
@@ -17,17 +17,23 @@ use allod_protocol::{
     model::{
         codec::Coded,
         id::{AskId, RelationshipId},
+        path::Selector,
         purpose::Purpose,
         time::Timestamp,
     },
-    peer::{case::Case, chosen::Chosen, relationship::Relationship},
+    peer::{
+        case::{Case, Shelf},
+        chosen::Chosen,
+        relationship::Relationship,
+    },
     sharing::{
         ask::Ask,
-        feed::{self, Activity, Cursor, ReadFeed},
+        feed::{self, Activity, Cursor, Deed, ReadFeed},
         terms::Proposal,
     },
     step::{
         command::{self, AskDirection, LoanView, PeerState, PersonView, Usage},
+        table::Table,
         task::Task,
         tx::{StepError, Tx},
     },
@@ -52,20 +58,24 @@ const PAUSE: Duration = Duration::from_millis(250);
 pub struct Roster {
     cursor: Option<Cursor>,
     key: RandomState,
-    pub people: HashMap<RelationshipId, Customer>,
+    /// They are boxed, since a table that grows has room for three times as many for a moment.
+    pub people: HashMap<RelationshipId, Box<Customer>>,
+    /// What the last deeds were about. Most customers lend the same, and a list each would double the roster.
+    selections: HashSet<Arc<[Selector]>>,
 }
 
 /// One customer.
 pub struct Customer {
-    name: String,
-    number: Option<String>,
+    name: Box<str>,
+    number: Option<Box<str>>,
     /// Both, as the search compares them.
-    searched: String,
+    searched: Box<str>,
     pub state: PeerState,
     /// When the last deed happened, or else the pairing.
     pub changed: Timestamp,
+    last: Option<(Deed, Arc<[Selector]>)>,
     /// What is lent for, each with the time when the last such loan ends.
-    purposes: Vec<(Purpose, Timestamp)>,
+    purposes: Box<[(Purpose, Timestamp)]>,
     /// The hashes of each word with its purpose.
     words: Box<[u64]>,
     pub standing: Standing,
@@ -76,7 +86,6 @@ pub struct Customer {
 pub struct Standing {
     is_named: bool,
     pub is_doubted: bool,
-    pub last: Option<Activity>,
     /// The open rights requests, each with its deadline.
     pub requests: Vec<(Timestamp, RequestId)>,
     /// One of the customer's open asks.
@@ -89,25 +98,28 @@ pub struct Standing {
 struct ReadStandings(Vec<RelationshipId>);
 
 impl Task for ReadStandings {
-    type Output = Vec<Standing>;
+    /// Each with the last deed.
+    type Output = Vec<(Standing, Option<Activity>)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Standing>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
         let mut all = Vec::new();
+        let cases = [Request::prefix(Shelf::Open), Ask::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
+        tx.prefetch(cases.into_iter().chain([Table::Listed.into()]), self.0.iter().copied())?;
         for id in self.0 {
             let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
             let peer = peer.filter(|peer| peer.state != PeerState::Closed);
             let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
             let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
-            all.push(Standing {
+            let standing = Standing {
                 is_named: chosen.name.is_some(),
                 is_doubted: peer
                     .as_ref()
                     .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
-                last: feed::last_deed(tx, id)?,
                 proposes: peer.is_some() && Proposal::open_with(tx, id)?.iter().any(Proposal::is_our_turn),
                 requests: requests.map(|request| (request.answer_due(), request.shown)).collect(),
                 ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
-            });
+            };
+            all.push((standing, feed::last_deed(tx, id)?));
         }
         Ok(all)
     }
@@ -164,10 +176,17 @@ impl Roster {
         let known = self.people.get(&id);
         CustomerNameJson {
             person: id.long(),
-            name: known.map_or_else(|| id.short(), |known| known.name.clone()),
+            name: known.map_or_else(|| id.short(), |known| known.name.to_string()),
             self_named: known.is_some_and(|known| !known.standing.is_named),
-            customer: known.and_then(|known| known.number.clone()),
+            customer: known.and_then(|known| known.number.as_deref().map(str::to_owned)),
         }
+    }
+
+    /// What a customer did last.
+    pub fn last_deed(&self, person: RelationshipId) -> Option<Activity> {
+        let known = self.people.get(&person)?;
+        let (deed, selectors) = known.last.as_ref()?;
+        Some(Activity { person, deed: *deed, selectors: selectors.to_vec(), at: known.changed })
     }
 
     /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
@@ -191,7 +210,7 @@ impl Roster {
         self.key.hash_one((purpose.as_str(), word))
     }
 
-    fn put(&mut self, mut view: PersonView, standing: Standing) {
+    fn put(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
         // Small loans come first, so that a long column can't keep an address from being found.
         view.loans.sort_by_key(|loan| loan.records.len());
         let (mut purposes, mut words) = (Vec::<(Purpose, Timestamp)>::new(), Vec::new());
@@ -204,18 +223,28 @@ impl Roster {
             words.extend(lent_words(loan).take(WORDS_MAX - words.len()).map(|word| self.hash(&loan.purpose, &word)));
         }
         purposes.truncate(PURPOSES_MAX);
-        purposes.shrink_to_fit();
         let customer = Customer {
-            searched: searched(&view.name, view.customer.as_deref()),
-            changed: standing.last.as_ref().map_or(view.since, |last| last.at),
-            name: view.name,
-            number: view.customer,
+            searched: searched(&view.name, view.customer.as_deref()).into(),
+            changed: last.as_ref().map_or(view.since, |last| last.at),
+            last: last.map(|last| (last.deed, self.shared(last.selectors))),
+            name: view.name.into(),
+            number: view.customer.map(Into::into),
             state: view.state,
-            purposes,
+            purposes: purposes.into(),
             words: words.into(),
             standing,
         };
-        self.people.insert(view.id, customer);
+        let former = self.people.insert(view.id, Box::new(customer)).and_then(|former| former.last);
+        // The set holds the only other reference.
+        if let Some((_, unused)) = former.filter(|(_, selection)| Arc::strong_count(selection) == 2) {
+            self.selections.remove(&unused);
+        }
+    }
+
+    fn shared(&mut self, selectors: Vec<Selector>) -> Arc<[Selector]> {
+        let selection = self.selections.get(&selectors[..]).cloned().unwrap_or_else(|| selectors.into());
+        self.selections.insert(Arc::clone(&selection));
+        selection
     }
 
     /// Reads the feed to its end. If this is cut short, the roster is still right up to its cursor.
@@ -224,6 +253,7 @@ impl Roster {
             let (page, _) = api.run(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
             if page.is_restarted {
                 self.people.clear();
+                self.selections.clear();
             }
             let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
             if !people.is_empty() {

@@ -32,6 +32,6 @@ pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCusto
         state: view.state.as_str().to_owned(),
         since: known_time(view.since),
         lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
-        last: roster.people.get(&view.id).and_then(|known| known.standing.last.as_ref()).map(Into::into),
+        last: roster.last_deed(view.id).as_ref().map(Into::into),
     }
 }

@@ -118,8 +118,21 @@ pub struct SyncRequest {
 /// All peers.
 #[utoipa::path(get, path = "/v1/peers", responses((status = 200, body = Items<PeerJson>)))]
 async fn peers(api: Api) -> Reply<Items<PeerJson>> {
-    let (peers, _) = api.run(command::Peers {}).await?;
-    Ok(Json(Items::all(peers)))
+    /// A shard has too many for one step, in which nobody else would be served.
+    const AT_ONCE: usize = 100;
+    if api.node().shard.is_none() {
+        return Ok(Json(Items::all(api.run(command::Peers {}).await?.0)));
+    }
+    let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
+    loop {
+        let (page, _) = api.run(command::SomePeers { after, limit: AT_ONCE }).await?;
+        after = page.get(AT_ONCE - 1).map(|last| last.id);
+        peers.extend(Items::<PeerJson>::all(page).items);
+        if after.is_none() {
+            peers.sort_unstable_by(|one, other| one.peer.cmp(&other.peer));
+            return Ok(Json(Items::all(peers)));
+        }
+    }
 }
 
 /// The peers that have not heard that something was taken back.

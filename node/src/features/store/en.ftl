@@ -103,6 +103,7 @@ check-replicas = replicas
 doctor-file-open = Other users of this computer can read { $path }.
     .try = chmod go-rwx { SHELL($path) }
 doctor-postgres-ok = it answers, the secret opens its store, and the version fits
+doctor-shard-sampled = only { $count } customers were checked, because checking all would hold up this shard for minutes
 doctor-shard-ok = shard { $shard } is complete, and not older than this home has seen it
 doctor-shards-ok = { $count ->
     [one] the only one is served

@@ -103,6 +103,7 @@ check-replicas = répliques
 doctor-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }.
     .try = chmod go-rwx { SHELL($path) }
 doctor-postgres-ok = la base répond, le secret ouvre son stockage et la version convient
+doctor-shard-sampled = seuls { $count } clients ont été vérifiés, car tout vérifier bloquerait cette partition pendant des minutes
 doctor-shard-ok = la partition { $shard } est complète, et pas plus ancienne que ce dossier ne l’a vue
 doctor-shards-ok = { $count ->
     [one] la seule qui existe est servie

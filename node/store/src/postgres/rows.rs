@@ -1,6 +1,6 @@
 //! A shard's rows behind the protocol's [`Store`] trait.
 
-use std::{cell::RefCell, sync::Arc};
+use std::{cell::RefCell, ops::Bound, sync::Arc};
 
 use allod_protocol::step::store::{Batch, KEY_MAX_BYTES, Row, Store, StoreFault, View};
 
@@ -13,6 +13,9 @@ use super::{
 const CACHE_MAX_BYTES: usize = 48 * 1024 * 1024;
 /// Most rows that one statement reads. A row can have a megabyte, and an answer must stay below a gigabyte.
 const PAGE_ROWS: usize = 512;
+/// Most rows that are prefetched under one prefix, and the largest. A stranger decides how much lies there.
+const PREFETCHED_ROWS: u16 = 16;
+const PREFETCHED_VALUE_MAX_BYTES: u16 = 2_048;
 /// It is greater than every key.
 const END: [u8; KEY_MAX_BYTES + 1] = [u8::MAX; KEY_MAX_BYTES + 1];
 
@@ -68,6 +71,34 @@ impl View for PostgresStore {
             rows.extend(page);
         }
         Ok(rows)
+    }
+
+    fn is_remote(&self) -> bool {
+        true
+    }
+
+    fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
+        let mut cache = self.cache.borrow_mut();
+        let starts = Vec::from_iter(prefixes.iter().map(Vec::as_slice).filter(|start| !cache.knows(start)));
+        if starts.is_empty() {
+            return Ok(());
+        }
+        let ends = Vec::from_iter(starts.iter().map(|start| end_of(start)));
+        let found = self.shard.read_ranges((&starts, &ends), PREFETCHED_ROWS + 1, PREFETCHED_VALUE_MAX_BYTES)?;
+        for (start, end) in starts.into_iter().zip(&ends) {
+            let (mut rows, mut known_end) = (Vec::new(), end);
+            for (key, value) in found.range::<[u8], _>((Bound::Included(start), Bound::Excluded(&end[..]))) {
+                let Some(value) = value.as_ref().filter(|_| rows.len() < PREFETCHED_ROWS.into()) else {
+                    known_end = key;
+                    break;
+                };
+                rows.push((key.clone(), value.clone()));
+            }
+            if start < &known_end[..] {
+                cache.learn(start, known_end, &rows);
+            }
+        }
+        Ok(())
     }
 }
 

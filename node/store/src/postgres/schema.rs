@@ -47,7 +47,7 @@ pub(super) const TAKE_OVER: &str = "
 ///
 /// An equal value is not written again. A lost attempt may arrive just before the next commit, which would miss a row
 /// that it deletes if that row had moved.
-pub(super) const COMMIT: &str = "
+pub const COMMIT: &str = "
     WITH fence AS (
         UPDATE allod_store.shard SET position = $3, vault = coalesce($7, vault), notice = coalesce($8, notice),
             state = coalesce($9, state)
@@ -74,6 +74,16 @@ pub(super) const READ: &str = "
         SELECT array_agg(key) AS keys, array_agg(value) AS values FROM (
             SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= $4 AND key < $5
             ORDER BY key LIMIT $6) x) r
+    WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
+
+/// Up to `$6` rows of each range from `$4` to before `$5`. A value of more than `$7` bytes is left out. It returns no
+/// row to a writer that is fenced.
+pub(super) const READ_RANGES: &str = "
+    SELECT r.keys, r.values FROM allod_store.shard, (
+        SELECT array_agg(key) AS keys, array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
+        FROM unnest($4::bytea[], $5::bytea[]) x(first, beyond), LATERAL (
+            SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= first AND key < beyond
+            ORDER BY key LIMIT $6) y) r
     WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
 /// Stops a shard that is behind the position `$2`, for every node. It may be sent again. A shard that is being filled

@@ -30,6 +30,8 @@ use crate::{
 
 /// Most people in one answer, so that the step stays short.
 const PEOPLE_MAX: usize = 250;
+/// People whose rows are fetched together.
+const PREFETCHED: usize = 50;
 
 impl Live {
     pub(super) fn read_people(
@@ -46,7 +48,10 @@ impl Live {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
         let (mut views, mut spent_bytes) = (Vec::new(), 0);
-        for id in people.iter().take(PEOPLE_MAX) {
+        for (place, id) in people.iter().enumerate().take(PEOPLE_MAX) {
+            if place % PREFETCHED == 0 {
+                loans::prefetch(tx, &people[place..people.len().min(place + PREFETCHED)], usage)?;
+            }
             // Each person has a whole budget, so that what is left out does not depend on who came before.
             let mut budget = Budget { is_small: *usage == Usage::Indexed, ..Budget::default() };
             views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);

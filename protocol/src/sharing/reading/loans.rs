@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{choice::why_not, may_be_listed, open_held, relationship_now};
 use crate::{
     model::{
-        id::Pseudonym,
+        id::{Pseudonym, RelationshipId},
         path::{RecordId, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -13,9 +13,9 @@ use crate::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::{cell::HeldCell, grant::Grant},
     step::{
-        command::{Direction, LoanView, Mode},
+        command::{Direction, LoanView, Mode, Usage},
         store::StoreFault,
-        table::Key,
+        table::{Key, Table},
         tx::Tx,
     },
 };
@@ -36,6 +36,21 @@ impl Budget {
     /// The most that is read of one person, as it is stored: about 150,000 short values.
     pub(crate) const MAX_BYTES: usize = 16 << 20;
     const SMALL_BYTES: usize = 64 << 10;
+}
+
+/// Fetches the rows of these people and of their first loans from a remote store, with two round trips.
+pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> Result<(), StoreFault> {
+    const GRANTS_MAX: usize = 4;
+    tx.prefetch([Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants], people.iter().copied())?;
+    if !tx.is_remote() || *usage == Usage::NoValues {
+        return Ok(());
+    }
+    let mut grants = Vec::new();
+    for person in people {
+        let rows = tx.scan_raw(&Key::grants_of(*person), None, GRANTS_MAX)?;
+        grants.extend(rows.iter().map(|(key, _)| *person.scope(key.last_id()).as_bytes()));
+    }
+    tx.prefetch([Table::Cells, Table::FieldKeys], grants)
 }
 
 /// The grants of a peer that may be read now, without their values.

@@ -1,6 +1,6 @@
 //! A real daemon with the shipped limits, and what its customers do: they join, lend, move and take back.
 
-use std::{fs, ops::Range, path::Path, thread};
+use std::{ops::Range, path::Path, thread};
 
 use allod_protocol::step::command::{self, Mode, PairingStage, PeerState, PeerView, Purge, WordsAre};
 use allod_store::EngineName;
@@ -14,7 +14,7 @@ use crate::{
     },
     real::{
         api::Api,
-        process::{Node, free_port},
+        process::{Node, free_port, processor_time},
     },
 };
 
@@ -44,11 +44,15 @@ pub struct Shop {
 impl Shop {
     /// Starts the daemon, in a new home unless there is one.
     pub fn open(binary: &Path, home: &Path) -> Self {
-        let mut node = if home.join("config.toml").exists() {
+        Self::of(if home.join("config.toml").exists() {
             Node::new(binary, home, SHOP, vec![format!("/ip4/127.0.0.1/tcp/{}", free_port())])
         } else {
             Node::made(binary, home, SHOP, EngineName::default().as_str())
-        };
+        })
+    }
+
+    /// Starts this daemon.
+    pub fn of(mut node: Node) -> Self {
         node.must_start();
         Self { node, crowd: Crowd::default(), customers: Vec::new(), changes: 0 }
     }
@@ -104,6 +108,18 @@ impl Shop {
         self.delivered(customers)
     }
 
+    /// A customer who has no news calls the shop now, and hears whether it has any.
+    pub fn call(&mut self, customer: usize) -> Result<(), String> {
+        let ticket = self.crowd.give(customer, command::Sync { peer: None });
+        self.crowd.answer::<command::Sync>(customer, ticket)?;
+        self.online(customer..customer + 1)
+    }
+
+    /// Waits until these customers are connected.
+    pub fn online(&mut self, mut customers: Range<usize>) -> Result<(), String> {
+        customers.try_for_each(|customer| self.wait_for(customer, "connects", |shop| shop.online))
+    }
+
     /// Checks that the shop reads the city of the last [`Self::change`] for this customer.
     pub fn check_city(&self, customer: usize) -> Result<(), String> {
         let query = [("path", CITY), ("from", self.customers[customer].petname.as_str())];
@@ -143,11 +159,9 @@ impl Shop {
         self.node.api().get("/v1/status", &[]).map_err(|fault| format!("status: {fault:?}"))
     }
 
-    /// The processor time that the daemon's threads have used, in seconds.
+    /// The processor time that the daemon has used, in seconds.
     pub fn processor_time(&self) -> f64 {
-        let threads = fs::read_dir(format!("/proc/{}/task", self.process())).expect("the daemon runs").flatten();
-        let used = |thread: fs::DirEntry| fs::read_to_string(thread.path().join("schedstat")).ok();
-        threads.filter_map(|thread| used(thread)?.split(' ').next()?.parse::<f64>().ok()).sum::<f64>() / 1e9
+        processor_time(self.process()).expect("the daemon runs")
     }
 
     /// The most memory that the daemon has had resident, in MiB.

@@ -4,7 +4,10 @@ use std::fs::File;
 
 use allod_protocol::{
     model::refusal::Refusal,
-    step::command::{self, Command, StatusView, downcast},
+    step::{
+        command::{self, Command, StatusView, downcast},
+        event::Event,
+    },
 };
 use tokio::sync::oneshot;
 
@@ -22,6 +25,10 @@ impl Running {
         let (told, mut answer) = oneshot::channel();
         if let Some(event) = self.ticketed(command::Status {}.erase(), told) {
             self.step_alone(event)?;
+            // A large company is counted in several steps.
+            while answer.is_empty() {
+                self.step_alone(Event::Tick)?;
+            }
         }
         let counts = match answer.try_recv().map(|answer| answer.map(downcast::<StatusView>)) {
             Ok(Ok(Some((counts, _)))) => counts,

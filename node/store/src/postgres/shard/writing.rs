@@ -4,6 +4,7 @@
 //! a commit in doubt, since the leader may have it and its replica not.
 
 use std::{
+    collections::BTreeMap,
     sync::atomic::Ordering,
     thread,
     time::{Duration, Instant, SystemTime},
@@ -187,6 +188,24 @@ impl Shard {
             Ok(Found { rows, before: row.try_get(2)?, after: row.try_get(3)? })
         };
         found().map_err(|_| self.end(Ended::Damaged("table")))
+    }
+
+    /// Up to `limit` rows of each range from a start to before its end. A value above `value_max_bytes` is `None`.
+    pub(in crate::postgres) fn read_ranges(
+        &self,
+        (starts, ends): (&[&[u8]], &[Vec<u8>]),
+        limit: u16,
+        value_max_bytes: u16,
+    ) -> Result<BTreeMap<Vec<u8>, Option<Vec<u8>>>, Ended> {
+        let Writer { session, id, position } = &mut *lock(&self.writer);
+        let (shard, limit, value_max_bytes) = (i32::from(self.number), i64::from(limit), i32::from(value_max_bytes));
+        let parameters: Parameters<'_> = &[&shard, id, position, &starts, &ends, &limit, &value_max_bytes];
+        let row = self.send_fenced(session, (id, *position), schema::READ_RANGES, parameters)?;
+        self.calls.reads.fetch_add(1, Ordering::Relaxed);
+        match (row.try_get::<_, Option<Vec<_>>>(0), row.try_get::<_, Option<Vec<_>>>(1)) {
+            (Ok(keys), Ok(values)) => Ok(keys.into_iter().flatten().zip(values.into_iter().flatten()).collect()),
+            _ => Err(self.end(Ended::Damaged("table"))),
+        }
     }
 
     /// Sends a statement that returns one row to the writer, and none to anybody else.

@@ -1,0 +1,194 @@
+//! A database with the homes of its company, and what they spend.
+
+use std::{
+    cell::Cell,
+    collections::BTreeMap,
+    fs,
+    os::unix::fs::PermissionsExt,
+    path::{Path, PathBuf},
+    process::Command,
+    sync::Arc,
+    time::Instant,
+};
+
+use allod_protocol::sharing::mirror::DatabaseUrl;
+use allod_store::postgres::{Database, Pace, Secret, Shard, Target};
+
+use crate::{
+    bench::node::Dir,
+    process::{Gateway, Outcome, Postgres},
+    real::process::{Node, free_port, processor_time},
+};
+
+/// It is always the same, so that a database that was kept opens again.
+const SECRET: &str = "the customers of this company are all invented";
+const SETTINGS: &str = "
+    ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements';
+    ALTER SYSTEM SET shared_buffers = '512MB';
+    CREATE EXTENSION pg_stat_statements";
+/// The store's statements that read rows, its commits, and the bytes of WAL that all of them wrote.
+const STATEMENTS: &str = "
+    SELECT coalesce(sum(calls) FILTER (WHERE query LIKE '%array_agg(key)%'), 0),
+        coalesce(sum(calls) FILTER (WHERE query LIKE '%WITH fence%'), 0), coalesce(sum(wal_bytes), 0)
+    FROM pg_stat_statements WHERE query LIKE '%allod_store.sealed%'";
+
+/// A server that counts its statements, and a place for homes.
+pub struct Company {
+    pub postgres: Postgres,
+    daemon: PathBuf,
+    dir: Dir,
+    homes: Cell<usize>,
+}
+
+/// What was spent in a span of time. Times are in seconds.
+#[derive(Clone, Copy, Debug)]
+pub struct Spent {
+    pub elapsed: f64,
+    /// Processor time.
+    pub nodes: f64,
+    pub database: f64,
+    /// Statements.
+    pub reads: f64,
+    pub commits: f64,
+    pub wal_bytes: f64,
+}
+
+impl Company {
+    /// `None` if PostgreSQL is not installed.
+    pub fn new(daemon: &Path) -> Option<Self> {
+        let (postgres, dir) = (Postgres::start()?, Dir::new());
+        postgres.sql(SETTINGS);
+        postgres.stop();
+        postgres.resume();
+        for (name, text) in [("url", postgres.url().as_str()), ("secret", SECRET)] {
+            fs::write(dir.at(name), text).expect("the directory is ours");
+            fs::set_permissions(dir.at(name), fs::Permissions::from_mode(0o600)).expect("the file is ours");
+        }
+        Some(Self { postgres, daemon: daemon.to_owned(), dir, homes: Cell::new(0) })
+    }
+
+    /// The home of a new shard 0. It does not run yet.
+    pub fn first(&self) -> Node {
+        let node = self.node();
+        node.init("sled", "vendor");
+        self.store(&node, &["move"]);
+        node
+    }
+
+    /// A new home for this shard, which is a number or `new`. It does not run yet.
+    pub fn join(&self, shard: &str) -> Node {
+        let node = self.node();
+        self.store(&node, &["join", "--shard", shard]);
+        node
+    }
+
+    /// The secret of a new key that reads the feed and what is lent. The node must run.
+    pub fn key(&self, node: &Node) -> String {
+        let add = ["keys", "add", "crm", "--scope", "feed", "read:delivery", "metrics"];
+        let made = Outcome::of(self.command(node).args(add), b"").json().expect("a key is made");
+        made["secret"].as_str().expect("it has a secret").to_owned()
+    }
+
+    /// The store, for this process. It is made if there is none.
+    pub fn database(&self) -> Arc<Database> {
+        let target = Target::parse(&DatabaseUrl(self.postgres.url())).expect("it is a URL");
+        Database::create(target, Secret::of(SECRET.as_bytes()).expect("it is long enough")).expect("the server runs")
+    }
+
+    /// This process's hold on shard 0. It has not taken over yet.
+    pub fn shard(&self) -> Arc<Shard> {
+        let home = self.home();
+        fs::create_dir(&home).expect("the directory is ours");
+        Shard::new(self.database(), 0, &home, Pace::default()).expect("the home is new")
+    }
+
+    /// Saves the database's files in a new directory. No node may run.
+    pub fn save(&self, to: &Path) {
+        self.copy(&self.postgres.place().join("data"), to);
+    }
+
+    /// Replaces the database by one that was saved.
+    pub fn load(&self, from: &Path) {
+        self.copy(from, &self.postgres.place().join("data"));
+    }
+
+    /// What the database and the nodes with these process ids spend during some work.
+    ///
+    /// # Errors
+    /// That of the work.
+    pub fn spent(&self, nodes: &[u32], work: impl FnOnce() -> Result<(), String>) -> Result<Spent, String> {
+        let of_nodes = || nodes.iter().filter_map(|node| processor_time(*node)).sum::<f64>();
+        let (counts, servers) = (self.statements(), self.servers());
+        let (before, began) = (of_nodes(), Instant::now());
+        work()?;
+        let (elapsed, nodes) = (began.elapsed().as_secs_f64(), of_nodes() - before);
+        let database = self.servers().iter().map(|(id, time)| time - servers.get(id).unwrap_or(&0.0)).sum();
+        let now = self.statements();
+        let [reads, commits, wal_bytes] = [0, 1, 2].map(|column| now[column] - counts[column]);
+        Ok(Spent { elapsed, nodes, database, reads, commits, wal_bytes })
+    }
+
+    fn statements(&self) -> Vec<f64> {
+        self.postgres.sql(STATEMENTS).split('|').map(|count| count.parse().expect("it is a number")).collect()
+    }
+
+    /// The processor time of each of the server's processes.
+    fn servers(&self) -> BTreeMap<u32, f64> {
+        let main = fs::read_to_string(self.postgres.place().join("data/postmaster.pid")).expect("the server runs");
+        let main = main.lines().next().unwrap_or_default();
+        let children = fs::read_to_string(format!("/proc/{main}/task/{main}/children")).expect("the server runs");
+        let ids = children.split_whitespace().filter_map(|id| id.parse().ok());
+        ids.filter_map(|id| Some((id, processor_time(id)?))).collect()
+    }
+
+    fn copy(&self, from: &Path, to: &Path) {
+        self.postgres.sql("CHECKPOINT");
+        self.postgres.stop();
+        let _ = fs::remove_dir_all(to);
+        Outcome::of(Command::new("cp").arg("-a").args([from, to]), b"").good();
+        self.postgres.resume();
+    }
+
+    fn home(&self) -> PathBuf {
+        self.dir.at(&format!("home-{}", self.homes.replace(self.homes.get() + 1)))
+    }
+
+    fn node(&self) -> Node {
+        let listen = vec![format!("/ip4/127.0.0.1/tcp/{}", free_port())];
+        let mut node = Node::new(&self.daemon, &self.home(), "shop", listen);
+        node.run_with = vec!["--gateway".to_owned(), format!("127.0.0.1:{}", free_port())];
+        node
+    }
+
+    fn store(&self, node: &Node, action: &[&str]) {
+        let mut command = self.command(node);
+        command.arg("store").args(action).arg("--url-file").arg(self.dir.at("url"));
+        Outcome::of(command.arg("--secret-file").arg(self.dir.at("secret")), b"").good();
+    }
+
+    fn command(&self, node: &Node) -> Command {
+        let mut command = Command::new(&self.daemon);
+        command.arg("--json").arg("--home").arg(&node.home);
+        command
+    }
+}
+
+/// The gateway of one of a company's nodes.
+pub fn gateway_of(node: &Node) -> Gateway {
+    Gateway { address: node.run_with[1].clone() }
+}
+
+/// Reads the feed to its end, and returns the people in it. The cursor is empty at first.
+pub fn read_feed(gateway: &Gateway, key: &str, cursor: &mut String) -> Vec<String> {
+    let mut people = Vec::new();
+    loop {
+        let after = if cursor.is_empty() { String::new() } else { format!("?after={cursor}") };
+        let page = gateway.get(key, &format!("/v1/feed{after}"));
+        let items = page["items"].as_array().expect("a page has items");
+        page["cursor"].as_str().expect("a page has a cursor").clone_into(cursor);
+        if items.is_empty() {
+            return people;
+        }
+        people.extend(items.iter().filter_map(|item| Some(item["person"].as_str()?.to_owned())));
+    }
+}

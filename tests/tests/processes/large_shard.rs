@@ -1,0 +1,79 @@
+//! On PostgreSQL each read can be a round trip, so work for all customers must not read a row at a time.
+
+use std::sync::atomic::Ordering;
+
+use allod_protocol::step::store::{Batch, Store, View};
+use allod_store::postgres::PostgresStore;
+use allod_tests::{
+    bench::shards::{
+        clones,
+        company::{Company, gateway_of, read_feed},
+    },
+    process::{binary, eventually},
+};
+use serde_json::json;
+
+#[test]
+fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
+    /// More than the first step of the census counts.
+    const CUSTOMERS: usize = 2_600;
+    let Some(company) = Company::new(binary()) else { return };
+    clones::make(&company, 4, CUSTOMERS).unwrap();
+    let mut node = company.join("0");
+    let (api, gateway) = (node.api(), gateway_of(&node));
+    let reads = |work: &mut dyn FnMut()| {
+        let spent = company.spent(&[], || {
+            work();
+            Ok(())
+        });
+        spent.unwrap().reads as usize
+    };
+    let started = reads(&mut || {
+        node.must_start();
+        let status = api.get("/v1/status", &[]).unwrap();
+        assert_eq!([&status["peers"]["paired"], &status["grants"]["held"]], [CUSTOMERS; 2]);
+        assert_eq!(api.get("/v1/customers/news", &[]).unwrap()["lending"], CUSTOMERS);
+    });
+    assert!((1..CUSTOMERS / 5).contains(&started), "a start takes {started} reads");
+
+    let (key, mut people) = (company.key(&node), Vec::new());
+    let followed = reads(&mut || {
+        people = read_feed(&gateway, &key, &mut String::new());
+        assert_eq!(api.get("/v1/peers", &[]).unwrap()["items"].as_array().unwrap().len(), CUSTOMERS);
+        api.post("/v1/mirror", &json!({ "url": company.postgres.url() })).unwrap();
+        let is_current = || api.get("/v1/mirror", &[]).unwrap()["state"] == "current";
+        eventually("the mirror", 300, || is_current().then_some(()));
+    });
+    assert_eq!(people.len(), CUSTOMERS);
+    assert!(followed < CUSTOMERS / 5, "the feed, the list and the mirror take {followed} reads");
+
+    let doctor = api.get("/v1/doctor", &[]).unwrap().to_string();
+    assert!(doctor.contains("doctor-shard-sampled") && doctor.contains("doctor-logs-ok"), "{doctor}");
+
+    let lent = gateway.lent(&key, &people[7]);
+    assert_eq!(lent.as_object().unwrap().len(), 5);
+    assert_eq!(reads(&mut || assert_eq!(gateway.lent(&key, &people[7]), lent)), 0);
+}
+
+#[test]
+fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
+    let Some(company) = Company::new(binary()) else { return };
+    let (shard, mut batch) = (company.shard(), Batch::new());
+    shard.database().add_shard(0, &[], &[]).unwrap();
+    shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
+    let sizes: [(&[u8], &[usize]); 5] =
+        [(b"a", &[1, 0]), (b"b", &[]), (b"c", &[1; 40]), (b"d", &[1, 5_000, 1]), (b"e", &[5_000])];
+    let rows = |prefix: &[u8], sizes: &[usize]| {
+        Vec::from_iter((0..).zip(sizes).map(|(place, size)| ([prefix, &[place]].concat(), vec![place; *size])))
+    };
+    sizes.iter().flat_map(|(prefix, sizes)| rows(prefix, sizes)).for_each(|(key, value)| batch.put(key, value));
+    PostgresStore::new(shard.clone()).commit(&batch).unwrap();
+
+    let (store, mut reads) = (PostgresStore::new(shard.clone()), Vec::new());
+    store.prefetch(&sizes.map(|(prefix, _)| prefix.to_vec())).unwrap();
+    for (prefix, sizes) in sizes {
+        assert_eq!(store.scan(prefix, None, 100).unwrap(), rows(prefix, sizes));
+        reads.push(shard.calls().reads.load(Ordering::Relaxed));
+    }
+    assert_eq!(reads, [1, 1, 2, 3, 4]);
+}
