@@ -76,4 +76,10 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
         reads.push(shard.calls().reads.load(Ordering::Relaxed));
     }
     assert_eq!(reads, [1, 1, 2, 3, 4]);
+
+    // A read also learns the gap up to the next row, which is not the same as knowing that row.
+    let store = PostgresStore::new(shard.clone());
+    assert_eq!(store.get(b"0").unwrap(), None);
+    store.prefetch(&[b"a".to_vec()]).unwrap();
+    assert_eq!(shard.calls().reads.load(Ordering::Relaxed), 6);
 }

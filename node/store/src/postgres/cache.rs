@@ -49,11 +49,6 @@ impl Cache {
         })
     }
 
-    /// Whether it knows what lies at this key.
-    pub(super) fn knows(&self, key: &[u8]) -> bool {
-        self.young.range_of(key).or_else(|| self.old.range_of(key)).is_some()
-    }
-
     /// Notes that these are all rows from `start` to before `end`. A long listing is not kept, since it would push out
     /// all that is used often.
     pub(super) fn learn(&mut self, start: &[u8], end: &[u8], rows: &[Row]) {

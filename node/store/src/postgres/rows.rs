@@ -79,7 +79,8 @@ impl View for PostgresStore {
 
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
         let mut cache = self.cache.borrow_mut();
-        let starts = Vec::from_iter(prefixes.iter().map(Vec::as_slice).filter(|start| !cache.knows(start)));
+        let is_unknown = |start: &&[u8]| cache.read(start, &end_of(start), PREFETCHED_ROWS.into()).is_none();
+        let starts = Vec::from_iter(prefixes.iter().map(Vec::as_slice).filter(is_unknown));
         if starts.is_empty() {
             return Ok(());
         }
