@@ -35,8 +35,9 @@ use crate::bench::customers::{fill, shop::Shop};
 
 /// Clones in one commit.
 const AT_ONCE: usize = 100;
-/// The rows of these tables are made anew for a clone, or do not last.
-const NOT_COPIED: [Table; 5] = [Table::Petnames, Table::Feed, Table::Activity, Table::Invitations, Table::Jobs];
+/// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings would come at once.
+const NOT_COPIED: [Table; 6] =
+    [Table::Petnames, Table::Feed, Table::Activity, Table::Invitations, Table::Jobs, Table::Ends];
 
 type Id = [u8; 16];
 
