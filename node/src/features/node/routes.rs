@@ -1,5 +1,7 @@
 //! Routes about the node itself: `/v1/status`, `/v1/stop`, `/v1/lock`, `/v1/unlock`, `/v1/passphrase` and `/v1/doctor`.
 
+use std::time::Duration;
+
 use allod_core::{
     daemon::{
         disk_space::Space,
@@ -413,8 +415,23 @@ async fn examine(api: Api) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
     if api.node().lease.confirm().is_ok() {
         checks.extend(crate::features::mirror::routes::examine(&api).await);
+        checks.extend(damaged_company(&api).await);
     }
     Ok(Json(DoctorJson { checks: checks.into_iter().map(CheckJson::from).collect() }))
+}
+
+/// A shard whose shared rows are damaged serves nobody. The other checks ask the engine directly, and miss that.
+async fn damaged_company(api: &Api) -> Option<Check> {
+    const PATIENCE: Duration = Duration::from_secs(1);
+    api.shards()?;
+    let asking = api.run(command::SomePeers { after: None, limit: 1 });
+    let failure = tokio::time::timeout(PATIENCE, asking).await.ok()?.err()?;
+    (failure.id == "node-database-damaged").then_some(Check {
+        name: "shard",
+        ok: false,
+        id: failure.id,
+        facts: failure.facts,
+    })
 }
 
 /// Runs the doctor's checks from the command line, on a home in which no node runs.
