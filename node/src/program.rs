@@ -170,6 +170,13 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             let is_of_shard =
                 allod_core::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
+            let farewell = farewell.map_err(|failure| match failure.id {
+                // The usual advice is a new home from a backup, which would stand outside the company.
+                "damaged" | "node-store-damaged" if is_of_shard => {
+                    allod_core::failure::NodeRefusal::DatabaseDamaged { column: "sealed".to_owned() }.into()
+                }
+                _ => failure,
+            });
             // The runtime waits for its threads, and one of them may be waiting for a reader.
             sandbox::stop_all();
             if is_of_shard {

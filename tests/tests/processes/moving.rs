@@ -256,6 +256,28 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
 }
 
 #[test]
+fn a_damaged_row_is_blamed_on_the_database() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let mut shop = Company::at(&world, &database.url()).first("shop");
+    let _ = shop.key("crm --scope feed");
+    shop.stop();
+    let flip = |table: &str| {
+        let last = "length(value) - 1";
+        let flipped = format!("set_byte(value, {last}, get_byte(value, {last}) # 1)");
+        database.sql(&format!("UPDATE allod_store.{table} SET value = {flipped} WHERE value <> ''"));
+    };
+    flip("sealed");
+    let outcome = Outcome::of(&mut shop.daemon_command(), b"");
+    assert!(outcome.exit == 7 && outcome.to_string().contains("allod store restored"), "{outcome}");
+    flip("sealed");
+    flip("company");
+    shop.start();
+    until("doctor finds it", 60, || doctor(&shop).1.iter().any(|id| id == "!node-database-damaged"));
+    assert_eq!(doctor(&shop).0, 7);
+}
+
+#[test]
 fn doctor_fails_on_a_database_that_can_lose_a_commit() {
     let Some(database) = Postgres::start() else { return };
     let world = World::new(Engine::Sled);

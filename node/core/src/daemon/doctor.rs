@@ -223,6 +223,9 @@ async fn store(node: &Node) -> Check {
         (Some(Ok(())), Some(state)) => {
             Check::ok(NAME, "doctor-store-ok").text("engine", state.engine).number("bytes", state.size_bytes)
         }
+        (Some(Err(StoreFault::Damaged { .. })), _) if node.shard.is_some() => {
+            Check::bad(NAME, "node-database-damaged").text("column", "sealed")
+        }
         (Some(Err(StoreFault::Damaged { detail })), _) => {
             Check::bad(NAME, "doctor-store-damaged").text("detail", detail)
         }

@@ -3,7 +3,7 @@
 bad-expiry = An invitation can last from 1 to { $most_s } seconds.
     .try = --expires 10m
 connected-already = You and { $peer } are connected already.
-    .try = allod peers show { $peer }; if this is someone else, the same with --name and another name
+    .try = allod peers show { $peer }; if this is someone else, or they no longer know you, the same with --name and another name
 broken-off = The other side stopped before the six words were shown. Perhaps you are connected already.
     .try = allod peers
 too-many-open = You already have { $most } open invitations. That is the limit.

@@ -3,7 +3,7 @@
 bad-expiry = Une invitation est valable de 1 à { $most_s } secondes.
     .try = --expires 10m
 connected-already = Vous et { $peer } êtes déjà en relation.
-    .try = allod peers show { $peer } ; si c’est quelqu’un d’autre, la même commande avec --name et un autre nom
+    .try = allod peers show { $peer } ; si c’est quelqu’un d’autre, ou qu’on ne vous y connaît plus, la même commande avec --name et un autre nom
 broken-off = L’échange s’est interrompu avant l’affichage des six mots. Vous êtes peut-être déjà en relation.
     .try = allod peers
 too-many-open = Vous avez déjà { $most } invitations en cours. C’est le maximum.

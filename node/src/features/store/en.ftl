@@ -81,17 +81,17 @@ store-moved = The store is in PostgreSQL now, as shard 0, with { $rows } encrypt
  }. This home holds only settings.
 store-moved-passphrase = The secret has replaced your passphrase, which Allod no longer asks for.
 store-moved-secret = Keep a copy of { $secret }, apart from the database's backups. Whoever has both can read everything. Without the secret, not even your 24 words open the database.
-store-moved-next = Next: allod run
+store-moved-next = Next: allod run --standby
 store-joined = { $home } is a home for shard { $shard } of { $name }. It holds only settings.
 store-joined-standby = Give all homes of this shard the same "announce" in config.toml, with the addresses of each, and set this one's [gateway]. Then: allod run --standby
-store-joined-new = The shard is new, and has no customers yet. It can serve once shard 0 has run on this database. Set "announce" and [gateway] in its config.toml. Then: allod run
+store-joined-new = The shard is new, and has no customers yet. It can serve once shard 0 has run on this database. Set "announce" and [gateway] in its config.toml. Then: allod run --standby
 store-restored-ask = Nothing shows that shard { $shard } went back in time. Going on pauses all that its customers lend for 72 hours. Was the database put back to an earlier state?
 store-restored = Shard { $shard } goes on from what the database holds now. Later changes are lost.
 store-restored-pause = You can't read what its customers lend until they send it again. Each one's Allod waits 72 hours from its next contact with you, unless the customer ends the pause. What they took back stays taken back.
 store-restored-lost = Customers whom the database no longer knows must connect again. Open invitations have ended, and what you lend or give is paused until: allod resume CUSTOMER
 store-restored-systems = The feed begins again, and the mirror is filled again. Keys, systems and counter codes are as they were then, so remove again what you had removed: allod keys
 store-restored-others = Other shards went back with the same database: { $shards }. Before you start them, repeat this command in one home of each.
-store-restored-next = Next: allod run
+store-restored-next = Next: allod run --standby
 store-backup = It holds shard { $shard } only, with its own customers. Restoring it makes an ordinary home without a database, which must never run while this shard does.
 
 ## Doctor.

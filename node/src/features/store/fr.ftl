@@ -81,17 +81,17 @@ store-moved = Le stockage est maintenant dans PostgreSQL, comme partition 0, ave
  }. Ce dossier ne contient plus que des réglages.
 store-moved-passphrase = Le secret remplace votre phrase de passe, qu’Allod ne demande plus.
 store-moved-secret = Gardez une copie de { $secret }, à l’écart des sauvegardes de la base. Qui détient les deux peut tout lire. Sans le secret, même vos 24 mots n’ouvrent pas la base.
-store-moved-next = Ensuite : allod run
+store-moved-next = Ensuite : allod run --standby
 store-joined = { $home } est un dossier pour la partition { $shard } de { $name }. Il ne contient que des réglages.
 store-joined-standby = Donnez à tous les dossiers de cette partition le même « announce » dans config.toml, avec les adresses de chacun, et réglez la section [gateway] de celui-ci. Ensuite : allod run --standby
-store-joined-new = La partition est neuve et n’a pas encore de clients. Elle pourra servir dès que la partition 0 aura tourné sur cette base. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run
+store-joined-new = La partition est neuve et n’a pas encore de clients. Elle pourra servir dès que la partition 0 aura tourné sur cette base. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run --standby
 store-restored-ask = Rien n’indique que la partition { $shard } soit revenue en arrière. Continuer suspend 72 heures tout ce que prêtent ses clients. La base a-t-elle été ramenée à un état antérieur ?
 store-restored = La partition { $shard } repart de ce que la base contient maintenant. Les modifications ultérieures sont perdues.
 store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. L’Allod de chacun attend 72 heures à compter de son prochain contact avec vous, sauf si le client met fin à la pause. Ce qu’ils ont repris reste repris.
 store-restored-lost = Les clients que la base ne connaît plus doivent se reconnecter. Les invitations ouvertes ont pris fin, et ce que vous prêtez ou donnez est suspendu jusqu’à : allod resume CLIENT
 store-restored-systems = Le flux reprend au début, et le miroir est rempli de nouveau. Les clés, les systèmes et les codes de comptoir sont ceux de l’époque ; retirez de nouveau ce que vous aviez retiré : allod keys
 store-restored-others = D’autres partitions sont revenues en arrière avec la même base : { $shards }. Avant de les démarrer, relancez cette commande dans un dossier de chacune.
-store-restored-next = Ensuite : allod run
+store-restored-next = Ensuite : allod run --standby
 store-backup = Elle ne contient que la partition { $shard }, avec ses propres clients. Sa restauration donne un dossier ordinaire, sans base, qui ne doit jamais tourner en même temps que cette partition.
 
 ## Doctor.

@@ -630,7 +630,7 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "already_exists",
             "You and ana are connected already.",
-            "allod peers show ana; if this is someone else, the same with --name and another name",
+            "allod peers show ana; if this is someone else, or they no longer know you, the same with --name and another name",
         ),
         row(
             "accept ALLOD:AAAA --yes",
