@@ -150,8 +150,9 @@ struct Running {
     stirred: Duration,
     /// How often freed memory was returned since then.
     rests: usize,
-    /// What came just as the shard fell behind its company.
-    deferred: Option<Input>,
+    /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of a large `None` would
+    /// carry what was on the stack past a lock.
+    deferred: Option<Box<Input>>,
 }
 
 enum Input {
@@ -471,11 +472,11 @@ impl Running {
     /// Waits for an input. A shard that is behind could confirm a purge without a system that was added meanwhile.
     fn next_allowed(&mut self) -> Input {
         if !self.is_behind() {
-            let input = self.deferred.take().unwrap_or_else(|| self.wait());
+            let input = self.deferred.take().map_or_else(|| self.wait(), |input| *input);
             if matches!(input, Input::Order(_)) || !self.is_behind() {
                 return input;
             }
-            self.deferred = Some(input);
+            self.deferred = Some(Box::new(input));
         }
         let order = self.runtime.block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
         order.map_or(Input::Idle, |order| order.map_or(Input::NobodyLeft, Input::Order))
