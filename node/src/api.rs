@@ -37,7 +37,6 @@ pub mod reply;
 pub(crate) mod rows;
 mod rules;
 pub mod server;
-pub mod shards;
 
 pub use self::{
     errors::ApiError,

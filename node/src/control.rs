@@ -70,7 +70,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     features::agents::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
-    let router = crate::api::shards::around(router, &api);
+    let router = crate::shards::around(router, &api);
     let lease = node.lease.clone();
     (crate::api::lease::around(crate::api::gate::around(router, node), lease), api)
 }

@@ -38,6 +38,7 @@ pub mod page;
 pub mod program;
 pub mod run;
 mod screens;
+mod shards;
 pub mod typed;
 
 pub use features::agents::mcp::serve as serve_mcp;

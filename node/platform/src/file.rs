@@ -16,6 +16,12 @@ pub fn private() -> OpenOptions {
     OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).clone()
 }
 
+/// Whether an absolute path names one of this process's open files, which the next process will not find there.
+#[must_use]
+pub fn is_of_this_process(path: &Path) -> bool {
+    ["/dev/fd", "/dev/stdin", "/proc"].iter().any(|place| path.starts_with(place))
+}
+
 /// Opens a file as [`private`] does, but follows no link and waits for no pipe.
 pub fn open_unfollowed(path: &Path) -> io::Result<File> {
     private().custom_flags(libc::O_NOFOLLOW | libc::O_NONBLOCK).open(path)

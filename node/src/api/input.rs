@@ -78,7 +78,7 @@ impl<S: Send + Sync> FromRequestParts<S> for PathPart {
 
 /// The query parameters of a request. Any that its route does not document have already been refused.
 #[derive(Debug)]
-pub struct Parameters(pub(super) Vec<(String, String)>);
+pub struct Parameters(pub(crate) Vec<(String, String)>);
 
 impl<S: Sync> FromRequestParts<S> for Parameters {
     type Rejection = ApiError;

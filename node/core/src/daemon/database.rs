@@ -70,8 +70,9 @@ pub fn lasting(home: &Path, url_file: &Path, secret_file: &Path) -> Result<Postg
     let lasting = |path: &Path| {
         // Links are not resolved, since a system may renew a secret by changing one.
         let whole = std::path::absolute(path).map_err(|error| Failure::io(path, &error))?;
-        let passing = ["/dev/fd".into(), "/dev/stdin".into(), "/proc".into(), home.join(super::init::STORE)];
-        if whole.is_file() && whole.to_str().is_some() && !passing.iter().any(|place| whole.starts_with(place)) {
+        let is_passing =
+            allod_platform::file::is_of_this_process(&whole) || whole.starts_with(home.join(super::init::STORE));
+        if whole.is_file() && whole.to_str().is_some() && !is_passing {
             return Ok(whole);
         }
         Err(Failure::from(NodeRefusal::DatabaseFilePassing { path: path.display().to_string() }))

@@ -24,11 +24,11 @@ use crate::{
         Api, Body, Reply, Routes,
         input::{read_mode_for, read_purpose, selectors},
         known_time, read_time, routes,
-        shards::Others,
     },
     cli::{CliError, Consent, Done, Screen, Session, answers, asking, forms},
     client::Url,
     messages::Facts,
+    shards::Others,
 };
 
 /// The path of both routes.

@@ -21,13 +21,11 @@ use super::{
     rows::{ORDER, now, row, wanted},
 };
 use crate::{
-    api::{
-        Api, Body, DoneJson, Items, PathPart, Reply, Routes, bad_parameter, known_time, routes,
-        shards::{Others, away},
-    },
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, bad_parameter, known_time, routes},
     client::{ClientError, Url},
     messages::Lang,
     page::Locale,
+    shards::{Others, away},
 };
 
 const DOWNLOADS: &str = "/v1/downloads";

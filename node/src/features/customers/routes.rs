@@ -24,8 +24,8 @@ use super::{
     roster::{self, Wanted},
     rows::{ORDER, now, row, wanted},
 };
-use crate::api::{
-    Api, Paged, Parameters, Reply, Routes, known_time, routes,
+use crate::{
+    api::{Api, Paged, Parameters, Reply, Routes, known_time, routes},
     shards::{Others, Positions},
 };
 

@@ -21,9 +21,9 @@ use crate::{
         Api, PathPart, Reply, Routes,
         json::{ShardsJson, WhereJson},
         routes,
-        shards::{Others, away},
     },
     client::shards::listed,
+    shards::{Others, away},
 };
 
 /// The prefix of an id, and its 26 letters.

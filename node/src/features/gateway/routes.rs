@@ -14,7 +14,10 @@ use rand_core::Rng;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, read_time, routes, shards::Others, time};
+use crate::{
+    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, read_time, routes, time},
+    shards::Others,
+};
 
 /// The beginning of every secret, by which scanners of source code can find one.
 const SECRET_PREFIX: &str = "allod_";

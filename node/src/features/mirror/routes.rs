@@ -13,8 +13,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::{
-    api::{Api, Body, Items, Reply, Routes, routes, shards::Others},
+    api::{Api, Body, Items, Reply, Routes, routes},
     client::Url,
+    shards::Others,
 };
 
 /// How often, and how far apart, a removal asks the other shards whether they have emptied their rows.

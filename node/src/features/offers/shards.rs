@@ -24,8 +24,9 @@ use super::{
     own::Reader,
 };
 use crate::{
-    api::{Api, Items, shards::Positions},
+    api::{Api, Items},
     client::Url,
+    shards::Positions,
 };
 
 /// How often a listing that waits asks the shards again.

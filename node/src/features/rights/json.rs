@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{letters::proceeding::LetterJson, probable::UnlinkedJson, right::RightWord};
-use crate::api::{
-    reply::{ToldJson, known_time},
+use crate::{
+    api::reply::{ToldJson, known_time},
     shards::Listed,
 };
 

@@ -14,8 +14,9 @@ use super::{
     probable::{self, GuessesJson, Sought},
 };
 use crate::{
-    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, shards::Others, told},
+    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told},
     features::companies::who,
+    shards::Others,
 };
 
 pub fn routes() -> Routes {

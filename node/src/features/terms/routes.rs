@@ -21,7 +21,6 @@ use super::{
     letter, receipt,
 };
 use crate::{
-    api::shards::{Listed, Others},
     api::{
         Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, input::read_purpose,
         json::TermsChoiceJson, read_time, routes, told,
@@ -29,6 +28,7 @@ use crate::{
     features::companies::who,
     letter::Letter,
     messages::Lang,
+    shards::{Listed, Others},
 };
 
 pub fn routes() -> Routes {

@@ -11,9 +11,12 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{
-    Api, Body, DoneJson, Items, PathPart, Reply, Routes, ToldJson, input::selectors, known_time, read_time, routes,
-    shards::Others, time, told,
+use crate::{
+    api::{
+        Api, Body, DoneJson, Items, PathPart, Reply, Routes, ToldJson, input::selectors, known_time, read_time, routes,
+        time, told,
+    },
+    shards::Others,
 };
 
 pub fn routes() -> Routes {

@@ -24,7 +24,7 @@ use futures::future::join_all;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::{Api, ApiError, FromShard, Items, Parameters, bad_parameter, errors::internal, input::Whole};
+use crate::api::{Api, ApiError, FromShard, Items, Parameters, bad_parameter, errors::internal, input::Whole};
 use crate::client::{
     self, Client, ClientError, IMPORT_DEADLINE, Url,
     shards::{MISSING, Missing, SHARD, listed},
@@ -84,7 +84,7 @@ async fn naming(response: Response, missing: &[u8]) -> Result<Response, ApiError
 
 /// The other shards that a request covers. There are none without PostgreSQL, or if it is for one shard alone.
 ///
-/// Each shard that gives no answer is noted, and the response names it. Take this before [`super::Body`].
+/// Each shard that gives no answer is noted, and the response names it. Take this before [`crate::api::Body`].
 #[derive(Default)]
 pub struct Others {
     own: u8,
