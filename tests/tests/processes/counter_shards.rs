@@ -31,7 +31,7 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     let before = shop.does(add);
     shop.stop();
     let mut first = company.moves(shop).started();
-    assert_eq!(listed(&first, &before)["risk"], "one-computer");
+    until("it has seen itself serve", 60, || listed(&first, &before)["risk"] == "one-computer");
     let mut second = company.new_shard("second").started();
     until("each knows the other's addresses", 60, || listed(&second, &before)["risk"] == "one-shard");
     assert!(second.types("code show q-").good().said().contains("only one of your shards"));

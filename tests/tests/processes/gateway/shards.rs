@@ -112,7 +112,10 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         until("401 for a guess", 60, || status("allod_guess", &nobody(1)) == 401);
         assert_eq!(people(&gateway.get(key, "/v1/people?customer=C")), [&*c]);
         until("both requests", 60, || people(&gateway.get(key, "/v1/rights")).len() == 2);
-        for (path, all) in [("people", Vec::from_iter(everybody.clone())), ("rights", vec![a.clone(), c.clone()])] {
+        // Requests that are due at the same time stand in the order of their random ids.
+        let askers = people(&without(Value::Null, gateway, key, "/v1/rights"));
+        assert_eq!(BTreeSet::from_iter(&askers), BTreeSet::from([&a, &c]));
+        for (path, all) in [("people", Vec::from_iter(everybody.clone())), ("rights", askers)] {
             let page = |after: &str| without(Value::Null, gateway, key, &format!("/v1/{path}?limit=1&after={after}"));
             let pages = std::iter::successors(Some(page("")), |last| last["next"].as_str().map(page));
             assert_eq!(Vec::from_iter(pages.take(5).flat_map(|page| people(&page))), all);
