@@ -287,7 +287,7 @@ impl Page {
 
     /// Whether the vault is in PostgreSQL, where it has no passphrase and can't be locked.
     pub(crate) fn is_of_shard(&self) -> bool {
-        self.0.auth.lease.get().is_some_and(daemon::lease::Lease::is_of_shard)
+        self.0.auth.lease.get().is_some_and(allod_core::lease::Lease::is_of_shard)
     }
 
     pub(crate) fn set_company(&self, is_company: bool) {

@@ -32,13 +32,13 @@ use allod_core::{
         event_buffer::EventBuffer,
         home_watch::Premises,
         init,
-        lease::Lease,
         limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
         logging,
         node::{Stages, reached},
         passphrase::Ways,
     },
     failure::{Failure, NodeRefusal},
+    lease::Lease,
     market::{clients::Clients, courier::Couriers},
 };
 use allod_gateway::listener::Listener;

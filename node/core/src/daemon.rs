@@ -23,7 +23,6 @@ pub mod hardening;
 pub mod home_watch;
 pub mod init;
 pub mod keyring;
-pub mod lease;
 pub mod limits;
 pub mod logging;
 pub mod node;

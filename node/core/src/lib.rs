@@ -38,4 +38,5 @@ pub mod failure;
 pub mod finance;
 pub mod http_client;
 pub mod index;
+pub mod lease;
 pub mod market;

@@ -5,8 +5,8 @@
 //! answer waits until the database is back, and says that the outcome is unknown if another node has taken over.
 
 use allod_core::{
-    daemon::lease::Lease,
     failure::{Failure, NodeRefusal},
+    lease::Lease,
 };
 use axum::{
     Router,
@@ -70,7 +70,7 @@ pub async fn under(
 
 /// Whether this failure says that the node is without its lease.
 pub fn is_of_lease(failure: &Failure) -> bool {
-    allod_core::daemon::lease::REFUSALS.contains(&failure.id)
+    allod_core::lease::REFUSALS.contains(&failure.id)
 }
 
 /// Makes each part of a stream wait for the lease. The stream breaks if that has ended, so it never looks complete.

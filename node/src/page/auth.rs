@@ -13,7 +13,7 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
-use allod_core::daemon::{gate::Gate, lease::Lease};
+use allod_core::{daemon::gate::Gate, lease::Lease};
 use axum::{
     extract::{FromRequestParts, Path, Request, State},
     http::{

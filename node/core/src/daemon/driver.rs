@@ -61,11 +61,13 @@ use super::{
     event_buffer::EventBuffer,
     gate::Gate,
     handle::{EngineHandle, Order, Reply, StoreState},
-    lease::Lease,
     limits::{BATCH_EVENTS_MAX, BATCH_MAX_BYTES, ORDERS_MAX, ROOM_LOOKED_AT, TICKETS_MAX},
     vault_file::{self, VaultFile},
 };
-use crate::failure::{Failure, NodeRefusal};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    lease::Lease,
+};
 
 /// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
 const SLEEP_MAX: Duration = Duration::from_secs(30);

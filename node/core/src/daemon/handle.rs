@@ -15,10 +15,11 @@ use tokio::sync::{
 };
 use zeroize::Zeroizing;
 
-use super::{backup::Made, engine::Opener, lease::Lease};
+use super::{backup::Made, engine::Opener};
 use crate::{
     config::Settings,
     failure::{Failure, NodeRefusal},
+    lease::Lease,
 };
 
 /// The channel on which a caller waits for the outcome of its order.

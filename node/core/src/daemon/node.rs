@@ -25,13 +25,13 @@ use super::{
     event_buffer::EventBuffer,
     gate::{Gate, fingerprint},
     handle::EngineHandle,
-    lease::Lease,
     not_listening, passphrase,
     vault_file::{self, Key, VaultFile},
 };
 use crate::{
     config::{KindWord, Settings, port_of},
     failure::{Failure, NodeRefusal},
+    lease::Lease,
     market::{clients::Clients, courier::Couriers},
 };
 

@@ -19,9 +19,9 @@ use super::json::{
     About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
 };
 use crate::{
-    daemon::lease::Lease,
     failure::{Failure, NodeRefusal},
     http_client::{self, Reach},
+    lease::Lease,
 };
 
 /// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file first.

@@ -9,7 +9,7 @@ use allod_protocol::model::market::{MarketAccess, NamedBy};
 use tokio::sync::watch;
 
 use super::client::Client;
-use crate::daemon::lease::Lease;
+use crate::lease::Lease;
 
 /// Strangers name markets too. Beyond this many, the clients of those are made anew.
 const CACHED_MAX: usize = 64;

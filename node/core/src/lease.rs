@@ -171,12 +171,12 @@ impl Lease {
     }
 
     /// Whether the shard has what its company shares.
-    pub(super) fn is_current(&self) -> bool {
+    pub(crate) fn is_current(&self) -> bool {
         self.0.as_ref().is_none_or(|shared| shared.shard.is_current())
     }
 
     /// Blocks the engine's thread until the lease is held, even before [`Lease::begin`].
-    pub(super) fn renew(&self) -> Result<(), Ended> {
+    pub(crate) fn renew(&self) -> Result<(), Ended> {
         self.0.as_ref().map_or(Ok(()), |shared| shared.shard.confirm_lease())
     }
 }
