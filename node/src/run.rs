@@ -305,8 +305,8 @@ impl Daemon {
         &self.premises.socket
     }
 
-    /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is lost. Then it shuts down
-    /// in order.
+    /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is lost. Then it shuts
+    /// down in order.
     pub async fn until(mut self, told: impl Future<Output = Farewell>) -> Result<Farewell, Failure> {
         let shard_lost = OptionFuture::from(self.takeover.as_ref().map(Takeover::until_lost));
         let ended = tokio::select! {
