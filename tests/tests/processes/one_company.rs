@@ -71,9 +71,10 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     }
     until("the price has changed", 60, || second.items("get price/1/net")[0]["value"] == "4");
 
-    let adding = [&first, &second].map(|shard| {
+    // The two differ, since shards that make the very same change at once have no conflict, and both succeed.
+    let adding = [(&first, None), (&second, Some("--rights"))].map(|(shard, option)| {
         let mut command = shard.command(&["systems", "add", "erp"]);
-        command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap()
+        command.args(option).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap()
     });
     let [one, other] = adding.map(|mut adding| adding.wait().unwrap().success());
     assert_ne!(one, other, "just one of two shards adds a system");
