@@ -14,6 +14,11 @@ fn main() -> io::Result<()> {
     for folder in FOLDERS {
         println!("cargo::rerun-if-changed={folder}");
     }
+    if env::var_os("CARGO_CFG_WINDOWS").is_some() {
+        // The main thread gets the 8 MiB of stack that it has elsewhere.
+        let is_microsofts = env::var("CARGO_CFG_TARGET_ENV").is_ok_and(|tools| tools == "msvc");
+        println!("cargo::rustc-link-arg-bins={}8388608", if is_microsofts { "/STACK:" } else { "-Wl,--stack," });
+    }
     Ok(())
 }
 
@@ -24,7 +29,7 @@ fn gather(path: &Path, ending: &str) -> io::Result<String> {
     }
     let mut paths = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
     // Editors and file managers leave hidden files beside the real ones.
-    paths.retain(|path| !path.to_string_lossy().contains("/."));
+    paths.retain(|path| !path.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.')));
     paths.sort();
     paths.iter().map(|path| gather(path, ending)).collect()
 }

@@ -1,13 +1,14 @@
 //! A wrapper around `snow` that supplies our random source and our X25519.
 //!
 //! Ephemeral keys come from a stream whose seed mixes 32 random bytes with our static key, so a weak generator alone
-//! does not reveal them. X25519 refuses an all-zero shared secret. Hash and cipher come from `ring`.
+//! does not reveal them. X25519 refuses an all-zero shared secret. Hash and cipher are the RustCrypto ones
+//! that `snow` brings, which compile for a browser too.
 
 use rand_core::CryptoRng;
 use snow::{
     Builder, HandshakeState,
     params::{CipherChoice, DHChoice, HashChoice, NoiseParams},
-    resolvers::{CryptoResolver, RingResolver},
+    resolvers::{CryptoResolver, DefaultResolver},
     types::{Cipher, Dh, Hash, Random},
 };
 use zeroize::Zeroizing;
@@ -144,11 +145,11 @@ impl CryptoResolver for Resolver {
     }
 
     fn resolve_hash(&self, choice: &HashChoice) -> Option<Box<dyn Hash>> {
-        RingResolver.resolve_hash(choice)
+        DefaultResolver.resolve_hash(choice)
     }
 
     fn resolve_cipher(&self, choice: &CipherChoice) -> Option<Box<dyn Cipher>> {
-        RingResolver.resolve_cipher(choice)
+        DefaultResolver.resolve_cipher(choice)
     }
 }
 

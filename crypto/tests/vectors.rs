@@ -532,8 +532,27 @@ fn path(name: &str) -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors").join(name)
 }
 
+/// WebAssembly has no files, so the vectors are compiled in there.
+#[cfg(target_family = "wasm")]
+fn stored(name: &str) -> Option<String> {
+    macro_rules! all {
+        ($($name:literal)*) => {
+            [$((concat!($name, ".json"), include_str!(concat!("../vectors/", $name, ".json")))),*]
+        };
+    }
+    let all = all!(
+        "backup" "chain" "invitation" "noise" "pairing" "salamander" "seal" "vault" "xwing"
+    );
+    all.iter().find(|(known, _)| *known == name).map(|(_, text)| (*text).to_owned())
+}
+
+#[cfg(not(target_family = "wasm"))]
+fn stored(name: &str) -> Option<String> {
+    std::fs::read_to_string(path(name)).ok()
+}
+
 fn read(name: &str) -> Value {
-    let text = std::fs::read_to_string(path(name)).expect("the vectors are in the repository");
+    let text = stored(name).expect("the vectors are in the repository");
     serde_json::from_str(&text).expect("the vectors are JSON")
 }
 

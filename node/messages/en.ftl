@@ -47,10 +47,21 @@ node-home-not-empty = { $home } already holds other files.
     .try = the same command with another --home
 node-home-half-made = The setup in { $home } was interrupted.
     .try = repeat what was interrupted: allod init, allod restore FILE or allod store join
-node-home-open-to-others = Other users of this computer can open { $path } (mode { $mode }).
-    .try = chmod go-rwx { $path }
-node-home-of-another = { $home } belongs to another user (number { $owner }). Allod would create files there that this user cannot open.
-    .try = the same command as that user, without sudo
+node-home-open-to-others = Other users of this computer can open { $path } ({ SYSTEM() ->
+    [windows] { $mode }
+   *[unix] mode { $mode }
+ }).
+    .try = { HIDE($bare-path) }
+node-home-of-another = { $home } belongs to another user ({ $owner }). Allod would create files there that this user cannot open.
+    .try = the same command as that user{ SYSTEM() ->
+    [windows] {""}
+   *[unix] , without sudo
+ }
+node-caller-unknown = This system does not tell Allod which user calls its page, so the page stays closed.
+    .try = { SYSTEM() ->
+    [linux] mount /proc, or use the commands, which need no page: allod --help
+   *[other] use the commands, which need no page: allod --help
+ }
 node-home-newer = This data was written by a newer Allod (format { $version }). It was not touched.
     .try = a newer Allod
 node-home-io = { $path } could not be read or written: { $detail }.
@@ -101,7 +112,7 @@ node-bad-phrase = { $fault ->
 node-no-passphrase = Allod is locked, and cannot ask for your passphrase without a terminal.
     .try = allod run --passphrase-file FILE
 node-passphrase-file = The passphrase file { $path } cannot be read: { $detail }.
-    .try = --passphrase-file with a file that you may read
+    .try = --passphrase-file with a file in UTF-8 that you may read
 node-too-little-memory = There is not enough memory to check your passphrase. It takes { $kib } KiB.
     .try = end another program, then again
 node-bad-name = You cannot use that name. A name has 1 to { $most } bytes, no slash, and does not begin like an id (a-, g-).
@@ -208,6 +219,8 @@ cli-no-such-directory = There is no folder { $path }; nothing was written.
     .try = mkdir { $path }, or another path
 cli-file-exists = { $path } already exists. It was not overwritten.
     .try = another name
+cli-file-is-ours = Allod keeps your data in { $path }. It was not overwritten.
+    .try = a file in another folder
 cli-no-space = The disk is full; { $path } was not written.
     .try = free some space, then again
 letter-font-lacks = The PDF cannot draw { $letters }, and shows a code in brackets instead. The email and the plain text are right.
@@ -301,7 +314,7 @@ ask-new-passphrase = New passphrase:{" "}
 ask-passphrase-again = Type it again:{" "}
 ask-phrase = Your 24 words:{" "}
 passphrase-weak = That passphrase is easy to guess. A sentence of several words is safer: allod passphrase
-passphrase-file-open = Others on this computer can read the passphrase: chmod go-rwx { SHELL($path) }
+passphrase-file-open = Others on this computer can read the passphrase: { HIDE($bare-path) }
 
 ## Naming things.
 

@@ -48,10 +48,21 @@ node-home-not-empty = { $home } contient déjà d’autres fichiers.
     .try = la même commande avec un autre --home
 node-home-half-made = L’installation dans { $home } a été interrompue.
     .try = relancez ce qui a été interrompu : allod init, allod restore FICHIER ou allod store join
-node-home-open-to-others = D’autres utilisateurs de cet ordinateur ont accès à { $path } (mode { $mode }).
-    .try = chmod go-rwx { $path }
-node-home-of-another = { $home } appartient à un autre utilisateur (numéro { $owner }). Allod y créerait des fichiers que son propriétaire ne pourrait pas utiliser.
-    .try = la même commande, lancée par cet utilisateur, sans sudo
+node-home-open-to-others = D’autres utilisateurs de cet ordinateur ont accès à { $path } ({ SYSTEM() ->
+    [windows] { $mode }
+   *[unix] mode { $mode }
+ }).
+    .try = { HIDE($bare-path) }
+node-home-of-another = { $home } appartient à un autre utilisateur ({ $owner }). Allod y créerait des fichiers que son propriétaire ne pourrait pas utiliser.
+    .try = la même commande, lancée par cet utilisateur{ SYSTEM() ->
+    [windows] {""}
+   *[unix] , sans sudo
+ }
+node-caller-unknown = Ce système ne dit pas à Allod quel utilisateur appelle sa page : elle reste donc fermée.
+    .try = { SYSTEM() ->
+    [linux] monter /proc, ou utiliser les commandes, qui se passent de la page : allod --help
+   *[other] utiliser les commandes, qui se passent de la page : allod --help
+ }
 node-home-newer = Ces données viennent d’un Allod plus récent (format { $version }). Elles n’ont pas été modifiées.
     .try = un Allod plus récent
 node-home-io = { $path } n’a pas pu être lu ou écrit : { $detail }.
@@ -102,7 +113,7 @@ node-bad-phrase = { $fault ->
 node-no-passphrase = Allod est verrouillé, et ne peut pas demander votre phrase de passe sans terminal.
     .try = allod run --passphrase-file FICHIER
 node-passphrase-file = Le fichier de phrase de passe { $path } est illisible : { $detail }.
-    .try = --passphrase-file avec un fichier que vous pouvez lire
+    .try = --passphrase-file avec un fichier en UTF-8 que vous pouvez lire
 node-too-little-memory = La mémoire manque pour vérifier votre phrase de passe. Il faut { $kib } Kio.
     .try = arrêter un autre programme, puis recommencer
 node-bad-name = Ce nom ne convient pas. Un nom a 1 à { $most } octets, pas de barre oblique, et ne commence pas comme un identifiant (a-, g-).
@@ -209,6 +220,8 @@ cli-no-such-directory = Il n’y a pas de dossier { $path } ; rien n’a été �
     .try = mkdir { $path }, ou un autre chemin
 cli-file-exists = { $path } existe déjà et n’a pas été remplacé.
     .try = un autre nom
+cli-file-is-ours = Allod garde vos données dans { $path }. Ce fichier n’a pas été remplacé.
+    .try = un fichier dans un autre dossier
 cli-no-space = Le disque est plein ; { $path } n’a pas été écrit.
     .try = libérer de la place, puis recommencer
 letter-font-lacks = Le PDF ne sait pas dessiner { $letters } et affiche un code entre crochets à la place. L’e-mail et le texte brut sont exacts.
@@ -302,7 +315,7 @@ ask-new-passphrase = Nouvelle phrase de passe :{" "}
 ask-passphrase-again = Retapez-la :{" "}
 ask-phrase = Vos 24 mots :{" "}
 passphrase-weak = Cette phrase de passe est facile à deviner. Une phrase de plusieurs mots est plus sûre : allod passphrase
-passphrase-file-open = D’autres utilisateurs de cet ordinateur peuvent lire la phrase de passe : chmod go-rwx { SHELL($path) }
+passphrase-file-open = D’autres utilisateurs de cet ordinateur peuvent lire la phrase de passe : { HIDE($bare-path) }
 
 ## Nommer les informations.
 

@@ -253,7 +253,7 @@ impl Node {
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(&self.program);
+        let mut command = allod_platform::process::command_for(self.program.clone());
         command.arg("--home").arg(&self.home).args(arguments).stdin(Stdio::null());
         // The user's own home must not be used.
         command.env_remove("ALLOD_HOME").env("NO_COLOR", "1");

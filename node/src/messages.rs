@@ -9,13 +9,15 @@ pub mod answers;
 pub mod currency;
 mod quoting;
 
-use std::{borrow::Cow, io, sync::LazyLock};
+use std::{borrow::Cow, io, path::Path, sync::LazyLock};
 
 use allod_formats::time_text;
 pub use allod_formats::{
     lang::Lang,
     text::{plain, plain_lines},
 };
+use allod_platform::file::command_to_hide;
+pub use allod_platform::shell::quoted as for_shell;
 use allod_protocol::model::{refusal::Fact, time::Timestamp};
 use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
@@ -148,7 +150,14 @@ impl Messages {
                 [FluentValue::String(text)] => for_shell(text).into(),
                 _ => FluentValue::Error,
             })
-            .expect("it is the only function");
+            .and_then(|()| {
+                bundle.add_function("HIDE", |facts, _| match facts {
+                    [FluentValue::String(path)] => command_to_hide(Path::new(&**path)).into(),
+                    _ => FluentValue::Error,
+                })
+            })
+            .and_then(|()| bundle.add_function("SYSTEM", |_, _| allod_platform::SYSTEM.into()))
+            .expect("each function has a name of its own");
         bundle.add_resource(resource).expect("no message stands twice, and a test reads all of them");
         Self { lang, bundle }
     }
@@ -197,6 +206,9 @@ impl Messages {
                 Fact::Text(text) => {
                     // Fluent cannot ask whether a text is empty.
                     arguments.set(format!("has-{name}"), if text.is_empty() { "no" } else { "yes" });
+                    if name == "path" {
+                        arguments.set("bare-path", plain(text));
+                    }
                     self.text_fact(name, text, attribute, facts).into()
                 }
                 Fact::Number(number) if PLACES.contains(&name.as_ref()) => FluentValue::from(number.to_string()),
@@ -253,21 +265,11 @@ fn system_reason(text: &str) -> Option<&'static str> {
 }
 
 /// These numbers identify rather than count, so they get no thousands separators.
-const PLACES: [&str; 7] = ["line", "last_line", "column", "item", "process", "owner", "port"];
+const PLACES: [&str; 6] = ["line", "last_line", "column", "item", "process", "port"];
 /// The facts that are already command lines. Every other text is quoted for a shell in a `try` line. Elsewhere,
-/// `SHELL($fact)` quotes one.
+/// `SHELL($fact)` quotes one. `HIDE($bare-path)` is the command that makes `$path` private, and `SYSTEM()` selects
+/// advice that holds on one system only.
 const COMMANDS: [&str; 3] = ["help", "example", "lent"];
-
-/// Quotes a name or a path for a shell, if it needs that.
-#[must_use]
-pub fn for_shell(text: &str) -> String {
-    let safe = |character: char| character.is_alphanumeric() || "_./@:+,%=-".contains(character);
-    if !text.is_empty() && text.chars().all(safe) {
-        text.to_owned()
-    } else {
-        format!("'{}'", text.replace('\'', "'\\''"))
-    }
-}
 
 /// The two lines in English, which JSON uses whatever the reader's language.
 #[must_use]
@@ -338,7 +340,7 @@ mod tests {
             if !id.is_empty() {
                 let facts = line.split('$').skip(1).map(|rest| {
                     let end = rest.find([' ', '}', ')']).unwrap();
-                    rest[..end].strip_prefix("has-").unwrap_or(&rest[..end]).to_owned()
+                    rest[..end].trim_start_matches("has-").trim_start_matches("bare-").to_owned()
                 });
                 used.entry(id.clone()).or_default().extend(facts);
             }

@@ -173,7 +173,7 @@ impl Page {
     /// Creates the page of this home. It does not listen yet.
     #[must_use]
     pub fn of(home: &Path, first: FirstVisit, screens: fn() -> Router<Self>) -> Self {
-        let lang = Lang::of_environment(|name| std::env::var(name).ok());
+        let lang = Lang::of_system();
         let place = Place::load(home).unwrap_or_else(|| Place::new(lang));
         Self(Arc::new(Inner {
             home: home.to_owned(),
@@ -215,8 +215,11 @@ impl Page {
     /// Starts listening, and returns a link that works once within a minute.
     ///
     /// # Errors
-    /// No port is free.
+    /// No port is free, or the system does not name the page's callers.
     pub async fn link(&self) -> Result<String, Failure> {
+        if matches!(spawn_blocking(allod_platform::caller::can_be_named).await, Ok(Ok(false))) {
+            return Err(NodeRefusal::CallerUnknown {}.into());
+        }
         self.listen()
             .await
             .map_err(|error| NodeRefusal::Internal { what: format!("the page can't listen: {error}") })?;
@@ -379,7 +382,10 @@ async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
         let port = four.local_addr()?.port();
         match TcpListener::bind(SocketAddr::from((Ipv6Addr::LOCALHOST, port))).await {
             Ok(six) => return Ok(vec![four, six]),
-            Err(error) if error.kind() == io::ErrorKind::AddrInUse => taken = error,
+            // Windows denies a port that another program holds exclusively.
+            Err(error) if matches!(error.kind(), io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied) => {
+                taken = error
+            }
             // This computer has no IPv6 loopback, so nobody else can bind it either.
             Err(_) => return Ok(vec![four]),
         }

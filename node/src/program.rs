@@ -87,15 +87,14 @@ pub fn main() -> ExitCode {
     {
         sandbox::serve(&JOBS, &job.to_string_lossy());
     }
-    allod_platform::process::survive_file_limits();
-    allod_platform::process::fit_address_space();
-    let mut typed = usage::with_help_as_option(std::env::args_os().collect());
+    allod_platform::process::prepare();
+    let mut typed = usage::with_help_as_option(allod_platform::shell::arguments());
     // A start without arguments on a desktop opens the page.
     if typed.len() == 1 && allod_platform::desktop::has_display() {
         typed.push("open".into());
     }
     let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
-    let lang = usage::names_lang(&typed).unwrap_or_else(|| Lang::of_environment(|name| std::env::var(name).ok()));
+    let lang = usage::names_lang(&typed).unwrap_or_else(Lang::of_system);
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
     let outcome = std::panic::catch_unwind(|| start(typed, form, lang)).unwrap_or_else(|fault| {

@@ -198,7 +198,7 @@ impl Daemon {
             };
         let lease = shard.clone().map(Lease::of).unwrap_or_default();
 
-        let listen = if listen.is_empty() { settings.listens() } else { listen };
+        let listen = allod_network::ports::servable(if listen.is_empty() { settings.listens() } else { listen });
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
         let wanted = network_config(&settings, listen, memory_max_bytes);
         let background = Background::start()
@@ -384,7 +384,7 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
         in_window.then(|| tokio::spawn(notice::tell(daemon.node().event_buffer(), Messages::of(lang), locked)));
     // Notify on the desktop if `open` or the service started the node, which they do locked. A node that a program runs
     // with `--json` stays silent.
-    let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_bus();
+    let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_services();
     let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     service::report_ready();

@@ -25,6 +25,7 @@ mod frames;
 mod heads;
 #[path = "vectors/home.rs"]
 mod home;
+#[cfg(not(target_family = "wasm"))]
 #[path = "vectors/independent.rs"]
 mod independent;
 #[path = "vectors/log.rs"]
@@ -210,6 +211,26 @@ fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors")
 }
 
+/// WebAssembly has no files, so the vectors are compiled in there.
+#[cfg(target_family = "wasm")]
+fn stored(name: &str) -> Option<String> {
+    macro_rules! all {
+        ($($name:literal)*) => {
+            [$((concat!($name, ".json"), include_str!(concat!("../vectors/", $name, ".json")))),*]
+        };
+    }
+    let all = all!(
+        "bodies" "cells" "codec" "counter" "extras" "frames" "heads" "hints" "log" "pairing" "posts" "reach" "rekey"
+        "rights" "session" "terms"
+    );
+    all.iter().find(|(known, _)| *known == name).map(|(_, text)| (*text).to_owned())
+}
+
+#[cfg(not(target_family = "wasm"))]
+fn stored(name: &str) -> Option<String> {
+    std::fs::read_to_string(folder().join(name)).ok()
+}
+
 /// Compares with the file, or writes it.
 pub fn check(name: &str, about: &str, parts: Value) {
     let mut made = json!({ "about": about });
@@ -218,7 +239,7 @@ pub fn check(name: &str, about: &str, parts: Value) {
     if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
         std::fs::write(&path, serde_json::to_string_pretty(&made).unwrap() + "\n").unwrap();
     }
-    let text = std::fs::read_to_string(&path).expect("the vectors are in the repository");
+    let text = stored(name).expect("the vectors are in the repository");
     let stored: Value = serde_json::from_str(&text).expect("the vectors are JSON");
     assert!(stored == made, "{name} does not hold what the code makes");
 }

@@ -7,7 +7,8 @@
 //! - [`planted`] applies the bugs of `tests/planted`, to check that the suites catch them.
 //! - [`mod@bench`] has the benchmark's workloads.
 //!
-//! Tests that need no real process use the simulator, [`allod_sim::World`], instead.
+//! Tests that need no real process use the simulator, [`allod_sim::World`], instead. These harnesses
+//! run only on Linux. `tests/systems` has the job that runs on every system.
 
 pub mod attacker;
 pub mod bench;

@@ -61,13 +61,13 @@ impl From<HomeError> for Failure {
         let shown = |path: PathBuf| path.display().to_string();
         match error {
             HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(dir) },
-            HomeError::OpenToOthers { path, mode } => {
-                NodeRefusal::HomeOpenToOthers { path: shown(path), mode: format!("{mode:o}") }
+            HomeError::OpenToOthers { path, access } => {
+                NodeRefusal::HomeOpenToOthers { path: shown(path), mode: access }
             }
             HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
                 process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
             },
-            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(dir), owner: owner.into() },
+            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(dir), owner: owner.0 },
             HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),
             HomeError::Io { path, detail } => return Self::io(&path, &detail),
         }

@@ -22,7 +22,9 @@ allod_protocol::refusals! {
     HomeHalfMade { home: Text } = "node-home-half-made", Conflict;
     HomeOpenToOthers { path: Text, mode: Text } = "node-home-open-to-others", Failed;
     /// The home belongs to another user, whose id is `owner`.
-    HomeOfAnother { home: Text, owner: Number } = "node-home-of-another", Failed;
+    HomeOfAnother { home: Text, owner: Text } = "node-home-of-another", Failed;
+    /// The system does not say which user calls the page, so the page lets nobody in.
+    CallerUnknown { } = "node-caller-unknown", Failed;
     HomeNewer { version: Number } = "node-home-newer", Failed;
     HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
     /// The home or its store was moved while the node ran.

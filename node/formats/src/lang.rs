@@ -27,6 +27,13 @@ impl Lang {
         if language.eq_ignore_ascii_case("fr") { Self::French } else { Self::English }
     }
 
+    /// The language of this process's environment, or else of the desktop.
+    #[must_use]
+    pub fn of_system() -> Self {
+        let read = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
+        Self::of_environment(|name| read(name).or_else(|| (name == "LANG").then(allod_platform::desktop::language)?))
+    }
+
     /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set and not
     /// empty.
     #[must_use]

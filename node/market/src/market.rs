@@ -98,7 +98,7 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     /// Thousands of readers come back together after a restart. The system may allow fewer.
     const BACKLOG: u32 = 4_096;
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
-    socket.set_reuseaddr(true)?;
+    socket.set_reuseaddr(allod_platform::REUSES_ADDRESS)?;
     socket.bind(address)?;
     socket.listen(BACKLOG)
 }

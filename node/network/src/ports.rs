@@ -8,7 +8,7 @@ use std::{
     net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr},
 };
 
-use libp2p::{Multiaddr, multiaddr::Protocol};
+use libp2p::{Multiaddr, Transport, core::transport::ListenerId, identity::Keypair, multiaddr::Protocol, quic};
 use rand_core::CryptoRng;
 use socket2::{Domain, Socket, Type};
 
@@ -31,7 +31,7 @@ fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
     if at.is_ipv6() {
         socket.set_only_v6(true)?;
     }
-    if kind == Type::STREAM {
+    if kind == Type::STREAM && allod_platform::REUSES_ADDRESS {
         // Like the listener, this ignores connections in TIME_WAIT.
         socket.set_reuse_address(true)?;
     }
@@ -66,6 +66,30 @@ pub fn confirm(address: &str) -> Result<(), StartError> {
         .map_err(|error| StartError::Listen { address: address.to_owned(), reason: error.to_string() })
 }
 
+/// Leaves out the QUIC addresses if this system can't start QUIC, so that TCP serves alone. If none would be left, all
+/// stay, and listening says what is wrong. It needs a runtime.
+#[must_use]
+pub fn servable(addresses: Vec<String>) -> Vec<String> {
+    without_quic_unless(addresses, quic_starts)
+}
+
+fn without_quic_unless(addresses: Vec<String>, starts: fn() -> bool) -> Vec<String> {
+    let others = Vec::from_iter(addresses.iter().filter(|address| !address.contains("/quic-v1")).cloned());
+    if others.is_empty() || others.len() == addresses.len() || starts() {
+        return addresses;
+    }
+    tracing::warn!("QUIC can't start on this system, so only TCP is used");
+    others
+}
+
+/// QUIC needs socket options that Wine and some older systems lack. Without a loopback interface that can't be tried.
+fn quic_starts() -> bool {
+    let here = Multiaddr::from(Ipv4Addr::LOCALHOST).with(Protocol::Udp(0)).with(Protocol::QuicV1);
+    let mut quic = quic::tokio::Transport::new(quic::Config::new(&Keypair::generate_ed25519()));
+    quic.listen_on(ListenerId::next(), here).is_ok()
+        || bind_alone((Ipv4Addr::LOCALHOST, 0).into(), Type::DGRAM).is_err()
+}
+
 /// Chooses a random port that is free for both TCP and UDP. If 100 tries find none, it returns the first that it tried.
 #[must_use]
 pub fn free(rng: &mut dyn CryptoRng) -> u16 {
@@ -74,8 +98,8 @@ pub fn free(rng: &mut dyn CryptoRng) -> u16 {
         let everywhere = [IpAddr::from(Ipv4Addr::UNSPECIFIED), Ipv6Addr::UNSPECIFIED.into()];
         let all = everywhere.into_iter().flat_map(|ip| [Type::STREAM, Type::DGRAM].map(|kind| (ip, kind)));
         let mut refused = all.filter_map(|(ip, kind)| bind_alone(SocketAddr::new(ip, *port), kind).err());
-        // A system without IPv6 refuses for another reason.
-        !refused.any(|error| error.kind() == io::ErrorKind::AddrInUse)
+        // Windows denies the ports that it has set aside. A system without IPv6 refuses for another reason.
+        !refused.any(|error| matches!(error.kind(), io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied))
     };
     let width = u32::from(OWN_PORTS.end - OWN_PORTS.start);
     let mut drawn = || OWN_PORTS.start + u16::try_from(rng.next_u32() % width).expect("ports have sixteen bits");
@@ -101,5 +125,14 @@ mod tests {
         let _held = TcpListener::bind(("0.0.0.0", port)).unwrap();
         assert_eq!(at(format!("/ip4/127.0.0.1/tcp/{port}")), Some(port));
         assert_eq!(at("/ip4/127.0.0.1/tcp/0".to_owned()), None);
+    }
+
+    #[tokio::test]
+    async fn tcp_serves_alone_only_where_quic_cannot_start() {
+        let [quic, tcp] = ["/ip4/0.0.0.0/udp/1/quic-v1", "/ip4/0.0.0.0/tcp/1"].map(|address| vec![address.to_owned()]);
+        let both = [quic.clone(), tcp.clone()].concat();
+        assert_eq!(servable(both.clone()), both);
+        assert_eq!(without_quic_unless(both, || false), tcp);
+        assert_eq!(without_quic_unless(quic.clone(), || false), quic);
     }
 }

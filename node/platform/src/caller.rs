@@ -1,37 +1,36 @@
 //! Finds out which user of this computer is at the other end of a connection.
 //!
-//! Every user can read the command line of a browser, and with it the one-time link. Linux lists each TCP socket with
-//! its owner, so the page refuses other users before it looks at what they send. On a system without that list, the
-//! link and the cookie are the only defence.
+//! Another user may read the command line of a browser, and with it the one-time link. So the page refuses other users
+//! before it looks at what they send. A caller whom the system does not name is refused too.
+
+#[cfg_attr(target_os = "linux", path = "caller/linux.rs")]
+#[cfg_attr(target_os = "macos", path = "caller/macos.rs")]
+#[cfg_attr(windows, path = "caller/windows.rs")]
+mod system;
+#[cfg(not(target_os = "macos"))]
+mod table;
 
 use std::{
-    fs::File,
-    io::{BufRead, BufReader, Read, Write},
-    net::{IpAddr, SocketAddr},
+    io::{self, Read, Write},
+    net::{Ipv4Addr, TcpListener},
 };
 
 use tokio::net::TcpStream;
 
-use crate::home::own_user;
-
-const TABLES: [&str; 2] = ["/proc/net/tcp", "/proc/net/tcp6"];
-/// The state of an open connection. A socket that was closed is listed as root's, so no other state counts.
-const ESTABLISHED: &str = "01";
-/// The kernel can skip a line while other sockets come and go.
-const TRIES: usize = 3;
-
-/// Whether the caller is the user who runs the node, or root, who can read the home anyway.
+/// Whether the caller is the user who runs the node. On Linux root passes too, who can read the home anyway.
 pub async fn is_owner(stream: &TcpStream) -> bool {
     let (Ok(theirs), Ok(ours)) = (stream.peer_addr(), stream.local_addr()) else { return false };
-    let look = move || {
-        let mut tables = TABLES.iter().skip(usize::from(theirs.is_ipv6())).cycle().take(TRIES * TABLES.len());
-        let user = tables.find_map(|table| {
-            let mut lines = BufReader::new(File::open(table).ok()?).lines().map_while(Result::ok);
-            lines.find_map(|line| user_of(&line, theirs, ours))
-        });
-        user.map_or_else(|| matches!(std::fs::exists(TABLES[0]), Ok(false)), |user| user == own_user() || user == 0)
-    };
-    tokio::task::spawn_blocking(look).await.unwrap_or(false)
+    tokio::task::spawn_blocking(move || system::is_owner(theirs, ours)).await.unwrap_or(false)
+}
+
+/// Tries whether the system names a caller, which Linux does not without `/proc`. It blocks.
+///
+/// # Errors
+/// If there is no loopback connection to try it with.
+pub fn can_be_named() -> io::Result<bool> {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
+    let call = std::net::TcpStream::connect(listener.local_addr()?)?;
+    Ok(system::is_owner(call.local_addr()?, call.peer_addr()?))
 }
 
 /// Answers 403 without waiting, so that another user can't keep connections open.
@@ -43,39 +42,14 @@ pub fn refuse(stream: TcpStream) {
     }
 }
 
-/// The owner of the socket in this line, if it is connected from `from` to `to`.
-fn user_of(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
-    let mut columns = line.split_whitespace().skip(1);
-    let is_it = address(columns.next()?)? == from && address(columns.next()?)? == to && columns.next()? == ESTABLISHED;
-    columns.nth(3).filter(|_| is_it)?.parse().ok()
-}
-
-/// Reads `0100007F:1F90`: words of 32 bits in the machine's byte order, then the port.
-fn address(text: &str) -> Option<SocketAddr> {
-    let (words, port) = text.split_once(':')?;
-    let mut bytes = Vec::new();
-    for start in (0..words.len()).step_by(8) {
-        bytes.extend(u32::from_str_radix(words.get(start..start + 8)?, 16).ok()?.to_ne_bytes());
-    }
-    let ip = match <[u8; 4]>::try_from(bytes) {
-        Ok(four) => IpAddr::from(four),
-        Err(bytes) => IpAddr::from(<[u8; 16]>::try_from(bytes).ok()?).to_canonical(),
-    };
-    Some(SocketAddr::new(ip, u16::from_str_radix(port, 16).ok()?))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn only_the_callers_own_open_socket_names_its_user() {
-        let (from, to) = ("127.0.0.1:4096".parse().unwrap(), "127.0.0.1:80".parse().unwrap());
-        let user = |ends: &str| user_of(&format!("3: {ends} 0:0 00:0 0 1000 0 188"), from, to);
-        assert_eq!(user("0100007F:1000 0100007F:0050 01"), Some(1000));
-        assert_eq!(user("0000000000000000FFFF00000100007F:1000 0000000000000000FFFF00000100007F:0050 01"), Some(1000));
-        assert_eq!(user("0100007F:0050 0100007F:1000 01"), None, "our own end");
-        assert_eq!(user("0200007F:1000 0100007F:0050 01"), None, "the same port at another address");
-        assert_eq!(user("0100007F:1000 0100007F:0050 05"), None, "closed");
+    fn our_own_call_is_let_in_and_one_that_the_system_does_not_know_is_not() {
+        assert!(can_be_named().unwrap());
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+        assert!(!system::is_owner((Ipv4Addr::LOCALHOST, 9).into(), listener.local_addr().unwrap()));
     }
 }

@@ -1,41 +1,42 @@
-//! Desktop integration: browser, autostart, keyring and notifications.
+//! Desktop integration: browser, language, autostart, keyring and notifications.
 
 pub mod autostart;
 pub mod keyring;
 pub mod notification;
+#[cfg_attr(target_os = "linux", path = "desktop/linux.rs")]
+#[cfg_attr(target_os = "macos", path = "desktop/macos.rs")]
+#[cfg_attr(windows, path = "desktop/windows.rs")]
+mod system;
 
-/// Safari does not find names under `.localhost`, so on macOS one of these opens the page.
-const BROWSERS: [&str; 5] = ["Firefox", "Google Chrome", "Microsoft Edge", "Brave Browser", "Chromium"];
+#[cfg(windows)]
+pub use self::system::show_failure;
 
 /// Whether this process can show windows.
 #[must_use]
 pub fn has_display() -> bool {
     let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
-    cfg!(target_os = "macos") || is_set("DISPLAY") || is_set("WAYLAND_DISPLAY")
+    if cfg!(target_os = "linux") { is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") } else { !is_set("SSH_CONNECTION") }
 }
 
-/// Whether the session has a message bus. Without this check the D-Bus library would try to start one.
+/// Whether the session may have a keyring and notifications.
 #[must_use]
-pub fn has_bus() -> bool {
-    std::env::var_os("DBUS_SESSION_BUS_ADDRESS").is_some()
-        || std::env::var_os("XDG_RUNTIME_DIR").is_some_and(|folder| std::path::Path::new(&folder).join("bus").exists())
+pub fn has_services() -> bool {
+    system::has_services()
+}
+
+/// The language that the person chose for the desktop, such as `fr-CA`. On Linux only the environment tells it.
+#[must_use]
+pub fn language() -> Option<String> {
+    #[cfg(not(target_os = "linux"))]
+    return sys_locale::get_locale();
+    #[cfg(target_os = "linux")]
+    None
 }
 
 /// Opens a one-time link in a browser. Returns whether one was started.
 #[must_use]
 pub fn browse(link: &str) -> bool {
-    let link = without_name(link);
-    if cfg!(target_os = "macos") {
-        return BROWSERS.iter().any(|browser| open::with(&link, *browser).is_ok());
-    }
-    if std::env::var_os("NOTIFY_SOCKET").is_some() {
-        // A child of the service would inherit its hardening, under which no browser runs.
-        let order = ["--user", "--quiet", "--collect", "--property=KillMode=process", "xdg-open", &link];
-        if std::process::Command::new("systemd-run").args(order).status().is_ok_and(|status| status.success()) {
-            return true;
-        }
-    }
-    has_display() && open::that_detached(&link).is_ok()
+    system::browse(&without_name(link))
 }
 
 /// Removes the page's secret name from a one-time link, since other users can read a browser's command line. A redirect
@@ -45,6 +46,37 @@ fn without_name(link: &str) -> String {
 }
 
 /// Escapes a text for XML.
+#[cfg(unix)]
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// The script that shows a notification. A company chose part of these texts, so they must not end their literals.
+#[cfg(any(target_os = "macos", test))]
+fn apple_script(title: &str, line: &str) -> String {
+    let literal = |text: &str| text.replace(['"', '“', '”', '„', '\\'], "'").replace(char::is_control, " ");
+    format!("display notification \"{}\" with title \"Allod\" subtitle \"{}\"\n", literal(line), literal(title))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_companys_name_adds_nothing_to_a_script() {
+        let script = apple_script("a\\\" & (do shell script “x”) & \"\nbeep", "b\\");
+        let literals = r#""b'" with title "Allod" subtitle "a'' & (do shell script 'x') & ' beep""#;
+        assert_eq!(script, format!("display notification {literals}\n"));
+    }
+
+    /// On Linux `tests/tests/processes` starts a keyring of its own, and a Mac's would ask the person who tests.
+    #[test]
+    #[cfg(windows)]
+    fn a_passphrase_is_kept_until_it_is_removed() {
+        let node = format!("test-{}", std::process::id());
+        assert!(keyring::set(&node, Some("déjà vu")));
+        assert_eq!(keyring::get(&node).unwrap().as_str(), "déjà vu");
+        assert!(keyring::set(&node, None) && keyring::set(&node, None));
+        assert!(keyring::get(&node).is_none());
+    }
 }

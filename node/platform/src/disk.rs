@@ -1,41 +1,36 @@
 //! Disk space: how much there is, and how a file takes some in advance.
 
+#[cfg_attr(unix, path = "disk/unix.rs")]
+#[cfg_attr(windows, path = "disk/windows.rs")]
+mod system;
+
 use std::{
     fs::{File, Metadata},
     io,
-    os::unix::fs::MetadataExt,
     path::Path,
 };
-
-use rustix::fs::{FallocateFlags, StatVfs};
 
 /// The bytes that this process may still use on the disk under `dir`, and the size of that disk.
 #[must_use]
 pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
-    rustix::fs::statvfs(dir).ok().map(in_bytes)
-}
-
-fn in_bytes(told: StatVfs) -> (u64, u64) {
-    // `f_bfree` would include the 5% that some file systems keep for root.
-    (told.f_bavail.saturating_mul(told.f_frsize), told.f_blocks.saturating_mul(told.f_frsize))
+    system::free_and_whole_bytes(dir)
 }
 
 /// Whether two directories are on the same disk.
 #[must_use]
 pub fn is_same(one: &Path, other: &Path) -> bool {
-    let device = |directory: &Path| directory.metadata().map(|about| about.dev()).ok();
-    device(one) == device(other)
+    system::number(one) == system::number(other)
 }
 
-/// Takes disk space for a part of a file without writing to it. The file grows if it is shorter.
+/// Takes disk space for a part of a file without writing to it. The part must reach to the file's end or beyond.
 pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<()> {
-    Ok(rustix::fs::fallocate(file, FallocateFlags::empty(), offset_bytes, size_bytes)?)
+    system::allocate(file, offset_bytes, size_bytes)
 }
 
 /// Whether a file takes disk space for its whole length, which a sparse file does not.
 #[must_use]
 pub fn is_allocated(about: &Metadata) -> bool {
-    about.blocks() * 512 >= about.len()
+    system::is_allocated(about)
 }
 
 #[cfg(test)]
@@ -43,9 +38,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_kept_for_root_is_not_free() {
-        let mut told = rustix::fs::statvfs(tempfile::tempdir().unwrap().path()).unwrap();
-        (told.f_frsize, told.f_blocks, told.f_bfree, told.f_bavail) = (512, 100, 7, 2);
-        assert_eq!(in_bytes(told), (1_024, 51_200));
+    fn a_file_takes_its_space_in_advance_on_a_disk_whose_size_is_known() {
+        let dir = tempfile::tempdir().unwrap();
+        let file = tempfile::tempfile_in(&dir).unwrap();
+        allocate(&file, 0, 1 << 20).unwrap();
+        assert!(file.metadata().is_ok_and(|about| about.len() == 1 << 20 && is_allocated(&about)));
+        assert!(free_and_whole_bytes(dir.path()).is_some_and(|(free, whole)| 0 < free && free < whole));
+        assert!(is_same(dir.path(), &std::env::temp_dir()));
     }
 }

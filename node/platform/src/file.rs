@@ -1,19 +1,31 @@
-//! What the standard library has no portable form for: who may read a file, and reads and writes at an offset.
+//! What the standard library has no portable form for: who may read a file, durable names, and reads and writes at an
+//! offset.
 
-/// Gives a [`File`] the methods `read_at`, `read_exact_at` and `write_all_at`.
-pub use std::os::unix::fs::FileExt as Positioned;
+#[cfg_attr(unix, path = "file/unix.rs")]
+#[cfg_attr(windows, path = "file/windows.rs")]
+mod system;
+
 use std::{
     collections::HashSet,
-    fs::{self, File, Metadata, OpenOptions, Permissions},
+    fs::{File, Metadata, OpenOptions},
     io,
-    os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt},
     path::{Path, PathBuf},
+    time::SystemTime,
 };
 
-/// Options that open a file for writing and keep its content. A missing file is created for its owner alone.
+use zeroize::Zeroizing;
+
+/// Gives a [`File`] the methods `read_at`, `read_exact_at` and `write_all_at`. On Windows they move its cursor.
+pub use self::system::Positioned;
+
+/// Whether a lock on a file also keeps this process from reading and writing it by another handle.
+pub const LOCKS_ARE_MANDATORY: bool = cfg!(windows);
+
+/// Options that open a file for writing and keep its content. A missing file is created for its owner alone. On Windows
+/// it gets the rights of its directory, so outside the home [`make_private`] must follow.
 #[must_use]
 pub fn private() -> OpenOptions {
-    OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).clone()
+    system::privately(OpenOptions::new().write(true).create(true).truncate(false)).clone()
 }
 
 /// Whether an absolute path names one of this process's open files, which the next process will not find there.
@@ -24,45 +36,122 @@ pub fn is_of_this_process(path: &Path) -> bool {
 
 /// Opens a file as [`private`] does, but follows no link and waits for no pipe.
 pub fn open_unfollowed(path: &Path) -> io::Result<File> {
-    private().custom_flags(libc::O_NOFOLLOW | libc::O_NONBLOCK).open(path)
+    system::unfollowed(&mut private()).open(path)
 }
 
-/// Leaves an open file to its owner alone. A device or a pipe stays as it is.
-pub fn make_private(file: &File) -> io::Result<()> {
-    if file.metadata()?.is_file() { file.set_permissions(Permissions::from_mode(0o600)) } else { Ok(()) }
+/// Leaves a file, which is open from this path, to its owner alone. A device or a pipe stays as it is.
+pub fn make_private(file: &File, path: &Path) -> io::Result<()> {
+    if file.metadata().is_ok_and(|about| about.is_file()) { system::make_private(file, path) } else { Ok(()) }
 }
 
 /// Leaves a directory to its owner alone.
 pub fn make_directory_private(dir: &Path) -> io::Result<()> {
-    fs::set_permissions(dir, Permissions::from_mode(0o700))
+    system::make_directory_private(dir)
 }
 
-/// The permission bits, if they give any access to somebody other than the owner.
+/// If somebody other than the owner and the administrators has any access: the mode in octal, or their name on Windows.
 #[must_use]
-pub fn mode_if_shared(about: &Metadata) -> Option<u32> {
-    Some(about.mode() & 0o777).filter(|mode| mode & 0o077 != 0)
+pub fn shared(path: &Path) -> Option<String> {
+    system::shared(path)
 }
 
-/// Whether somebody other than the owner may read the file.
+/// Whether this is a plain file that somebody other than the owner and the administrators may read.
 #[must_use]
-pub fn others_can_read(about: &Metadata) -> bool {
-    about.mode() & 0o044 != 0
+pub fn others_can_read(path: &Path) -> bool {
+    path.is_file() && system::others_can_read(path)
 }
 
-/// The time of the last change, as seconds and nanoseconds since 1970.
+/// The command line by which a person leaves a file or a directory to herself.
 #[must_use]
-pub fn modified(about: &Metadata) -> (i64, i64) {
-    (about.mtime(), about.mtime_nsec())
+pub fn command_to_hide(path: &Path) -> String {
+    system::command_to_hide(&crate::shell::quoted(&path.display().to_string()), path.is_dir())
 }
 
-/// Returns the files below `folder` that a program has open for writing. This needs Linux's `/proc`. Elsewhere, only an
-/// unchanged size shows that a file is complete.
+/// The absolute path without links, in the form that people know: `C:\` and not `\\?\C:\`.
+pub fn canonical(path: &Path) -> io::Result<PathBuf> {
+    dunce::canonicalize(path)
+}
+
+/// The text of a file that holds a secret, or `None` if it is no text. On Windows it may be UTF-16 or begin with a byte
+/// order mark, as PowerShell and Notepad write it.
 #[must_use]
-pub fn being_written(folder: &Path) -> HashSet<PathBuf> {
-    let entries = |path: PathBuf| fs::read_dir(path).into_iter().flatten().flatten();
-    let written = |open: fs::DirEntry| {
-        let path = fs::read_link(open.path()).ok().filter(|path| path.starts_with(folder))?;
-        (open.metadata().ok()?.mode() & 0o200 != 0).then_some(path)
-    };
-    entries("/proc".into()).flat_map(|process| entries(process.path().join("fd"))).filter_map(written).collect()
+pub fn secret_text(bytes: &[u8]) -> Option<Zeroizing<String>> {
+    decoded(bytes, cfg!(windows))
+}
+
+fn decoded(bytes: &[u8], knows_marks: bool) -> Option<Zeroizing<String>> {
+    // The text never grows beyond this, since reallocating would leave a copy behind.
+    let mut text = Zeroizing::new(String::with_capacity(2 * bytes.len()));
+    match bytes {
+        [0xFF, 0xFE, wide @ ..] if knows_marks => {
+            let units = wide.as_chunks().0.iter().map(|pair| u16::from_le_bytes(*pair));
+            char::decode_utf16(units).try_for_each(|character| character.map(|one| text.push(one))).ok()?;
+        }
+        [0xEF, 0xBB, 0xBF, rest @ ..] if knows_marks => text.push_str(str::from_utf8(rest).ok()?),
+        _ => text.push_str(str::from_utf8(bytes).ok()?),
+    }
+    Some(text)
+}
+
+/// Makes a file durable that may lie on any disk. It must be open for writing.
+pub fn sync(file: &File) -> io::Result<()> {
+    system::sync(file)
+}
+
+/// The time of the last change, as seconds and nanoseconds since 1970, or 0 if it is earlier.
+#[must_use]
+pub fn modified(about: &Metadata) -> (u64, u32) {
+    let since = about.modified().ok().and_then(|at| at.duration_since(SystemTime::UNIX_EPOCH).ok()).unwrap_or_default();
+    (since.as_secs(), since.subsec_nanos())
+}
+
+/// Returns those of `files` that a program has open for writing. Programs of other users may be missed, and then only
+/// an unchanged size shows that a file is complete.
+#[must_use]
+pub fn being_written<'p>(files: impl IntoIterator<Item = &'p Path>) -> HashSet<PathBuf> {
+    let is_written = system::writers();
+    files.into_iter().filter(|file| is_written(file)).map(Path::to_owned).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::Stdio;
+
+    use super::*;
+    use crate::isolation::{again, is_alone};
+
+    #[test]
+    fn a_secret_is_the_same_however_windows_wrote_it() {
+        for bytes in [&b"Zo\xC3\xAB"[..], b"\xEF\xBB\xBFZo\xC3\xAB", b"\xFF\xFEZ\0o\0\xEB\0"] {
+            assert_eq!(decoded(bytes, true).unwrap().as_str(), "Zoë");
+        }
+        assert!(decoded(b"Zo\xEB", true).is_none());
+        // Elsewhere a mark was always part of the passphrase, which must go on opening its vault.
+        assert_eq!(decoded(b"\xEF\xBB\xBFZo", false).unwrap().as_str(), "\u{FEFF}Zo");
+    }
+
+    #[test]
+    fn bytes_are_read_and_written_at_their_offsets() {
+        let (file, mut bytes) = (tempfile::tempfile().unwrap(), [0; 4]);
+        file.write_all_at(b"tail", 4).and_then(|()| file.write_all_at(b"head", 0)).unwrap();
+        file.read_exact_at(&mut bytes, 2).unwrap();
+        assert_eq!(&bytes, b"adta");
+        assert_eq!(file.read_exact_at(&mut bytes, 6).unwrap_err().kind(), io::ErrorKind::UnexpectedEof);
+    }
+
+    #[test]
+    fn a_file_is_being_written_while_another_program_has_it_open_for_that() {
+        if is_alone() {
+            return drop(io::read_to_string(io::stdin()));
+        }
+        let folder = tempfile::tempdir().unwrap();
+        let [growing, done] = ["growing", "done"].map(|name| canonical(folder.path()).unwrap().join(name));
+        std::fs::write(&done, "").unwrap();
+        let mut writer = again("file::tests::a_file_is_being_written_while_another_program_has_it_open_for_that");
+        let mut child = writer.stdin(Stdio::piped()).stdout(File::create(&growing).unwrap()).spawn().unwrap();
+        drop(writer);
+        let _reading = File::open(&done).unwrap();
+        assert_eq!(being_written([&*growing, &*done]), HashSet::from([growing]));
+        child.wait().unwrap();
+    }
 }

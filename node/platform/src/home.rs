@@ -1,20 +1,24 @@
 //! Checks and locks the home directory, and replaces small files in it.
 //!
-//! The home has mode 0700, and is refused if others have access. One process at a time locks it. The system releases
-//! the lock with the process, so a crash needs no clean-up. The directory is locked as well as the lock file, so
-//! deleting that file lets no second process in. Files are replaced atomically, even across a power cut.
+//! The home is its owner's alone, and is refused if others have access. One process at a time locks it. The system
+//! releases the lock with the process, so a crash needs no clean-up. Deleting the lock file lets no second process in.
+//! Files are replaced atomically, even across a power cut.
+
+#[cfg_attr(unix, path = "home/unix.rs")]
+#[cfg_attr(windows, path = "home/windows.rs")]
+mod system;
 
 use std::{
-    fs::{self, DirBuilder, File, OpenOptions, TryLockError},
+    fs::{self, File},
     io::{self, Read, Seek, Write},
-    os::unix::fs::{DirBuilderExt, FileExt, MetadataExt, OpenOptionsExt},
     path::{Path, PathBuf},
 };
 
-use etcetera::BaseStrategy;
+use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
 use crate::file;
+pub use crate::user::{User, own_user};
 
 /// The name of the settings file. A folder is a home once it has this file.
 pub const SETTINGS_FILE: &str = "config.toml";
@@ -33,10 +37,10 @@ pub enum HomeError {
     NotADirectory { dir: PathBuf },
     /// Another user owns it. If root used it, root's new files would keep the owner's node from starting.
     #[error("{} belongs to user {owner}", dir.display())]
-    OfAnother { dir: PathBuf, owner: u32 },
-    /// Someone other than its owner may read or enter it.
-    #[error("others may read {}: its mode is {mode:o}", path.display())]
-    OpenToOthers { path: PathBuf, mode: u32 },
+    OfAnother { dir: PathBuf, owner: User },
+    /// Someone other than its owner may read or enter it. `access` is what [`file::shared`] says.
+    #[error("others may read {} ({access})", path.display())]
+    OpenToOthers { path: PathBuf, access: String },
     /// Another process holds the lock. Its id comes from the lock file.
     #[error("another process holds this home{}", process.map(|id| format!(": {id}")).unwrap_or_default())]
     InUse { process: Option<u32> },
@@ -45,22 +49,25 @@ pub enum HomeError {
     Io { path: PathBuf, detail: String },
 }
 
-/// An open file or directory with the path at which it was found. That path may later lead to another one.
+/// A file or directory with the path at which it was found. That path may later lead to another one.
 #[derive(Debug)]
 pub struct Pinned {
     path: PathBuf,
-    found: File,
+    found: system::Found,
 }
 
 impl Pinned {
-    /// Opens the file or directory that is at this path now.
+    /// Pins the file or directory that is at this path now. It can still be replaced.
     pub fn of(path: &Path) -> io::Result<Self> {
-        // Opening a FIFO would block otherwise.
-        let found = OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)?;
-        Ok(Self { path: path.to_owned(), found })
+        Ok(Self { path: path.to_owned(), found: system::Found::at(path)? })
     }
 
-    /// The path at which it was opened.
+    /// Pins a small file that never changes in place, so that [`Pinned::content`] can read it.
+    pub fn with_content(path: &Path) -> io::Result<Self> {
+        Ok(Self { path: path.to_owned(), found: system::Found::with_content(path)? })
+    }
+
+    /// The path at which it was found.
     #[must_use]
     pub fn path(&self) -> &Path {
         &self.path
@@ -68,30 +75,23 @@ impl Pinned {
 
     /// Reads the file, even if it has been moved or removed.
     pub fn content(&self) -> io::Result<Zeroizing<Vec<u8>>> {
-        let length = usize::try_from(self.found.metadata()?.len()).map_err(io::Error::other)?;
-        let mut content = Zeroizing::new(vec![0; length]);
-        self.found.read_exact_at(&mut content, 0)?;
-        Ok(content)
+        self.found.content()
     }
 
     /// Whether its path still leads to it, as far as the operating system can say.
     #[must_use]
     pub fn is_kept(&self) -> bool {
-        let (Ok(found), at_path) = (self.found.metadata(), fs::metadata(&self.path)) else { return true };
-        match at_path {
-            Ok(at_path) => (at_path.dev(), at_path.ino()) == (found.dev(), found.ino()),
-            Err(error) => !matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::NotADirectory),
-        }
+        let is_gone = |error: io::Error| matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::NotADirectory);
+        self.found.is_at(&self.path).unwrap_or_else(|error| !is_gone(error))
     }
 }
 
 /// A locked home. Dropping it releases the lock.
 #[derive(Debug)]
 pub struct Home {
-    /// The directory, which is locked too if the file system supports that.
     place: Pinned,
     /// Held for its lock.
-    _lock: File,
+    lock: File,
 }
 
 impl Home {
@@ -99,21 +99,22 @@ impl Home {
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
         confirm_private(dir)?;
         let path = dir.join(LOCK_FILE);
-        let lock = file::private().read(true).open(&path);
-        let mut lock = lock.map_err(|error| io_error(&path, &error))?;
-        match lock.try_lock() {
-            Ok(()) => {}
-            Err(TryLockError::WouldBlock) => return Err(HomeError::InUse { process: process_in(&mut lock) }),
-            Err(TryLockError::Error(error)) => return Err(io_error(&path, &error)),
-        }
-        // Some file systems, such as NFS, can't lock directories. The lock file must suffice there.
+        let lock = system::lock(&path).map_err(|error| io_error(&path, &error))?;
+        let mut lock = lock.ok_or_else(|| HomeError::InUse { process: process_in(&path) })?;
         let place = Pinned::of(dir).map_err(|error| io_error(dir, &error))?;
-        if let Err(TryLockError::WouldBlock) = place.found.try_lock() {
+        if !place.found.lock() {
             return Err(HomeError::InUse { process: None });
         }
         // The process id is only informative, so it needs no sync, and a full disk may refuse it.
         let _ = lock.set_len(0).and_then(|()| lock.rewind()).and_then(|()| writeln!(lock, "{}", std::process::id()));
-        Ok(Self { place, _lock: lock })
+        Ok(Self { place, lock })
+    }
+
+    /// Releases the lock and removes its file, as the last trace of a home that was given up.
+    pub fn remove_lock(self) -> io::Result<()> {
+        // On Unix the directory's own lock keeps others out meanwhile. Windows removes no file that is held.
+        drop(self.lock);
+        fs::remove_file(self.place.path().join(LOCK_FILE))
     }
 
     /// The directory's path.
@@ -132,26 +133,24 @@ impl Home {
 /// The home of a person who names none, in the system's folder for their data.
 #[must_use]
 pub fn usual() -> Option<PathBuf> {
-    Some(etcetera::choose_base_strategy().ok()?.data_dir().join("allod"))
+    Some(system::data_folder()?.join("allod"))
 }
 
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
 pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
-    let shared = file::mode_if_shared(&confirm_own(dir)?);
-    shared.map_or(Ok(()), |mode| Err(HomeError::OpenToOthers { path: dir.to_owned(), mode }))
+    confirm_own(dir)?;
+    file::shared(dir).map_or(Ok(()), |access| Err(HomeError::OpenToOthers { path: dir.to_owned(), access }))
 }
 
 /// Checks that `dir` is a directory of this user's.
-pub fn confirm_own(dir: &Path) -> Result<fs::Metadata, HomeError> {
+pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
     let metadata = if_found(fs::metadata(dir)).map_err(|error| io_error(dir, &error))?;
     let metadata = metadata.ok_or_else(|| HomeError::Missing { dir: dir.to_owned() })?;
     if !metadata.is_dir() {
         return Err(HomeError::NotADirectory { dir: dir.to_owned() });
     }
-    if metadata.uid() != own_user() {
-        return Err(HomeError::OfAnother { dir: dir.to_owned(), owner: metadata.uid() });
-    }
-    Ok(metadata)
+    let other = system::other_owner(dir).map_err(|error| io_error(dir, &error))?;
+    other.map_or(Ok(()), |owner| Err(HomeError::OfAnother { dir: dir.to_owned(), owner }))
 }
 
 /// Creates `dir` and its parents, privately and durably. An existing directory is left unchanged.
@@ -160,8 +159,11 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
         return Ok(());
     }
     let parent = dir.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    create_directory(parent)?;
-    match DirBuilder::new().mode(0o700).create(dir) {
+    // A drive that does not exist has no parent that could be made.
+    if dir.parent().is_some() {
+        create_directory(parent)?;
+    }
+    match system::create_directory(dir) {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists && dir.is_dir() => {}
         made => made?,
     }
@@ -183,12 +185,12 @@ pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
 
 /// Makes the names in `dir` durable.
 pub fn sync_directory(dir: &Path) -> io::Result<()> {
-    File::open(dir)?.sync_all()
+    system::sync_directory(dir)
 }
 
 /// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never end.
 pub fn open_file(path: &Path) -> io::Result<File> {
-    let file = OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)?;
+    let file = system::open_at_once(path)?;
     match file.metadata()?.file_type() {
         kind if kind.is_file() => Ok(file),
         kind if kind.is_dir() => Err(io::ErrorKind::IsADirectory.into()),
@@ -204,7 +206,7 @@ pub fn unfinished(path: &Path) -> PathBuf {
     name.into()
 }
 
-/// Creates or replaces a file with mode 0600, atomically and durably.
+/// Creates or replaces a private file, atomically and durably.
 pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     let (Some(dir), Some(_)) = (path.parent(), path.file_name()) else {
         return Err(io::Error::new(io::ErrorKind::InvalidInput, "not the path of a file"));
@@ -214,18 +216,38 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     // A temporary file that a crash left behind may have another mode.
     if_found(fs::remove_file(&new))?;
     let written = file::private().create_new(true).open(&new).and_then(|mut file| {
+        if cfg!(windows) {
+            file::make_private(&file, &new)?;
+        }
         file.write_all(content)?;
-        file.sync_all()
+        file::sync(&file)
     });
-    written.and_then(|()| fs::rename(&new, path)).inspect_err(|_| {
+    written.and_then(|()| system::rename(&new, path)).inspect_err(|_| {
         let _ = fs::remove_file(&new);
     })?;
     sync_directory(dir)
 }
 
-fn process_in(lock: &mut File) -> Option<u32> {
+/// Gives a temporary file on any disk its name in the same directory, durably. An existing file of that name is an
+/// error, unless it is to be replaced.
+pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()> {
+    file::sync(file.as_file())?;
+    let dir = file.path().parent().map(Path::to_owned).unwrap_or_default();
+    let mut waiting = Some(file);
+    system::when_closed(|| {
+        let file = waiting.take().ok_or(io::ErrorKind::NotFound)?;
+        let named = if replaces { file.persist(to) } else { file.persist_noclobber(to) };
+        named.map(drop).map_err(|refused| {
+            waiting = Some(refused.file);
+            refused.error
+        })
+    })?;
+    sync_directory(&dir)
+}
+
+fn process_in(lock: &Path) -> Option<u32> {
     let mut text = String::new();
-    lock.take(16).read_to_string(&mut text).ok()?;
+    open_file(lock).ok()?.take(16).read_to_string(&mut text).ok()?;
     text.trim().parse().ok()
 }
 
@@ -233,61 +255,44 @@ fn io_error(path: &Path, error: &io::Error) -> HomeError {
     HomeError::Io { path: path.to_owned(), detail: error.to_string() }
 }
 
-/// The effective user id of this process.
-#[must_use]
-#[expect(unsafe_code, reason = "the standard library does not tell the user")]
-pub fn own_user() -> u32 {
-    // SAFETY: has no arguments and cannot fail.
-    unsafe { libc::geteuid() }
-}
-
 #[cfg(test)]
 mod tests {
-    use std::os::unix::fs::PermissionsExt;
-
     use super::*;
 
-    fn mode(path: &Path) -> u32 {
-        fs::metadata(path).unwrap().permissions().mode() & 0o777
-    }
-
-    fn create(dir: &Path) -> Result<Home, HomeError> {
-        create_directory(dir).unwrap();
-        Home::open(dir)
-    }
-
     #[test]
-    fn a_home_is_made_for_its_owner_alone() {
+    fn a_new_home_is_private_and_has_one_owner_at_a_time() {
         let outside = tempfile::tempdir().unwrap();
-        let dir = outside.path().join("deep/allod");
-        let home = create(&dir).unwrap();
-        assert_eq!(home.dir(), dir);
-        assert_eq!(mode(&dir), 0o700);
-        assert_eq!(mode(&dir.join(LOCK_FILE)), 0o600);
-    }
-
-    #[test]
-    fn a_home_that_others_may_enter_is_refused() {
-        let outside = tempfile::tempdir().unwrap();
-        let dir = outside.path().join("allod");
-        drop(create(&dir).unwrap());
-        fs::set_permissions(&dir, fs::Permissions::from_mode(0o710)).unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir.clone(), mode: 0o710 });
-        assert_eq!(create(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir, mode: 0o710 });
-    }
-
-    #[test]
-    fn a_home_of_another_user_is_refused_and_left_as_it_is() {
-        let outside = tempfile::tempdir().unwrap();
-        let dir = outside.path().join("allod");
+        let dir = outside.path().join("Zoë Müller/allod");
         create_directory(&dir).unwrap();
-        let owner = own_user() + 1;
-        if std::os::unix::fs::chown(&dir, Some(owner), None).is_err() {
-            println!("skipped: only root can give a directory away");
-            return;
-        }
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::OfAnother { dir: dir.clone(), owner });
+        let home = Home::open(&dir).unwrap();
+        assert_eq!(file::shared(&dir), None);
+        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: Some(std::process::id()) });
+        home.remove_lock().unwrap();
         assert_eq!(fs::read_dir(&dir).unwrap().count(), 0);
+    }
+
+    #[test]
+    fn a_pinned_file_can_be_replaced_and_keeps_its_content() {
+        let outside = tempfile::tempdir().unwrap();
+        let path = outside.path().join("vault");
+        replace_file(&path, b"first").unwrap();
+        let pinned = Pinned::with_content(&path).unwrap();
+        assert!(pinned.is_kept());
+        replace_file(&path, b"second").unwrap();
+        assert!(!pinned.is_kept());
+        fs::remove_file(&path).unwrap();
+        assert_eq!((pinned.is_kept(), pinned.content().unwrap().to_vec()), (false, b"first".to_vec()));
+    }
+
+    #[test]
+    fn a_file_is_replaced_although_somebody_reads_it_for_a_moment() {
+        let outside = tempfile::tempdir().unwrap();
+        let path = outside.path().join("vault");
+        replace_file(&path, b"first").unwrap();
+        let reading = open_file(&path).unwrap();
+        std::thread::spawn(move || (std::thread::sleep(std::time::Duration::from_millis(200)), drop(reading)));
+        replace_file(&path, b"second").unwrap();
+        assert_eq!(fs::read(&path).unwrap(), b"second");
     }
 
     #[test]
@@ -300,75 +305,6 @@ mod tests {
     }
 
     #[test]
-    fn a_second_owner_is_told_the_first_ones_number() {
-        let outside = tempfile::tempdir().unwrap();
-        let dir = outside.path().join("allod");
-        let first = create(&dir).unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: Some(std::process::id()) });
-        fs::write(dir.join(LOCK_FILE), "no number").unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
-        // Somebody removes the lock file because it looks stale.
-        fs::remove_file(dir.join(LOCK_FILE)).unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
-        drop(first);
-        // Another test's child process may hold the lock between fork and exec.
-        std::iter::repeat_with(|| Home::open(&dir)).take(100_000).find_map(Result::ok).unwrap();
-        assert_eq!(fs::read_to_string(dir.join(LOCK_FILE)).unwrap(), format!("{}\n", std::process::id()));
-    }
-
-    #[test]
-    fn a_home_that_was_moved_or_replaced_or_removed_is_not_in_its_place() {
-        let outside = tempfile::tempdir().unwrap();
-        let (dir, away) = (outside.path().join("allod"), outside.path().join("away"));
-        let home = create(&dir).unwrap();
-        assert!(home.place().is_kept());
-        fs::rename(&dir, &away).unwrap();
-        assert!(!home.place().is_kept());
-        fs::create_dir(&dir).unwrap();
-        assert!(!home.place().is_kept());
-        fs::remove_dir(&dir).unwrap();
-        fs::rename(&away, &dir).unwrap();
-        assert!(home.place().is_kept());
-        fs::remove_dir_all(&dir).unwrap();
-        assert!(!home.place().is_kept());
-    }
-
-    #[test]
-    fn a_disk_in_the_place_of_another_is_known_though_their_top_directories_have_the_same_number() {
-        let number = |dir: &Path| fs::metadata(dir).map(|found| (found.ino(), found.dev())).ok();
-        let disks = ["/proc", "/sys", "/dev", "/dev/shm"].map(Path::new);
-        let alike = |one: &Path, other: &Path| match (number(one), number(other)) {
-            (Some(one), Some(other)) => one.0 == other.0 && one.1 != other.1,
-            _ => false,
-        };
-        let pairs = disks.iter().flat_map(|one| disks.iter().map(move |other| (one, other)));
-        let Some((one, other)) = pairs.into_iter().find(|(one, other)| alike(one, other)) else {
-            println!("not applicable: no two of the system's own disks have the same number");
-            return;
-        };
-        let outside = tempfile::tempdir().unwrap();
-        let dir = outside.path().join("allod");
-        std::os::unix::fs::symlink(one, &dir).unwrap();
-        let place = Pinned::of(&dir).unwrap();
-        assert!(place.is_kept());
-        fs::remove_file(&dir).unwrap();
-        std::os::unix::fs::symlink(other, &dir).unwrap();
-        assert!(!place.is_kept());
-    }
-
-    #[test]
-    fn a_pipe_or_a_device_is_refused_and_not_waited_for() {
-        let outside = tempfile::tempdir().unwrap();
-        let pipe = outside.path().join("pipe");
-        assert!(std::process::Command::new("mkfifo").arg(&pipe).status().unwrap().success());
-        for path in [pipe.as_path(), Path::new("/dev/zero"), outside.path()] {
-            assert!(open_file(path).is_err(), "{}", path.display());
-        }
-        fs::write(outside.path().join("vault"), "").unwrap();
-        open_file(&outside.path().join("vault")).unwrap();
-    }
-
-    #[test]
     fn a_replaced_file_is_whole_private_and_alone() {
         let outside = tempfile::tempdir().unwrap();
         let path = outside.path().join("vault");
@@ -376,7 +312,7 @@ mod tests {
         for content in ["first", "2nd"] {
             replace_file(&path, content.as_bytes()).unwrap();
             assert_eq!(fs::read_to_string(&path).unwrap(), content);
-            assert_eq!(mode(&path), 0o600);
+            assert_eq!(file::shared(&path), None);
         }
         assert_eq!(fs::read_dir(outside.path()).unwrap().count(), 1);
     }

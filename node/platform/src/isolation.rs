@@ -10,6 +10,13 @@ pub fn is_alone() -> bool {
     std::env::var_os(CHILD).is_some()
 }
 
+/// The command that runs this test in a process of its own, on any system.
+pub fn again(test: &str) -> Command {
+    let mut command = crate::process::this_program().unwrap();
+    command.args(["--exact", "--nocapture", test]).env(CHILD, "1");
+    command
+}
+
 /// The command that runs the shell `line`, and then this test in a process of its own.
 pub fn alone(line: &str, test: &str) -> Command {
     let mut command = Command::new("sh");

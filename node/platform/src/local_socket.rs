@@ -1,49 +1,47 @@
 //! Connections between programs on this computer, in which each end can tell which user the other is.
+//!
+//! They are Unix sockets, or named pipes on Windows. There the file at a socket's path holds the name of its pipe.
+
+#[cfg_attr(unix, path = "local_socket/unix.rs")]
+#[cfg_attr(windows, path = "local_socket/windows.rs")]
+mod system;
 
 use std::{
-    fs, io,
-    os::unix::fs::{MetadataExt, PermissionsExt},
+    io,
     path::{Path, PathBuf},
 };
 
-use tokio::net::{UnixListener, UnixStream};
-
-use crate::home::if_found;
-
-/// The longest path of a Unix socket, which is the size of the kernel's `sun_path` without the final zero.
-pub const PATH_MAX_BYTES: usize = 107;
-
-/// One end of a connection.
-pub type Stream = UnixStream;
+#[cfg(windows)]
+pub(crate) use self::system::unused_name;
+pub use self::system::{PATH_MAX_BYTES, Stream};
+use crate::home::{User, if_found};
 
 /// A bound socket. Its file is removed when this is dropped.
 #[derive(Debug)]
 pub struct Listener {
-    listener: UnixListener,
+    listener: system::Listener,
     path: PathBuf,
-    /// The device and inode of its file, since another socket may take over the path.
-    file: Option<(u64, u64)>,
+    /// The identity of its file, since another socket may take over the path.
+    file: Option<system::Identity>,
 }
 
 impl Listener {
     /// Binds a socket for its owner alone, in place of any file at this path. The directory must be private.
     pub fn bind(path: &Path) -> io::Result<Self> {
-        if_found(fs::remove_file(path))?;
-        let listener = UnixListener::bind(path)?;
-        // Until the mode is set, the home's own mode keeps others out.
-        fs::set_permissions(path, fs::Permissions::from_mode(0o600))?;
-        Ok(Self { listener, file: file_at(path), path: path.to_owned() })
+        if_found(std::fs::remove_file(path))?;
+        Ok(Self { listener: system::Listener::bind(path)?, file: system::file_at(path), path: path.to_owned() })
     }
 
-    /// Binds a socket that has a name and no file. Every user can reach it, or take the name first.
+    /// Binds a socket that has a name and lies in no home. Another user may reach it, or take the name first.
     pub fn bind_named(name: &str) -> io::Result<Self> {
-        let path = named(name);
-        Ok(Self { listener: UnixListener::bind(&path)?, path, file: None })
+        let path = system::named(name);
+        let listener = system::Listener::bind_named(&path)?;
+        Ok(Self { listener, file: if cfg!(target_os = "macos") { system::file_at(&path) } else { None }, path })
     }
 
     /// Waits for the next caller. No caller is lost if the future is dropped.
     pub async fn accept(&self) -> io::Result<Stream> {
-        Ok(self.listener.accept().await?.0)
+        self.listener.accept().await
     }
 
     /// The path at which it was bound.
@@ -56,40 +54,75 @@ impl Listener {
 impl Drop for Listener {
     fn drop(&mut self) {
         // A leftover file does no harm, since the next start replaces it.
-        if self.file.is_some() && self.file == file_at(&self.path) {
-            let _ = fs::remove_file(&self.path);
+        if self.file.is_some() && self.file == system::file_at(&self.path) {
+            let _ = std::fs::remove_file(&self.path);
         }
     }
 }
 
 /// Connects to the socket at this path. The error is `WouldBlock` while the listener's backlog is full.
 pub async fn connect(path: &Path) -> io::Result<Stream> {
-    UnixStream::connect(path).await
+    system::connect(path).await
 }
 
 /// Connects to the socket that [`Listener::bind_named`] bound.
 pub async fn connect_named(name: &str) -> io::Result<Stream> {
-    connect(&named(name)).await
+    system::connect_named(&system::named(name)).await
 }
 
-/// Whether a program accepts connections at this path. It blocks while the listener's backlog is full.
+/// Whether a program accepts connections at this path. It may block while the listener's backlog is full.
 #[must_use]
 pub fn is_listening(path: &Path) -> bool {
-    std::os::unix::net::UnixStream::connect(path).is_ok()
+    system::is_listening(path)
 }
 
 /// The user at the other end, to be compared with [`crate::home::own_user`].
 #[must_use]
-pub fn peer_user(stream: &Stream) -> Option<u32> {
-    stream.peer_cred().ok().map(|peer| peer.uid())
+pub fn peer_user(stream: &Stream) -> Option<User> {
+    system::peer_user(stream)
 }
 
-/// An address in Linux's abstract namespace.
-fn named(name: &str) -> PathBuf {
-    format!("\0{name}").into()
-}
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-/// The device and inode at a path, without following links.
-fn file_at(path: &Path) -> Option<(u64, u64)> {
-    fs::symlink_metadata(path).ok().map(|metadata| (metadata.dev(), metadata.ino()))
+    use super::*;
+    use crate::home::own_user;
+
+    async fn talk(listener: &Listener, mut client: Stream) {
+        let (mut server, mut heard) = (listener.accept().await.unwrap(), String::new());
+        assert_eq!([peer_user(&server), peer_user(&client)], [Some(own_user()), Some(own_user())]);
+        server.write_all(b"last words").await.unwrap();
+        drop(server);
+        client.read_to_string(&mut heard).await.unwrap();
+        assert_eq!(heard, "last words");
+    }
+
+    #[tokio::test]
+    async fn both_ends_know_each_other_and_a_socket_that_was_left_behind_answers_nobody() {
+        let home = tempfile::tempdir().unwrap();
+        let (path, left) = (home.path().join("control.sock"), home.path().join("left"));
+        let listener = Listener::bind(&path).unwrap();
+        for _ in 0..2 {
+            talk(&listener, connect(&path).await.unwrap()).await;
+        }
+        assert!(is_listening(&path));
+        std::fs::hard_link(&path, &left).unwrap();
+        drop(listener);
+        assert!(!path.exists());
+        // Another test's child may hold the socket between fork and exec.
+        while is_listening(&left) {
+            tokio::task::yield_now().await;
+        }
+        let error = connect(&left).await.map(drop).unwrap_err();
+        assert!(matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused), "{error}");
+    }
+
+    #[tokio::test]
+    async fn a_socket_is_found_by_its_name() {
+        let name = format!("allod-test-{}", std::process::id());
+        assert!(connect_named(&name).await.is_err());
+        let listener = Listener::bind_named(&name).unwrap();
+        talk(&listener, connect_named(&name).await.unwrap()).await;
+    }
 }

@@ -1,8 +1,8 @@
 //! Parses untrusted files in a confined child process.
 //!
 //! The node starts this same program with the hidden command [`VERB`] and the name of a [`Job`]. The child gives up
-//! everything but its socket (see `system`). It asks the node for the parts of the file that it needs, and sends frames
-//! back (see `frames`). The node limits its time and its output, and trusts nothing that it sends.
+//! all that the system lets it (see `system`). It asks the node for the parts of the file that it needs, and sends
+//! frames back (see `frames`). The node limits its time, memory and output, and trusts nothing that it sends.
 //!
 //! A new parser needs a `static` [`Job`], a function that reads and validates its [`Stream`], and a line in the
 //! program's `program::JOBS`. Everything here blocks.
@@ -10,10 +10,16 @@
 mod child;
 mod frames;
 mod limits;
+mod probe;
 mod process;
+#[cfg_attr(target_os = "linux", path = "sandbox/linux.rs")]
+#[cfg_attr(target_os = "macos", path = "sandbox/macos.rs")]
+#[cfg_attr(windows, path = "sandbox/windows.rs")]
 mod system;
 #[cfg(test)]
 mod tests;
+#[cfg(unix)]
+mod unix;
 
 use std::{
     io::{self, Read, Seek},
@@ -22,6 +28,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::probe::escapes;
 use self::process::{Idle, Lease, Slots};
 pub use self::{
     child::{Parent, serve},

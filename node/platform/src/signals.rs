@@ -1,13 +1,13 @@
 //! Receives the signals that end a node or a command: SIGTERM, SIGHUP and SIGINT.
 //!
 //! A SIGINT ends a node at once if it is already stopping. A SIGHUP that was ignored before the program started
-//! (`nohup`) stays ignored.
+//! (`nohup`) stays ignored. On Windows, Ctrl-Break and a shutdown count as SIGTERM, and a closed console as SIGHUP.
+
+#[cfg_attr(unix, path = "signals/unix.rs")]
+#[cfg_attr(windows, path = "signals/windows.rs")]
+mod system;
 
 use std::io;
-
-use tokio::signal::unix::{Signal, SignalKind, signal};
-
-use crate::terminal;
 
 /// The exit code of a program that Ctrl-C ended.
 pub(crate) const INTERRUPTED: i32 = 130;
@@ -32,35 +32,17 @@ pub enum Farewell {
 }
 
 /// The installed signal handlers.
-pub struct Signals {
-    terminate: Signal,
-    hang_up: Option<Signal>,
-    interrupt: Signal,
-}
+pub struct Signals(system::Signals);
 
 impl Signals {
     /// Installs the handlers. From here on, these signals no longer end the process by themselves.
     pub fn listen() -> io::Result<Self> {
-        Ok(Self {
-            terminate: signal(SignalKind::terminate())?,
-            hang_up: if terminal::outlives_its_terminal() { None } else { Some(signal(SignalKind::hangup())?) },
-            interrupt: signal(SignalKind::interrupt())?,
-        })
+        system::Signals::listen().map(Self)
     }
 
     /// Waits for the next signal.
     pub async fn next(&mut self) -> StopSignal {
-        let hung_up = async {
-            match &mut self.hang_up {
-                Some(signal) => signal.recv().await,
-                None => std::future::pending().await,
-            }
-        };
-        tokio::select! {
-            _ = self.terminate.recv() => StopSignal::Terminate,
-            _ = hung_up => StopSignal::HangUp,
-            _ = self.interrupt.recv() => StopSignal::Interrupt,
-        }
+        self.0.next().await
     }
 
     /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged
@@ -68,7 +50,7 @@ impl Signals {
     pub async fn farewell(mut self) -> Farewell {
         let told = self.next().await;
         tokio::spawn(async move {
-            self.interrupt.recv().await;
+            while self.next().await != StopSignal::Interrupt {}
             std::process::exit(INTERRUPTED);
         });
         match told {
@@ -79,6 +61,7 @@ impl Signals {
 }
 
 #[cfg(test)]
+#[cfg(unix)]
 mod tests {
     use std::{future::pending, time::Duration};
 

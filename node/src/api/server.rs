@@ -18,7 +18,10 @@ use allod_core::{
     },
     failure::{Failure, NodeRefusal},
 };
-use allod_platform::local_socket::{self, Listener};
+use allod_platform::{
+    home::User,
+    local_socket::{self, Listener},
+};
 use axum::{
     Router,
     body::Body,
@@ -105,7 +108,7 @@ impl Socket {
 }
 
 /// Answers the user `owner` until `stopping` says so, then gives open requests a moment to finish.
-pub async fn serve(mut socket: Socket, owner: u32, router: Router, pace: Pace, mut stopping: watch::Receiver<bool>) {
+pub async fn serve(mut socket: Socket, owner: User, router: Router, pace: Pace, mut stopping: watch::Receiver<bool>) {
     let mut connections = JoinSet::new();
     let (mut kept_out, mut foreign) = (Seldom::default(), Seldom::default());
     loop {
@@ -128,7 +131,7 @@ pub async fn serve(mut socket: Socket, owner: u32, router: Router, pace: Pace, m
                 continue;
             }
         };
-        if local_socket::peer_user(&stream) != Some(owner) {
+        if local_socket::peer_user(&stream).as_ref() != Some(&owner) {
             if let Some(times) = foreign.count() {
                 tracing::warn!(times, "a caller of another user was cut off");
             }

@@ -10,7 +10,10 @@ use std::{
 };
 
 use allod_core::daemon::limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX};
-use allod_platform::{home::own_user, signals::Farewell};
+use allod_platform::{
+    home::{User, own_user},
+    signals::Farewell,
+};
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{PeerState, PeerView},
@@ -47,7 +50,7 @@ impl Running {
     }
 
     /// Serves the same node on a second socket, for another user or with lower limits.
-    fn serve(&self, path: &Path, owner: u32, pace: Pace) -> JoinHandle<()> {
+    fn serve(&self, path: &Path, owner: User, pace: Pace) -> JoinHandle<()> {
         let node = self.daemon.node();
         let (router, _) = crate::control::router(Arc::clone(node), self.daemon.page.clone());
         tokio::spawn(serve(Socket::bind(path).unwrap(), owner, router, pace, node.stopping()))
@@ -171,7 +174,7 @@ async fn a_file_of_bytes_becomes_text_only_where_text_is_meant() {
 async fn another_user_is_turned_away_with_one_sentence() {
     let node = Running::new(None).await;
     let path = node.second_socket();
-    let serving = node.serve(&path, own_user() + 1, Pace::default());
+    let serving = node.serve(&path, User("another".to_owned()), Pace::default());
     let mut stream = silent(&path);
     let answer = tokio::task::spawn_blocking(move || {
         // The refusal comes before any request is sent.
@@ -444,7 +447,10 @@ async fn doctor_looks_at_each_thing() {
     assert_eq!(status, 200);
     let checks = body["checks"].as_array().unwrap();
     let names: Vec<_> = checks.iter().map(|check| check["name"].as_str().unwrap()).collect();
-    assert_eq!(names, ["home", "vault", "store", "disk", "logs", "clock", "reachability", "peers", "memory"]);
+    assert_eq!(
+        names,
+        ["home", "vault", "store", "disk", "logs", "clock", "reachability", "peers", "memory", "defences"]
+    );
     for check in checks {
         assert_eq!((&check["ok"], &check["try"]), (&json!(true), &Value::Null), "{check}");
     }

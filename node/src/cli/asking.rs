@@ -15,7 +15,10 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_crypto::Phrase;
-use allod_platform::{file::others_can_read, service, terminal};
+use allod_platform::{
+    file::{others_can_read, secret_text},
+    service, terminal,
+};
 use allod_protocol::model::refusal::Code;
 use zeroize::Zeroizing;
 
@@ -76,7 +79,7 @@ fn has_keyboard() -> bool {
 #[must_use]
 pub fn prompt(question: String) -> Option<Prompt> {
     has_keyboard().then(|| -> Prompt {
-        Box::new(move || terminal::interrupted_after(|| rpassword::prompt_password(question)).map(Zeroizing::new))
+        Box::new(move || terminal::interrupted_after(|| ask_unseen(&question)).map(Zeroizing::new))
     })
 }
 
@@ -192,24 +195,30 @@ fn is_weak(passphrase: &str) -> bool {
 
 /// Warns if other users can read this passphrase file.
 pub fn warn_of_open_file(screen: &Screen, path: &Path) {
-    if path.metadata().is_ok_and(|about| about.is_file() && others_can_read(&about)) {
+    if others_can_read(path) {
         screen.remark("passphrase-file-open", &Facts::none().text("path", path.display().to_string()));
     }
 }
 
 /// Asks for a secret, without echo.
 pub async fn hidden(question: String) -> Done<Zeroizing<String>> {
-    blocking(move || terminal::unseen(|| rpassword::prompt_password(question)).map(Zeroizing::new)).await
+    blocking(move || terminal::unseen(|| ask_unseen(&question)).map(Zeroizing::new)).await
+}
+
+fn ask_unseen(question: &str) -> io::Result<String> {
+    terminal::write(question).and_then(|()| rpassword::read_password())
 }
 
 /// Reads the 24 words from this file, or else from the terminal or a piped stdin.
 pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<String>> {
-    // The buffer is allocated once, since growing would leave unwiped copies in memory.
-    let mut text = Zeroizing::new(String::with_capacity(PHRASE_MAX_BYTES as usize + 1));
+    let read = |from: &mut dyn Read| {
+        // The buffer is allocated once, since growing would leave unwiped copies in memory.
+        let mut bytes = Zeroizing::new(Vec::with_capacity(PHRASE_MAX_BYTES as usize + 1));
+        from.take(PHRASE_MAX_BYTES).read_to_end(&mut bytes)?;
+        secret_text(&bytes).ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8"))
+    };
     if let Some(path) = file {
-        let read = File::open(path).and_then(|file| file.take(PHRASE_MAX_BYTES).read_to_string(&mut text));
-        read.map_err(|error| CliError::file(path, &error))?;
-        return Ok(text);
+        return File::open(path).and_then(|mut file| read(&mut file)).map_err(|error| CliError::file(path, &error));
     }
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
@@ -220,8 +229,7 @@ pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<St
         Phrase::parse(&text).map_err(|error| Failure::from(NodeRefusal::bad_phrase(error)))?;
         return Ok(text);
     }
-    io::stdin().lock().take(PHRASE_MAX_BYTES).read_to_string(&mut text)?;
-    Ok(text)
+    Ok(read(&mut io::stdin().lock())?)
 }
 
 async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send + 'static) -> Done<T> {

@@ -49,7 +49,7 @@ pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
 }
 
 pub fn is_folder(path: &Path) -> bool {
-    path.is_dir() || path.to_string_lossy().ends_with('/')
+    path.is_dir() || path.to_string_lossy().ends_with(std::path::is_separator)
 }
 
 /// Returns `stem`, with a number if the folder has a letter of that name already.

@@ -3,11 +3,15 @@
 //! It gets its name only once it is complete and durable, and replaces another file only if the user asked for that.
 
 use std::{
-    fs::File,
     io::{self, Write},
     path::{Path, PathBuf},
 };
 
+use allod_core::{
+    config,
+    daemon::{init::STORE, vault_file},
+};
+use allod_platform::{file, home::persist};
 use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
 
@@ -25,7 +29,6 @@ pub enum Former {
 /// A temporary file in the target's directory. Dropping it unfinished deletes it.
 pub struct NewFile {
     to: PathBuf,
-    directory: PathBuf,
     former: Former,
     file: NamedTempFile,
 }
@@ -37,6 +40,7 @@ impl NewFile {
     /// The name is taken, or no file can be created in the directory.
     pub fn begin(to: &Path, former: Former) -> Done<Self> {
         let failed = |error: io::Error| CliError::file(to, &error);
+        confirm_not_ours(to)?;
         // A device or a directory is never replaced.
         let replaced = former == Former::Replaced && to.is_file();
         if to.symlink_metadata().is_ok() && !replaced {
@@ -48,7 +52,9 @@ impl NewFile {
             io::ErrorKind::NotFound => CliError::failed(Code::NotFound, "cli-no-such-directory", facts),
             _ => failed(error),
         })?;
-        Ok(Self { to: to.to_owned(), directory: directory.to_owned(), former, file })
+        // On Windows it has the rights of its folder so far. A disk without rights, such as a memory stick, may refuse.
+        let _ = file::make_private(file.as_file(), file.path());
+        Ok(Self { to: to.to_owned(), former, file })
     }
 
     /// Gives the file its name, durably.
@@ -56,16 +62,24 @@ impl NewFile {
     /// # Errors
     /// The disk is full or fails. The temporary file is then deleted.
     pub fn finish(self) -> Done {
-        let Self { to, directory, former, file } = self;
-        let failed = |error: io::Error| CliError::file(&to, &error);
-        file.as_file().sync_all().map_err(failed)?;
-        let persisted = match former {
-            Former::Kept => file.persist_noclobber(&to),
-            Former::Replaced => file.persist(&to),
-        };
-        persisted.map_err(|error| failed(error.error))?;
-        File::open(directory).and_then(|directory| directory.sync_all()).map_err(failed)
+        persist(self.file, &self.to, self.former == Former::Replaced).map_err(|error| CliError::file(&self.to, &error))
     }
+}
+
+/// Refuses the path of a home's keys, settings or store, however it is spelled.
+pub fn confirm_not_ours(path: &Path) -> Done {
+    let Ok(file) = file::canonical(path) else { return Ok(()) };
+    let is_in = |home: &Path| {
+        let own = [vault_file::FILE, config::FILE, STORE].map(|name| file::canonical(&home.join(name)).ok());
+        // A home on PostgreSQL has no vault.
+        own[1].is_some()
+            && (own[0].is_some() || own[2].is_some())
+            && own.iter().flatten().any(|own| file.starts_with(own))
+    };
+    if file.ancestors().skip(1).any(is_in) {
+        return Err(CliError::usage("cli-file-is-ours", Facts::none().text("path", path.display().to_string())));
+    }
+    Ok(())
 }
 
 impl Write for NewFile {
@@ -127,5 +141,17 @@ mod tests {
         file.write_all(b"half").unwrap();
         drop(file);
         assert_eq!(fs::read_dir(place.path()).unwrap().count(), 0);
+    }
+
+    #[test]
+    fn no_file_of_a_home_is_replaced_even_with_force() {
+        let home = tempfile::tempdir().unwrap();
+        std::fs::create_dir(home.path().join(STORE)).unwrap();
+        for name in ["vault", "config.toml", "store/db", "ana.backup"] {
+            std::fs::write(home.path().join(name), "").unwrap();
+        }
+        let may_replace = |name: &str| NewFile::begin(&home.path().join(name), Former::Replaced).is_ok();
+        let names = ["vault", "store/../vault", "config.toml", "store/db", "ana.backup"];
+        assert_eq!(names.map(may_replace), [false, false, false, false, true]);
     }
 }

@@ -1,9 +1,12 @@
 //! The `service` command, which makes the node start at login.
 
-use std::{fs, io, path::Path, time::Duration};
+use std::{io, path::Path, time::Duration};
 
 use allod_core::config::Settings;
-use allod_platform::desktop::autostart::{Autostart, Manager};
+use allod_platform::{
+    desktop::autostart::{Autostart, Manager},
+    file::canonical,
+};
 use allod_protocol::model::refusal::Code;
 use serde_json::json;
 use tokio::time::sleep;
@@ -31,7 +34,7 @@ pub async fn service(session: &Session, args: arguments::Service) -> Done {
         Some(ServiceAction::Remove) => remove(session, &unit).await?,
         Some(ServiceAction::Status) | None => {}
     }
-    let (installed, runs) = (unit.file.exists(), is_running(session).await);
+    let (installed, runs) = (unit.is_installed(), is_running(session).await);
     let screen = &session.screen;
     if screen.is_json() {
         let file = unit.file.display().to_string();
@@ -47,7 +50,7 @@ async fn is_running(session: &Session) -> bool {
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(&session.screen, file));
-    let file = file.map(|file| fs::canonicalize(file).map_err(|error| CliError::file(file, &error))).transpose()?;
+    let file = file.map(|file| canonical(file).map_err(|error| CliError::file(file, &error))).transpose()?;
     let refused = |error: io::Error| {
         CliError::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
     };
@@ -68,11 +71,11 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
 }
 
 async fn remove(session: &Session, unit: &Autostart) -> Done {
-    if !unit.file.exists() {
+    if !unit.is_installed() {
         return Ok(());
     }
     unit.remove().map_err(|error| CliError::file(&unit.file, &error))?;
-    if unit.manager == Manager::Xdg && is_running(session).await {
+    if !unit.manager.supervises() && is_running(session).await {
         session.post(&Url::new("/v1/stop"), json!({})).await?;
         becomes(session, false).await;
     }

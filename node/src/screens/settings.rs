@@ -20,7 +20,7 @@ use crate::{
     client::{ClientError, Url},
     features::{
         backups::{self, routes::BackupsJson},
-        node::routes::{DoctorJson, StatusJson},
+        node::routes::{CheckJson, DoctorJson, StatusJson},
         records::routes::ExportPageJson,
     },
     messages::{Facts, Lang},
@@ -261,22 +261,30 @@ async fn check(context: PageContext) -> Shown {
     let locale = &context.locale;
     let checks = &answer.checks;
     let bad = checks.iter().filter(|check| !check.ok).count();
+    let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
+    let said = |check: &CheckJson| {
+        locale.terminal(&check.id, &Facts::of_map(&check.facts)).unwrap_or_else(|| check.detail.clone())
+    };
+    let title = if bad == 0 && !gaps.is_empty() { "page-checked-but-gaps" } else { "page-checked-title" };
     let content = html! {
         (back("/settings", locale.word("page-place-settings")))
-        div.top data-still { h1 { (locale.say("page-checked-title", [("count", bad.into())])) } }
+        div.top data-still { h1 { (locale.say(title, [("count", bad.into())])) } }
         ul.ledger {
             @for check in checks.iter().filter(|check| !check.ok) {
-                li {
-                    @let facts = Facts::of_map(&check.facts);
-                    @let said = locale.terminal(&check.id, &facts).unwrap_or_else(|| check.detail.clone());
-                    p { b { (said) } }
-                }
+                li { p { b { (said(check)) } } }
             }
             li {
                 div.row {
-                    span { (locale.say("page-checked-others", [("count", (checks.len() - bad).into())])) }
+                    span { (locale.say("page-checked-others", [("count", (checks.len() - bad - gaps.len()).into())])) }
                     span.end { span.best { (locale.word("page-checked-well")) } }
                 }
+            }
+        }
+        @if !gaps.is_empty() {
+            section.part {
+                h2 { (locale.word("page-checked-gaps")) }
+                p { (locale.word("page-checked-gaps-lead")) }
+                ul.ledger { @for gap in &gaps { li { p { (said(gap)) } } } }
             }
         }
     };

@@ -67,7 +67,7 @@ fn silence_engines() {
                 return others(info);
             }
             PLACE.replace(info.location().map(|place| {
-                let file = place.file().rsplit('/').next().unwrap_or_default();
+                let file = place.file().rsplit(['/', '\\']).next().unwrap_or_default();
                 format!("{file}:{}", place.line())
             }));
         }));

@@ -21,7 +21,10 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_platform::home::{self, Pinned};
+use allod_platform::{
+    file::LOCKS_ARE_MANDATORY,
+    home::{self, Pinned},
+};
 use allod_protocol::step::store::{Batch, Counted, Row, Store, StoreFault, View};
 
 use crate::{
@@ -136,7 +139,8 @@ impl SledStore {
         let elsewhere = Cell::new(false);
         Self::try_open(dir, must_exist, verified, &elsewhere).inspect_err(|_| {
             // If another process has the store open, we changed nothing, and our copy may be stale.
-            if !elsewhere.get() {
+            // Nor is half of it put back while a lock keeps us from the data file.
+            if !elsewhere.get() && (!LOCKS_ARE_MANDATORY || becomes_free(dir)) {
                 former.restore();
             }
         })
@@ -160,7 +164,7 @@ impl SledStore {
             let db = past_the_lock(open, is_locked)
                 .inspect_err(|error| elsewhere.set(is_locked(error)))
                 .map_err(|error| fault_in(&error))?;
-            let data = File::open(dir.join(DATA_FILE)).map_err(|error| fault_of(&error))?;
+            let data = open_to_sync(&dir.join(DATA_FILE)).map_err(|error| fault_of(&error))?;
             let mark = match read(&db, MARK_KEY)? {
                 Some(mark) => Mark::from_bytes(&mark)?,
                 // sled treats a completely unreadable log as a new store.
@@ -181,7 +185,7 @@ impl SledStore {
         store.health.run(|| store.data.sync_all().map_err(|error| fault_of(&error)))?;
         // This also runs after a clean shutdown, since one failed read can make sled skip part of its log.
         if verified == Verified::AtOnce || store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
-            store.check()?;
+            store.check().inspect_err(|_| store.close_for_rollback())?;
         } else if ended.is_none() {
             store.count = Some(Count::default());
         }
@@ -189,9 +193,22 @@ impl SledStore {
         Ok(store)
     }
 
+    /// A store that has failed is never closed. But where its lock would keep the rollback from writing, that is tried,
+    /// on a thread that may hang.
+    fn close_for_rollback(&mut self) {
+        if let Some(db) = self.db.take_if(|_| LOCKS_ARE_MANDATORY) {
+            let _ = std::thread::Builder::new().spawn(move || {
+                caught(|| {
+                    drop(db);
+                    Ok(())
+                })
+            });
+        }
+    }
+
     /// Syncs sled's other files and the directory, since an open may have created them or replaced the snapshot.
     fn sync_files(&self) -> io::Result<()> {
-        File::open(self.place.path().join("conf"))?.sync_all()?;
+        open_to_sync(&self.place.path().join("conf"))?.sync_all()?;
         home::sync_directory(self.place.path())?;
         shutdown_mark::remove(self.place.path())
     }
@@ -366,6 +383,16 @@ impl Drop for SledStore {
             });
         }
     }
+}
+
+/// Waits a moment until nobody has locked the data file.
+fn becomes_free(dir: &Path) -> bool {
+    File::open(dir.join(DATA_FILE)).map_or(true, |data| past_the_lock(|| data.try_lock(), |_| true).is_ok())
+}
+
+/// Windows syncs only a file that is open for writing.
+fn open_to_sync(path: &Path) -> io::Result<File> {
+    File::options().write(true).open(path)
 }
 
 /// The running verification's checksum, if the verification has passed this key.

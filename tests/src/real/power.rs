@@ -221,12 +221,12 @@ impl Disk {
 /// Ends an ext4 file system as a power cut does: its journal is not flushed, and all that is in memory stays there.
 fn shut_down(mount: &Path) -> io::Result<()> {
     // From the kernel's ext4.h: _IOR('X', 125, __u32), and the way that flushes nothing.
-    const EXT4_IOC_SHUTDOWN: libc::Ioctl = 0x8004_587d_u32 as libc::Ioctl;
+    const EXT4_IOC_SHUTDOWN: u32 = 0x8004_587d;
     let no_log_flush = 2_u32;
     let directory = fs::File::open(mount)?;
     #[expect(unsafe_code, reason = "the standard library knows nothing of file systems")]
     // SAFETY: the descriptor is open, and the call reads four bytes that outlive it.
-    let done = unsafe { libc::ioctl(directory.as_raw_fd(), EXT4_IOC_SHUTDOWN, &raw const no_log_flush) };
+    let done = unsafe { libc::ioctl(directory.as_raw_fd(), EXT4_IOC_SHUTDOWN as _, &raw const no_log_flush) };
     if done == 0 { Ok(()) } else { Err(io::Error::last_os_error()) }
 }
 

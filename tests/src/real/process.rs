@@ -172,6 +172,7 @@ impl Node {
         }
         command.envs(self.environment.iter().map(|(name, value)| (name, value)));
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(log).process_group(0);
+        #[cfg(target_os = "linux")]
         // SAFETY: one system call between fork and exec; it allocates nothing and touches nothing of this process.
         // Without it a test that is cut off would leave its nodes running.
         unsafe {
@@ -297,12 +298,20 @@ pub fn rss_bytes(process: u32) -> u64 {
 
 /// The processor time of a process in seconds, with that of its threads that have ended. `None` if it is gone.
 #[must_use]
+#[cfg(target_os = "linux")]
 pub fn processor_time(process: u32) -> Option<f64> {
     let (process, mut clock, mut time) = (i32::try_from(process).ok()?, 0, libc::timespec { tv_sec: 0, tv_nsec: 0 });
     // SAFETY: each call writes only to the local variable that it is given.
     let is_read =
         unsafe { libc::clock_getcpuclockid(process, &mut clock) == 0 && libc::clock_gettime(clock, &mut time) == 0 };
     is_read.then(|| time.tv_sec as f64 + time.tv_nsec as f64 / 1e9)
+}
+
+/// Only Linux has a clock for another process.
+#[must_use]
+#[cfg(not(target_os = "linux"))]
+pub fn processor_time(_process: u32) -> Option<f64> {
+    None
 }
 
 impl Drop for Node {

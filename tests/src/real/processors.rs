@@ -3,8 +3,10 @@
 #![allow(unsafe_code, reason = "the standard library knows nothing of processors")]
 
 /// This thread's original affinity, which is restored on drop.
+#[cfg(target_os = "linux")]
 pub struct Processors(libc::cpu_set_t);
 
+#[cfg(target_os = "linux")]
 impl Processors {
     /// Those of this thread.
     #[must_use]
@@ -28,10 +30,27 @@ impl Processors {
     }
 }
 
+#[cfg(target_os = "linux")]
 impl Drop for Processors {
     fn drop(&mut self) {
         // SAFETY: the call reads the set and changes this thread alone.
         unsafe { libc::sched_setaffinity(0, size_of::<libc::cpu_set_t>(), &raw const self.0) };
+    }
+}
+
+/// macOS keeps no thread on one processor.
+#[cfg(not(target_os = "linux"))]
+pub struct Processors;
+
+#[cfg(not(target_os = "linux"))]
+impl Processors {
+    #[must_use]
+    pub fn now() -> Self {
+        Self
+    }
+
+    pub fn only(&self, _processor: usize) -> bool {
+        false
     }
 }
 

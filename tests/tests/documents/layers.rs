@@ -2,7 +2,10 @@
 //!
 //! It reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
 
-use std::{collections::BTreeMap, path::Path};
+use std::{
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+};
 
 use allod_tests::process::root;
 
@@ -28,7 +31,7 @@ pub const CRATES: [&str; 10] = [
 
 fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
     let mut imports = Imports::new();
-    read(&root().join(name).join("src"), &[], layer, &mut imports);
+    read(&root().join(name).join("src/lib.rs"), &[], layer, &mut imports);
     assert!(!imports.is_empty(), "the imports of {name} were not found");
     imports
 }
@@ -54,28 +57,44 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
     }
 }
 
-/// Adds the imports of a module and of the modules that it declares.
-fn read(src: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mut Imports) {
-    let file = if module.is_empty() { "lib.rs".to_owned() } else { module.join("/") + ".rs" };
-    let text = std::fs::read_to_string(src.join(&file)).expect("a module has a file");
-    let (mut lines, mut code) = (text.lines(), String::new());
-    let mut used = Vec::new();
+/// A file's lines without its tests and comments, and each module that it declares with its file. A module may have one
+/// file for each system.
+pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
+    let text = std::fs::read_to_string(file).expect("a module has a file");
+    let folder = if file.ends_with("lib.rs") { file.with_file_name("") } else { file.with_extension("") };
+    let (mut lines, mut code, mut modules, mut files) = (text.lines(), Vec::new(), Vec::new(), Vec::new());
     while let Some(line) = lines.next() {
         if line == "#[cfg(test)]" {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
         } else if let [.., "mod", child, ""] = line.split([' ', ';']).collect::<Vec<_>>()[..] {
-            let child = [module, &[child]].concat();
-            read(src, &child, layer, imports);
-            used.push(child);
+            if files.is_empty() {
+                files.push(folder.join(child).with_extension("rs"));
+            }
+            modules.extend(files.drain(..).map(|file| (child.to_owned(), file)));
         } else if !line.trim_start().starts_with("//") {
-            code.extend([line, " "]);
+            let named =
+                line.strip_prefix("#[cfg_attr(").and_then(|rest| rest.split_once("path = \"")?.1.split('"').next());
+            files.extend(named.map(|named| file.with_file_name(named)));
+            code.push(line.to_owned());
         }
+    }
+    (code, modules)
+}
+
+/// Adds the imports of a module and of the modules that it declares.
+fn read(file: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mut Imports) {
+    let (code, modules) = code_and_modules(file);
+    let (code, mut used) = (code.join(" "), Vec::new());
+    for (child, file) in &modules {
+        let child = [module, &[child]].concat();
+        read(file, &child, layer, imports);
+        used.push(child);
     }
     for (start, _) in code.match_indices("crate::").chain(code.match_indices("super::")) {
         used.extend(paths(module, &code[start..]));
     }
     for path in used.iter().filter(|path| layer(path) != layer(module)) {
-        let import = format!("{file} uses {}", path.join("::"));
+        let import = format!("{} uses {}", file.display(), path.join("::"));
         imports.entry(layer(module)).or_default().entry(layer(path)).or_insert(import);
     }
 }

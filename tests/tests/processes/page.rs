@@ -248,7 +248,7 @@ fn enter(node: &Node) -> Http {
 
 #[test]
 fn another_user_is_refused_even_with_the_link_and_the_cookie() {
-    if allod_platform::home::own_user() != 0 {
+    if allod_platform::home::own_user().0 != "0" {
         return println!("skipped: only root can be another user");
     }
     if !has_tool("curl") {
@@ -267,6 +267,26 @@ fn another_user_is_refused_even_with_the_link_and_the_cookie() {
     let statuses: Vec<u16> = answers.lines().filter(|line| line.contains("HTTP/1.1")).map(status).collect();
     assert!(statuses.len() > 40 && statuses.iter().all(|status| *status == 403), "{answers}");
     assert!(fetch(0, std::slice::from_ref(&door.link)).contains("set-cookie"));
+}
+
+#[test]
+fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
+    if !Command::new("unshare").args(["--mount", "true"]).status().is_ok_and(|status| status.success()) {
+        return println!("skipped: only root can hide /proc");
+    }
+    let world = World::new(Engine::Sled);
+    let mut alice = world.home("alice", "person");
+    let defences = |alice: &Node| {
+        let checks = alice.does("doctor")["checks"].as_array().unwrap().clone();
+        let checks = checks.iter().filter(|check| check["name"] == "defences");
+        Vec::from_iter(checks.map(|check| format!("{} {}", check["ok"], check["id"].as_str().unwrap())))
+    };
+    assert_eq!(defences(&alice), ["true doctor-defences-ok"]);
+    let hide = "mount -t tmpfs none /proc && exec \"$0\" \"$@\"";
+    alice.inside = ["unshare", "--mount", "sh", "-c", hide].map(str::to_owned).into();
+    alice.start();
+    assert!(alice.refused("open").attempt.contains("mount /proc"));
+    assert_eq!(defences(&alice), ["false node-caller-unknown", "false node-reader-not-started"]);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use std::{
 use crate::{
     models,
     shell::{self, Done, built, cargo, command, root},
+    systems,
 };
 
 /// One check that can be run by itself.
@@ -17,11 +18,15 @@ pub struct Part {
     run: fn() -> Done,
 }
 
-pub static PARTS: [Part; 8] = [
+pub static PARTS: [Part; 12] = [
     Part { name: "links", about: "Checks the links in the code's documentation.", run: links },
     Part { name: "older", about: "Runs the story with the kept binary on either side.", run: older },
     Part { name: "properties", about: "Tries 20,000 new cases of each property.", run: properties },
     Part { name: "browser", about: "Runs the long forms of the browser tests.", run: browser },
+    Part { name: "windows", about: "Installs the MSI under Wine, and does the whole job.", run: systems::windows },
+    Part { name: "arm", about: "Does the whole job with the arm64 package under qemu.", run: systems::arm },
+    Part { name: "macos", about: "Checks that the workspace compiles for macOS.", run: systems::macos },
+    Part { name: "wasm", about: "Checks the vectors in WebAssembly.", run: systems::wasm },
     Part { name: "lives", about: "Simulates 10,000 new lives.", run: lives },
     Part { name: "faults", about: "Runs the long form of each fault.", run: || ours("faults", "--soak") },
     Part { name: "planted", about: "Checks that the tests catch each planted bug.", run: || ours("planted", "") },

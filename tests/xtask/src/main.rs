@@ -5,6 +5,7 @@ mod long;
 mod models;
 mod package;
 mod shell;
+mod systems;
 mod test;
 
 use std::{env, process::ExitCode};
@@ -17,8 +18,10 @@ Usage: cargo xtask TASK
   test                  Runs the tests, and ends by naming what it had to skip.
                         If CI is set, a test that lacks a tool or a permission fails the run.
   lint                  Checks the format, the width of lines, the dependencies (with cargo-deny) and clippy's lints.
+  systems               Checks node/platform for Windows and macOS, and the two lower crates for WebAssembly.
   long [PART…]          Runs the checks that take too long for every change. All of them take many hours.
   package [--no-build]  Makes a .deb, a .tar.gz and their checksums in target/package.
+  release               Makes those, the same for arm64, and the installer for Windows. It installs their tools.
 
 The parts of `long`:";
 
@@ -38,6 +41,8 @@ fn run(words: &[&str]) -> Done {
     match words {
         ["test"] => test::run(),
         ["lint"] => lint::run(),
+        ["systems"] => systems::check(),
+        ["release"] => systems::release(),
         [] | ["help"] | [.., "--help" | "-h"] => {
             println!("{HELP}");
             long::PARTS.iter().for_each(|part| println!("  {:<22}{}", part.name, part.about));

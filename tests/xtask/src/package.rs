@@ -1,4 +1,4 @@
-//! `package` makes a `.deb`, a `.tar.gz` and their checksums from the release build, with the usual tools of Linux.
+//! Makes packages and their checksums from optimised builds, with the usual tools of Linux.
 
 use std::{
     env,
@@ -26,36 +26,113 @@ const COMPLETIONS: [(&str, &str); 3] = [
     ("fish", "share/fish/vendor_completions.d/allod.fish"),
 ];
 
-pub fn run() -> Done {
-    let out = shell::target().join("package");
-    let (tree, usr) = (out.join("tree"), out.join("tree/usr"));
-    shell::empty_folder(&out)?;
-    install_program(&usr)?;
-    install_files(&usr)?;
-    // The modes must not depend on the umask of whoever makes the package.
-    shell::run(command("chmod", "-R u=rwX,go=rX").arg(&tree))?;
-    let version = output(&mut command(built("allod"), "--version"))?;
-    let version = version.split_whitespace().nth(1).ok_or("allod does not tell its version.")?;
-    let mut made = vec![format!("allod-{version}-{}.tar.gz", env::consts::ARCH)];
-    shell::run(
-        command("tar", "--owner=0 --group=0 --sort=name -czf").arg(out.join(&made[0])).arg(".").current_dir(usr),
-    )?;
-    if shell::has_tool("dpkg-deb") {
-        made.push(make_deb(&out, version)?);
-    } else {
-        println!("dpkg-deb is not installed, so only the .tar.gz was made.");
-    }
-    fs::remove_dir_all(tree)?;
-    let sums = output(command("sha256sum", "").args(made).current_dir(&out))?;
-    println!("{sums}");
-    Ok(fs::write(out.join("SHA256SUMS"), sums + "\n")?)
+/// The project's files from which the installer for Windows is made.
+const IN_INSTALLER: [&str; 6] = [
+    "node/package/allod.wxs",
+    "node/package/allod.ico",
+    "README.md",
+    "LICENSE-MIT",
+    "LICENSE-APACHE",
+    "node/formats/src/payee/brands/LICENSE-open.md",
+];
+
+const PATH_QUERIES: [&str; 4] = [
+    "CREATE TABLE `Environment` (`Environment` CHAR(72) NOT NULL, `Name` CHAR(255) NOT NULL LOCALIZABLE, \
+     `Value` CHAR(255) LOCALIZABLE, `Component_` CHAR(72) NOT NULL PRIMARY KEY `Environment`)",
+    "INSERT INTO `Environment` (`Environment`, `Name`, `Value`, `Component_`) \
+     VALUES ('Path', '=-Path', '[~];[INSTALLDIR]', 'Program')",
+    "INSERT INTO `InstallExecuteSequence` (`Action`, `Sequence`) VALUES ('RemoveEnvironmentStrings', 3300)",
+    "INSERT INTO `InstallExecuteSequence` (`Action`, `Sequence`) VALUES ('WriteEnvironmentStrings', 5200)",
+];
+
+/// A processor for which Linux packages are made.
+pub struct Machine {
+    /// Its name for `uname`.
+    name: &'static str,
+    /// Its name for Debian, unless it is this computer's.
+    debian: Option<&'static str>,
+    strip: &'static str,
 }
 
-/// Installs the program, and the manual pages and completions that it writes.
-fn install_program(usr: &Path) -> Done {
+pub const OWN: Machine = Machine { name: env::consts::ARCH, debian: None, strip: "strip" };
+pub const ARM: Machine = Machine { name: "aarch64", debian: Some("arm64"), strip: "aarch64-linux-gnu-strip" };
+
+/// Makes the packages for this computer.
+pub fn run() -> Done {
+    let out = Out::new()?;
+    out.for_linux(&built("allod"), &OWN)?;
+    out.finish()
+}
+
+/// The folder `target/package`, while packages are made in it.
+pub struct Out {
+    folder: PathBuf,
+    version: String,
+}
+
+impl Out {
+    /// Empties the folder. This computer's own program must be built, since it writes the manual for all.
+    pub fn new() -> Done<Self> {
+        let folder = shell::target().join("package");
+        shell::empty_folder(&folder)?;
+        let version = output(&mut command(built("allod"), "--version"))?;
+        let version = version.split_whitespace().nth(1).ok_or("allod does not tell its version.")?.to_owned();
+        Ok(Self { folder, version })
+    }
+
+    /// Makes a `.tar.gz`, and a `.deb` if the tool for it is there. Returns that one's path.
+    pub fn for_linux(&self, program: &Path, machine: &Machine) -> Done<Option<PathBuf>> {
+        let (tree, usr) = (self.folder.join("tree"), self.folder.join("tree/usr"));
+        install(program, usr.join("bin/allod"))?;
+        shell::run(command(machine.strip, "").arg(usr.join("bin/allod")))?;
+        install_manual(&usr)?;
+        install_files(&usr)?;
+        // The modes must not depend on the umask of whoever makes the package.
+        shell::run(command("chmod", "-R u=rwX,go=rX").arg(&tree))?;
+        let archive = self.folder.join(format!("allod-{}-{}.tar.gz", self.version, machine.name));
+        shell::run(command("tar", "--owner=0 --group=0 --sort=name -czf").arg(archive).arg(".").current_dir(usr))?;
+        let deb = shell::has_tool("dpkg-deb").then(|| make_deb(&self.folder, &self.version, machine)).transpose()?;
+        if deb.is_none() {
+            println!("dpkg-deb is not installed, so only the .tar.gz was made.");
+        }
+        fs::remove_dir_all(tree)?;
+        Ok(deb)
+    }
+
+    /// Makes the installer of the two programs in this folder, and returns its path.
+    pub fn for_windows(&self, programs: &Path) -> Done<PathBuf> {
+        let (tree, installer) = (self.folder.join("tree"), self.folder.join(format!("allod-{}-x64.msi", self.version)));
+        for program in ["allod.exe", "allodw.exe"] {
+            install(programs.join(program), tree.join(program))?;
+            shell::run(command("x86_64-w64-mingw32-strip", "").arg(tree.join(program)))?;
+        }
+        install(licences()?.font, tree.join("LICENSE-DejaVu"))?;
+        for file in IN_INSTALLER {
+            install(file, tree.join(Path::new(file).file_name().unwrap_or_default()))?;
+        }
+        let mut wixl = command("wixl", &format!("-a x64 allod.wxs -D Version={} -o", self.version));
+        shell::run(wixl.arg(&installer).current_dir(&tree))?;
+        // wixl has no element for this table, which adds the folder to the user's PATH until Allod is removed.
+        let mut edit = command("msibuild", "");
+        edit.arg(&installer).args(PATH_QUERIES.iter().flat_map(|query| ["-q", query]));
+        shell::run(&mut edit)?;
+        fs::remove_dir_all(tree)?;
+        Ok(installer)
+    }
+
+    /// Writes and prints the checksums of all that was made.
+    pub fn finish(self) -> Done {
+        let made = shell::files(&self.folder)?;
+        let names = made.iter().filter_map(|file| file.file_name());
+        let sums = output(command("sha256sum", "").args(names).current_dir(&self.folder))?;
+        println!("{sums}");
+        Ok(fs::write(self.folder.join("SHA256SUMS"), sums + "\n")?)
+    }
+}
+
+/// Installs the manual pages and completions that the program writes.
+fn install_manual(usr: &Path) -> Done {
     let allod = |line: &str| command(built("allod"), &format!("--lang en {line}"));
-    install(built("allod"), usr.join("bin/allod"))?;
-    shell::run(command("strip", "").arg(usr.join("bin/allod")))?;
     let manual = usr.join("share/man/man1");
     fs::create_dir_all(&manual)?;
     output(allod("man --to").arg(&manual))?;
@@ -71,21 +148,33 @@ fn install_files(usr: &Path) -> Done {
     let documents = usr.join("share/doc/allod");
     // The guide keeps its path, so that the README's links to it work.
     shell::files(Path::new("docs/guide"))?.iter().try_for_each(|page| install(page, documents.join(page)))?;
-    // libdbus and a DejaVu font are compiled into the program, each under a licence of its own.
-    let metadata = output(&mut cargo("metadata --format-version 1 --locked --filter-platform host-tuple"))?;
-    install(source_of("libdbus-sys", &metadata)?.join("vendor/dbus/COPYING"), documents.join("LICENSE-libdbus"))?;
-    let fonts = shell::files(&source_of("dejavu", &metadata)?.join("assets"))?;
-    let licence = fonts.iter().find(|file| file.ends_with("LICENSE")).ok_or("The font has no licence file.")?;
-    install(licence, documents.join("LICENSE-DejaVu"))
+    let Licences { libdbus, font } = licences()?;
+    install(libdbus, documents.join("LICENSE-libdbus"))?;
+    install(font, documents.join("LICENSE-DejaVu"))
 }
 
-/// Makes a `.deb` of the folder `tree` in `out`, and returns its name.
-fn make_deb(out: &Path, version: &str) -> Done<String> {
-    let machine = output(&mut command("dpkg", "--print-architecture"))?;
-    let (size, libc) =
-        (output(command("du", "-sk tree/usr").current_dir(out))?, output(&mut command("ldd", "--version"))?);
+/// A DejaVu font is compiled into the program, and on Linux libdbus too. Each has a licence of its own.
+struct Licences {
+    libdbus: PathBuf,
+    font: PathBuf,
+}
+
+fn licences() -> Done<Licences> {
+    let metadata = output(&mut cargo("metadata --format-version 1 --locked --filter-platform host-tuple"))?;
+    let fonts = shell::files(&source_of("dejavu", &metadata)?.join("assets"))?;
+    let font = fonts.into_iter().find(|file| file.ends_with("LICENSE")).ok_or("The font has no licence file.")?;
+    Ok(Licences { libdbus: source_of("libdbus-sys", &metadata)?.join("vendor/dbus/COPYING"), font })
+}
+
+/// Makes a `.deb` of the folder `tree` in `out`.
+fn make_deb(out: &Path, version: &str, machine: &Machine) -> Done<PathBuf> {
+    let own = || output(&mut command("dpkg", "--print-architecture"));
+    let machine = machine.debian.map_or_else(own, |name| Ok(name.to_owned()))?;
+    let size = output(command("du", "-sk tree/usr").current_dir(out))?;
     let size = size.split_whitespace().next().ok_or("du does not tell a size.")?;
-    let libc = libc.lines().next().and_then(|line| line.rsplit(' ').next()).ok_or("ldd does not tell its version.")?;
+    let needed = output(command("readelf", "-V tree/usr/bin/allod").current_dir(out))?;
+    let minors = needed.split("Name: GLIBC_2.").skip(1).filter_map(|rest| rest.split(['.', ' ']).next()?.parse().ok());
+    let libc: u32 = minors.max().ok_or("The program names no version of the C library.")?;
     let control = format!(
         "Package: allod
 Version: {version}
@@ -94,7 +183,7 @@ Maintainer: The Allod project
 Section: utils
 Priority: optional
 Installed-Size: {size}
-Depends: libc6 (>= {libc}), libgcc-s1
+Depends: libc6 (>= 2.{libc}), libgcc-s1
 Recommends: xdg-utils, www-browser
 Description: Records about yourself, lent field by field, until you say stop
  A person runs Allod, and a company runs the same program. There is no server
@@ -107,7 +196,7 @@ Description: Records about yourself, lent field by field, until you say stop
     shell::run(command("chmod", "644 tree/DEBIAN/control").current_dir(out))?;
     let name = format!("allod_{version}_{machine}.deb");
     output(command("dpkg-deb", "-Zgzip --root-owner-group --build tree").arg(&name).current_dir(out))?;
-    Ok(name)
+    Ok(out.join(name))
 }
 
 /// The folder of a dependency's source, by the output of `cargo metadata`.

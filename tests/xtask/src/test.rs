@@ -58,6 +58,16 @@ pub fn run() -> Done {
     for log in shell::files(logs)? {
         printed += &String::from_utf8_lossy(&fs::read(log)?);
     }
+    // The end of a long log is what gets read, so each failure's message is repeated there.
+    let lines = Vec::from_iter(
+        printed
+            .split("\nfailures:\n")
+            .skip(1)
+            .flat_map(|part| part.lines().take_while(|line| !line.starts_with("test result: "))),
+    );
+    for (at, _) in lines.iter().enumerate().filter(|(_, line)| line.contains(" panicked at ")) {
+        lines.iter().skip(at).take(5).for_each(|line| println!("{line:.400}"));
+    }
     let skipped = skipped(&printed);
     if !skipped.is_empty() {
         println!("Some tests did not run to their end:");

@@ -102,7 +102,7 @@ pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Fai
 /// Those of the two files that other users of this machine can read.
 #[must_use]
 pub fn open_to_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
-    let is_open = |path: &&Path| path.metadata().is_ok_and(|about| allod_platform::file::others_can_read(&about));
+    let is_open = |path: &&Path| allod_platform::file::others_can_read(path);
     [url_file, secret_file].into_iter().filter(is_open).map(Path::to_owned).collect()
 }
 

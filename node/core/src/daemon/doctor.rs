@@ -9,7 +9,8 @@ use std::{
 
 use allod_network::{any_public, only_here, ports};
 use allod_platform::{
-    file::mode_if_shared,
+    defences::{self, Gap},
+    file,
     home::{HomeError, confirm_private},
     process, rng,
 };
@@ -178,13 +179,13 @@ fn home(home: &Path) -> Check {
     const NAME: &str = "home";
     match confirm_private(home) {
         Ok(()) => {}
-        Err(HomeError::OpenToOthers { path, mode }) => return open_to_others(NAME, &path, mode),
+        Err(HomeError::OpenToOthers { path, access }) => return open_to_others(NAME, &path, access),
         Err(other) => return Check::bad(NAME, "doctor-home-odd").text("detail", other.to_string()),
     }
-    for file in [vault_file::FILE, config::FILE, super::SOCKET] {
-        let path = home.join(file);
-        if let Some(mode) = path.metadata().ok().as_ref().and_then(mode_if_shared) {
-            return open_to_others(NAME, &path, mode);
+    for name in [vault_file::FILE, config::FILE, super::SOCKET] {
+        let path = home.join(name);
+        if let Some(access) = file::shared(&path) {
+            return open_to_others(NAME, &path, access);
         }
     }
     closed(home).unwrap_or_else(|| Check::ok(NAME, "doctor-home-ok"))
@@ -196,8 +197,8 @@ fn closed(home: &Path) -> Option<Check> {
     Some(Check::bad("home", "doctor-home-closed").text("detail", refused.to_string()))
 }
 
-fn open_to_others(name: &'static str, path: &Path, mode: u32) -> Check {
-    Check::bad(name, "doctor-home-open").text("path", path.display().to_string()).text("mode", format!("{mode:o}"))
+fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
+    Check::bad(name, "doctor-home-open").text("path", path.display().to_string()).text("mode", access)
 }
 
 fn vault(file: &vault_file::VaultFile) -> Check {
@@ -372,6 +373,25 @@ fn doubted(peers: &[PeerView], wanted: impl Fn(&str) -> bool) -> Option<Check> {
         check.facts.extend(doubt.at.map(|at| ("at", Fact::Time(at))));
         Some(check)
     })
+}
+
+/// Tries the defences that depend on the system, and names each that is absent. It starts a reader, and blocks.
+#[must_use]
+pub fn examine_defences() -> Vec<Check> {
+    const NAME: &str = "defences";
+    let check = |gap| match gap {
+        Gap::CallerUnknown => Check::bad(NAME, "node-caller-unknown"),
+        Gap::NoReader => Check::bad(NAME, "node-reader-not-started"),
+        // The person can do nothing about these, so they are reported but pass.
+        Gap::ReaderReads => Check::ok(NAME, "doctor-gap-reads"),
+        Gap::ReaderWrites => Check::ok(NAME, "doctor-gap-writes"),
+        Gap::ReaderConnects => Check::ok(NAME, "doctor-gap-connects"),
+        Gap::ReaderStarts => Check::ok(NAME, "doctor-gap-starts"),
+        Gap::ReaderGrows => Check::ok(NAME, "doctor-gap-grows"),
+        Gap::MemoryOpen => Check::ok(NAME, "doctor-gap-memory"),
+    };
+    let checks = Vec::from_iter(defences::gaps().into_iter().map(check));
+    if checks.is_empty() { vec![Check::ok(NAME, "doctor-defences-ok")] } else { checks }
 }
 
 fn memory() -> Check {

@@ -125,8 +125,8 @@ impl Unfinished {
 
     /// Deletes everything that was created, and ignores errors.
     pub(super) fn give_up(self) {
-        let dir = self.home.dir();
-        if clear(dir).is_ok() && fs::remove_file(dir.join(LOCK)).is_ok() && !self.found {
+        let dir = self.home.dir().to_owned();
+        if clear(&dir).is_ok() && self.home.remove_lock().is_ok() && !self.found {
             let _ = fs::remove_dir(dir);
         }
     }
@@ -208,7 +208,7 @@ fn shown(path: &Path) -> String {
     path.display().to_string()
 }
 
-/// Checks that the path is short enough for a Unix socket.
+/// Checks that the path is short enough for a socket.
 pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
     if path.as_os_str().len() <= local_socket::PATH_MAX_BYTES {
         return Ok(());
@@ -418,7 +418,7 @@ mod tests {
         let dir = outside.path().join("allod");
         fs::create_dir(&dir).unwrap();
         fs::set_permissions(&dir, fs::Permissions::from_mode(0o755)).unwrap();
-        if std::os::unix::fs::chown(&dir, Some(allod_platform::home::own_user() + 1), None).is_err() {
+        if std::os::unix::fs::chown(&dir, Some(54_321), None).is_err() {
             println!("skipped: only root can give a directory away");
             return;
         }

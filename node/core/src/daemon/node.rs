@@ -217,7 +217,9 @@ impl Node {
                 Settings::let_others_reach(&self.home, own.unwrap_or_else(|| ports::free(&mut rng())))?;
             }
             let (done, listens) = oneshot::channel();
-            let command = NetworkCommand::Listen { addresses: Settings::load(&self.home)?.listens(), done };
+            let addresses = allod_network::ports::servable(Settings::load(&self.home)?.listens());
+            let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
+            let command = NetworkCommand::Listen { addresses, done };
             self.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
             listens
                 .await
@@ -227,7 +229,8 @@ impl Node {
             let reaches = |addresses: &[String], kind: &str| {
                 addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))
             };
-            let both = |addresses: &[String]| reaches(addresses, "/tcp/") && reaches(addresses, "/quic-v1");
+            let both =
+                |addresses: &[String]| reaches(addresses, "/tcp/") && (!has_quic || reaches(addresses, "/quic-v1"));
             self.listening.until(both, LISTENING_WITHIN).await;
         }
         Ok(self.listening.get())

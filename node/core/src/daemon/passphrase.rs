@@ -80,17 +80,17 @@ pub fn set_by_phrase(
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let refused = |detail: String| NodeRefusal::PassphraseFile { path: path.display().to_string(), detail };
     let bytes = read_bytes(path).map_err(|error| refused(error.to_string()))?;
-    let text = std::str::from_utf8(&bytes).map_err(|_| refused("it is not UTF-8".to_owned()))?;
-    let line = text.strip_suffix('\n').unwrap_or(text);
+    let text = allod_platform::file::secret_text(&bytes).ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
+    let line = text.strip_suffix('\n').unwrap_or(&text);
     let line = line.strip_suffix('\r').unwrap_or(line);
     if has_valid_length(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
 }
 
-/// Reads at most the longest passphrase and a line end.
+/// Reads at most the longest passphrase and a line end, in UTF-16 with its mark.
 fn read_bytes(path: &Path) -> io::Result<Zeroizing<Vec<u8>>> {
     // The buffer never grows, since reallocating would leave a copy behind.
-    let mut bytes = Zeroizing::new(Vec::with_capacity(PASSPHRASE_MAX_BYTES + 3));
-    File::open(path)?.take(PASSPHRASE_MAX_BYTES as u64 + 2).read_to_end(&mut bytes)?;
+    let mut bytes = Zeroizing::new(Vec::with_capacity(2 * PASSPHRASE_MAX_BYTES + 9));
+    File::open(path)?.take(2 * PASSPHRASE_MAX_BYTES as u64 + 8).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 

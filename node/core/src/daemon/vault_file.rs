@@ -3,7 +3,7 @@
 //! While the engine runs, it holds the only open vault. The file is always replaced atomically and durably, so that a
 //! rotated key can't come back.
 //!
-//! Without its vault a home is lost. So a running node holds the file open, and writes it again if it is removed.
+//! Without its vault a home is lost. So a running node keeps its content at hand, and writes it again if it is removed.
 //!
 //! A home on PostgreSQL has no such file. Its vault comes with the takeover, and is replaced in the shard's row.
 
@@ -48,7 +48,7 @@ pub struct VaultFile {
     path: PathBuf,
     /// The home directory as it was at the start, if it could be opened.
     place: Option<Pinned>,
-    /// The current file, held open. The mutex also serialises replacements.
+    /// The current file. The mutex also serialises replacements.
     newest: Mutex<Option<Pinned>>,
     in_database: Option<InDatabase>,
 }
@@ -173,7 +173,7 @@ impl VaultFile {
         if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
             return Ok(false);
         }
-        match (Pinned::of(&self.path), &*newest) {
+        match (Pinned::with_content(&self.path), &*newest) {
             (Err(error), Some(removed)) if error.kind() == io::ErrorKind::NotFound => {
                 let bytes = removed.content().map_err(|error| self.io(&error))?;
                 *newest = self.write(&bytes, None)?;
@@ -190,7 +190,7 @@ impl VaultFile {
         self.newest.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Writes the file and returns it open. If file descriptors run out, it closes `spared` and retries.
+    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spared` and retries.
     fn write(&self, bytes: &[u8], mut spared: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
             let home = self.home().display().to_string();
@@ -206,7 +206,7 @@ impl VaultFile {
                 thread::sleep(Duration::from_millis(25));
             }
         }
-        Ok(Pinned::of(&self.path).ok())
+        Ok(Pinned::with_content(&self.path).ok())
     }
 
     fn io(&self, error: &io::Error) -> Failure {

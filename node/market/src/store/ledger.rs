@@ -35,7 +35,7 @@ const BUSY_WAIT: Duration = Duration::from_secs(20);
 /// `secure_delete` overwrites what is removed, so that the file does not keep closed wishes and old messages.
 const SETTINGS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;
     PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
-    PRAGMA temp_store = MEMORY;";
+    PRAGMA temp_store = MEMORY; PRAGMA fullfsync = ON;";
 
 pub(crate) struct Ledger {
     db: Connection,

@@ -18,6 +18,7 @@ use super::{
     Job,
     frames::{DATA, END, WANT, read_head, write_frame},
     limits::BLOCK_MAX_BYTES,
+    probe::PROBE,
     system,
 };
 
@@ -36,7 +37,7 @@ const JUMP_BLOCK_BYTES: u32 = 16 * 1024;
 pub fn serve(jobs: &[&Job], name: &str) -> ! {
     // The message of a panic may hold a value.
     std::panic::set_hook(Box::new(|_| ()));
-    let job = jobs.iter().find(|job| job.name == name);
+    let job = jobs.iter().copied().chain([&PROBE]).find(|job| job.name == name);
     let outcome = job.map(|job| std::panic::catch_unwind(|| work(job)));
     if matches!(outcome, Some(Ok(Err(error))) if error.kind() == io::ErrorKind::OutOfMemory) {
         let _ = writeln!(io::stderr(), "{OUT_OF_MEMORY} a buffer failed");

@@ -18,7 +18,7 @@ pub(super) const BLOCK_MAX_BYTES: u32 = 512 * 1024;
 /// The resources that a job may use for one file.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// The child's address space, of which the program itself takes up to 200 MiB.
+    /// The child's memory. On Linux that is its address space, of which the program itself takes up to 200 MiB.
     pub memory_bytes: Allowance,
     /// The processor time. It must suffice for an unoptimised build on a slow machine.
     pub processor_seconds: Allowance,

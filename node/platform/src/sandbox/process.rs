@@ -1,4 +1,4 @@
-//! Starts sandbox children, limits their time, and kills them.
+//! Starts sandbox children, limits their time and memory, and kills them.
 
 use std::{
     io::{self, BufReader, Read, Write},
@@ -86,6 +86,9 @@ struct Process {
     socket: Socket,
     watch: Watch,
     processor_most: Duration,
+    memory_most_bytes: u64,
+    /// When its memory was last looked at.
+    weighed: Instant,
     verdict: Option<Stopped>,
     /// The thread that started the child waits until this is dropped.
     _starter: mpsc::Sender<()>,
@@ -93,19 +96,29 @@ struct Process {
 }
 
 impl Process {
-    fn start(job: &'static Job) -> io::Result<Self> {
+    fn start(job: &'static Job, memory_most_bytes: u64) -> io::Result<Self> {
         let slot = job.slots.take(job.limits.children);
         let ((tell, started), (starter, dropped)) = (mpsc::channel(), mpsc::channel());
         // The child dies with the thread that starts it, and a pool's threads come and go.
         thread::Builder::new().name("sandbox".to_owned()).stack_size(256 * 1024).spawn(move || {
             let as_test = SERVING_TEST.get().map(|test| ["--exact", test, "--nocapture", "--test-threads=1"]);
             let arguments: Vec<&str> = as_test.into_iter().flatten().chain([super::VERB, job.name]).collect();
-            let _ = tell.send(system::spawn(&arguments));
+            let _ = tell.send(system::spawn(&arguments, memory_most_bytes));
             let _ = dropped.recv();
         })?;
         let (child, socket) = started.recv().map_err(io::Error::other)??;
-        let (watch, processor_most) = (Watch::default(), Duration::ZERO);
-        Ok(Self { child, socket, watch, processor_most, verdict: None, _starter: starter, _slot: slot })
+        let (watch, processor_most, weighed) = (Watch::default(), Duration::ZERO, Instant::now());
+        let (verdict, _starter, _slot) = (None, starter, slot);
+        Ok(Self { child, socket, watch, processor_most, memory_most_bytes, weighed, verdict, _starter, _slot })
+    }
+
+    /// Looks at the child's memory once in a [`TICK`], since not every system refuses it more than its limit.
+    fn is_too_large(&mut self) -> bool {
+        if self.weighed.elapsed() < TICK {
+            return false;
+        }
+        self.weighed = Instant::now();
+        system::resident_bytes(&self.child) > self.memory_most_bytes
     }
 
     fn watched(&mut self, mut call: impl FnMut(&mut Socket) -> io::Result<usize>) -> io::Result<usize> {
@@ -117,6 +130,8 @@ impl Process {
                 self.verdict = Some(Stopped::NotStarted);
             } else if !self.watch.allows(began.elapsed(), system::processor_time(&self.child), self.processor_most) {
                 self.verdict = Some(Stopped::Time);
+            } else if self.is_too_large() {
+                self.verdict = Some(Stopped::Memory);
             } else if !outcome.as_ref().is_err_and(|error| matches!(error.kind(), Interrupted | TimedOut | WouldBlock))
             {
                 return outcome;
@@ -166,10 +181,12 @@ impl Lease {
         let mut known = locked(&idle.0).take();
         // If the idle child has died, the next file is not to blame and gets a new one.
         known.take_if(|process| !matches!(process.get_mut().child.try_wait(), Ok(None)));
-        let is_new = known.is_none();
+        let (is_new, memory_bytes) = (known.is_none(), job.limits.memory_bytes.of(size_bytes));
         let mut process = match known {
             Some(process) => process,
-            None => BufReader::with_capacity(64 * 1024, Process::start(job).map_err(|_| Stopped::NotStarted)?),
+            None => {
+                BufReader::with_capacity(64 * 1024, Process::start(job, memory_bytes).or(Err(Stopped::NotStarted))?)
+            }
         };
         let processor_before = system::processor_time(&process.get_ref().child);
         process.get_mut().watch = Watch { processor_before, ..Watch::default() };
@@ -177,7 +194,7 @@ impl Lease {
         lease.allow_for(size_bytes);
         if is_new {
             // The child has seen no file yet, so its answer can be trusted.
-            let (memory, mut answer) = (job.limits.memory_bytes.of(size_bytes).to_le_bytes(), [0]);
+            let (memory, mut answer) = (memory_bytes.to_le_bytes(), [0]);
             lease.write_all(&memory).and_then(|()| lease.read_exact(&mut answer)).map_err(|_| lease.why_broken())?;
             if answer == [UNCONFINED] {
                 return Err(Stopped::NotStarted);

@@ -1,12 +1,8 @@
 //! Tests of the sandbox with misbehaving children and forged streams.
 
 use std::{
-    fs::File,
     hint::black_box,
     io::{Cursor, SeekFrom},
-    net::UdpSocket,
-    os::unix::net::UnixStream,
-    process::Command,
     sync::atomic::{AtomicUsize, Ordering},
     time::Duration,
 };
@@ -17,6 +13,7 @@ use super::{
     process::Watch,
     *,
 };
+use crate::defences::{Gap, gaps};
 
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(1_024 * MIB),
@@ -37,7 +34,12 @@ fn obey(parent: &Parent) -> io::Result<()> {
             let read = file.seek(SeekFrom::Start(700_000)).and_then(|_| file.read_to_end(&mut tail));
             parent.send_json(&read.ok())
         }
-        "allocate" => parent.send(&black_box(vec![1; 2_048 * MIB as usize])[..1]),
+        "allocate" => {
+            // Where the system gives it, the node must get the time to see that.
+            let taken = black_box(vec![1; 1_100 * MIB as usize]);
+            std::thread::sleep(4 * TICK);
+            parent.send(&taken[..1])
+        }
         "reserve" => Ok(black_box(Vec::<u8>::new()).try_reserve(2_048 * MIB as usize)?),
         "spin" => loop {
             black_box(());
@@ -46,14 +48,9 @@ fn obey(parent: &Parent) -> io::Result<()> {
             parent.send(&[])?;
         },
         "recurse" => parent.send(&[recurse(0)]),
-        "escape" => parent.send_json(&[
-            File::open("/etc/passwd").is_ok(),
-            std::fs::read_dir("/").is_ok(),
-            UdpSocket::bind("127.0.0.1:0").is_ok(),
-            UnixStream::pair().is_ok(),
-            Command::new("/bin/true").status().is_ok(),
-            std::env::vars_os().next().is_some(),
-        ]),
+        "variables" => parent.send_json(&std::env::var_os("CARGO_MANIFEST_DIR").or(std::env::var_os("HOME")).is_some()),
+        #[cfg(target_os = "linux")]
+        "escape" => parent.send_json(&[std::fs::read_dir("/").is_ok(), std::os::unix::net::UnixStream::pair().is_ok()]),
         _ => panic!("as ordered"),
     }
 }
@@ -70,6 +67,10 @@ fn answer(sandbox: &Sandbox, order: &str) -> Result<String, Stopped> {
     Ok(String::from_utf8(all).unwrap())
 }
 
+fn is_wine() -> bool {
+    cfg!(windows) && std::env::var_os("WINELOADER").is_some()
+}
+
 /// Each test that starts a child calls this first.
 fn serving() {
     start_children_as_test("sandbox::tests::a_child_reaches_no_file_socket_program_or_variable", &[&OBEDIENT, &SINGLE]);
@@ -78,7 +79,20 @@ fn serving() {
 #[test]
 fn a_child_reaches_no_file_socket_program_or_variable() {
     serving();
-    assert_eq!(answer(&Sandbox::of(&OBEDIENT), "escape").unwrap(), "[false,false,false,false,false,false]");
+    let (found, sandbox) = (gaps(), Sandbox::of(&OBEDIENT));
+    // Wine enforces neither the limits of a job nor an integrity level.
+    let expected: &[Gap] = match crate::SYSTEM {
+        "linux" => &[],
+        "macos" => &[Gap::ReaderGrows],
+        _ if !is_wine() => &[Gap::ReaderReads, Gap::ReaderConnects],
+        _ => &[Gap::ReaderReads, Gap::ReaderWrites, Gap::ReaderConnects, Gap::ReaderStarts, Gap::ReaderGrows],
+    };
+    assert!(found.iter().all(|gap| expected.contains(gap) || cfg!(windows) && *gap == Gap::MemoryOpen), "{found:?}");
+    assert_eq!(found.contains(&Gap::ReaderReads), cfg!(windows), "a gap is seen where there is one");
+    assert_eq!(answer(&sandbox, "variables").unwrap(), "false");
+    if cfg!(target_os = "linux") {
+        assert_eq!(answer(&sandbox, "escape").unwrap(), "[false,false]");
+    }
 }
 
 #[test]
@@ -93,6 +107,11 @@ fn each_limit_stops_a_child_and_the_next_file_gets_a_new_one() {
         ("panic", Stopped::Crashed),
         ("recurse", Stopped::Crashed),
     ] {
+        // Under Wine a thread without stack hangs, and is ended for standing still.
+        let is_other = order == "recurse" && is_wine() || order == "reserve" && gaps().contains(&Gap::ReaderGrows);
+        if is_other {
+            continue;
+        }
         assert_eq!([answer(&sandbox, "count").unwrap(), answer(&sandbox, "count").unwrap()], ["0", "1"], "{order}");
         assert_eq!(answer(&sandbox, order), Err(why), "{order}");
     }

@@ -314,8 +314,7 @@ pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
     if crate::page::Page::beside(api).uses_keyring() {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
-    let service =
-        Autostart::of(node.home(), &node.settings().node).and_then(|entry| std::fs::read_to_string(entry.file).ok());
+    let service = Autostart::of(node.home(), &node.settings().node).and_then(|entry| entry.text());
     if node.gate().from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
         return Err(NodeRefusal::AgentFile {}.into());
     }

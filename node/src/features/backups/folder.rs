@@ -4,8 +4,7 @@
 //! holds the backup's time, so there is no list that could disagree with the folder.
 
 use std::{
-    fs::{self, File},
-    io,
+    fs, io,
     path::{Path, PathBuf},
     time::Duration,
 };
@@ -70,10 +69,10 @@ impl Folder {
             .prefix(part.file_name().unwrap_or_default())
             .rand_bytes(0)
             .tempfile_in(&self.path)?;
+        // A disk without rights, such as a memory stick, may refuse this. The backup is encrypted all the same.
+        let _ = allod_platform::file::make_private(file.as_file(), &part);
         io::copy(&mut made.file, &mut file)?;
-        file.as_file().sync_all()?;
-        file.persist(self.file(made.about.at)?)?;
-        File::open(&self.path)?.sync_all()
+        allod_platform::home::persist(file, &self.file(made.about.at)?, true)
     }
 
     fn file(&self, at: Timestamp) -> io::Result<PathBuf> {

@@ -62,7 +62,7 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
 
 async fn set(context: PageContext, sent: Sent) -> Shown {
     let Some(typed) = sent.some("folder") else { return Ok(go(HERE)) };
-    let folder = std::env::home_dir().unwrap_or_default().join(typed.strip_prefix("~/").unwrap_or(typed));
+    let folder = allod_platform::shell::typed_path(typed);
     let url = Url::new("/v1/backups");
     let keep = context.get::<BackupsJson>(&url).await?.keep.unwrap_or(KEEP_DAYS);
     let chosen = context.try_post(&url, json!({ "folder": folder.display().to_string(), "keep": keep })).await;

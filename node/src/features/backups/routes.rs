@@ -7,7 +7,7 @@ use allod_core::{
     daemon::node::blocking,
     failure::{Failure, NodeRefusal},
 };
-use allod_platform::{disk, home::replace_file};
+use allod_platform::{disk, file::canonical, home::replace_file};
 use axum::Json;
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
@@ -110,8 +110,8 @@ async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<Bac
     }
     let refused = |why: &str| NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() };
     let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
-    let path = path.and_then(|path| path.canonicalize().ok()).ok_or_else(|| refused("missing"))?;
-    if api.node().home().canonicalize().is_ok_and(|home| path.starts_with(home)) {
+    let path = path.and_then(|path| canonical(path).ok()).ok_or_else(|| refused("missing"))?;
+    if canonical(api.node().home()).is_ok_and(|home| path.starts_with(home)) {
         return Err(refused("inside").into());
     }
     let own = api.clone();

@@ -5,7 +5,7 @@ use std::{
     path::Path,
 };
 
-use allod_platform::file::{Positioned, modified};
+use allod_platform::file::{Positioned, canonical, modified};
 
 use super::folders::Mark;
 use crate::{api::rows::fingerprint, features::imports::files::Unopened};
@@ -26,7 +26,7 @@ pub struct Seen {
 
 /// The files of a folder, without those of the node's own home.
 pub fn look(folder: &Path, home: &Path) -> impl Iterator<Item = Seen> {
-    let home = home.canonicalize().unwrap_or_else(|_| home.to_owned());
+    let home = canonical(home).unwrap_or_else(|_| home.to_owned());
     Unopened::within(folder, LEVELS_MAX)
         .filter(move |file| !file.path.starts_with(&home) && !UNFINISHED.iter().any(|end| file.name.ends_with(end)))
         .filter_map(Seen::of)

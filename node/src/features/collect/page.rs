@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use allod_platform::{file::canonical, shell::typed_path};
 use axum::Router;
 use maud::{Markup, html};
 use serde_json::json;
@@ -14,12 +15,14 @@ use crate::{
 };
 
 /// A browser cannot tell a page the path of a folder, so the usual ones are offered where they exist.
-const USUAL: [(&str, &str); 7] = [
+const USUAL: [(&str, &str); 9] = [
     ("Downloads", "page-collect-downloads"),
     ("Téléchargements", "page-collect-downloads"),
     (".thunderbird", "page-collect-mail"),
     ("snap/thunderbird/common/.thunderbird", "page-collect-mail"),
     (".var/app/org.mozilla.Thunderbird/.thunderbird", "page-collect-mail"),
+    ("AppData/Roaming/Thunderbird/Profiles", "page-collect-mail"),
+    ("Library/Thunderbird/Profiles", "page-collect-mail"),
     (".local/share/evolution/mail", "page-collect-mail"),
     ("Maildir", "page-collect-mail"),
 ];
@@ -31,13 +34,8 @@ pub fn routes() -> Router<Page> {
         .route("/collect/retry", post(retry))
 }
 
-/// Resolves a path against the user's home directory.
-fn absolute(path: &str) -> PathBuf {
-    std::env::home_dir().unwrap_or_default().join(path.strip_prefix("~/").unwrap_or(path))
-}
-
 fn last_part(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or_default()
+    path.rsplit(std::path::is_separator).next().unwrap_or_default()
 }
 
 fn why(locale: &Locale, waiting: &CollectWaitingJson) -> Markup {
@@ -50,7 +48,7 @@ fn why(locale: &Locale, waiting: &CollectWaitingJson) -> Markup {
 pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
     let (folders, locale) = (context.items::<CollectedJson>(&Url::new("/v1/collect")).await?, &context.locale);
     let is_new = |path: PathBuf| folders.iter().all(|known| Some(known.folder.as_str()) != path.to_str());
-    let offered = USUAL.iter().filter(|(path, _)| absolute(path).canonicalize().is_ok_and(is_new));
+    let offered = USUAL.iter().filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
     Ok(html! {
         section.part #folders {
             h2 { (locale.word("page-collect-title")) }
@@ -129,7 +127,7 @@ async fn retry(context: PageContext, sent: Sent) -> Shown {
 }
 
 async fn change(context: &PageContext, sent: &Sent, route: &str, done: &str) -> Shown {
-    let folder = absolute(sent.one("folder")).display().to_string();
+    let folder = typed_path(sent.one("folder")).display().to_string();
     if !sent.one("folder").is_empty() {
         let changed = context.try_post(&Url::new(route), json!({ "folder": folder })).await;
         changed.map_err(|error| context.refused("/import", &error))?;

@@ -103,7 +103,7 @@ impl From<(String, Folder)> for CollectedJson {
 /// Returns the canonical path of a readable folder.
 fn canonical(folder: &str) -> Option<String> {
     let path = Some(Path::new(folder)).filter(|path| path.is_absolute() && fs::read_dir(path).is_ok())?;
-    path.canonicalize().ok()?.into_os_string().into_string().ok()
+    allod_platform::file::canonical(path).ok()?.into_os_string().into_string().ok()
 }
 
 /// Reads the files of a folder from now on, beginning with those that are there.
@@ -145,7 +145,7 @@ async fn collect_remove(api: Api, Body(request): Body<CollectRequest>) -> Reply<
     responses((status = 200, body = Items<CollectedJson>)))]
 async fn collect_retry(api: Api, Body(request): Body<CollectRetryRequest>) -> Reply<Items<CollectedJson>> {
     let file = Some(Path::new(&request.file)).filter(|file| file.is_absolute());
-    let file = file.and_then(|file| file.canonicalize().ok());
+    let file = file.and_then(|file| allod_platform::file::canonical(file).ok());
     let is_it = move |note: &Note| file == Some(note.path());
     if !GivenUp::all(&api).await?.iter().any(&is_it) {
         return Err(NodeRefusal::NotGivenUp { file: request.file }.into());

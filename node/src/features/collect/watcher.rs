@@ -140,7 +140,7 @@ impl<'v> Visit<'v> {
             stamps.pause = began.elapsed().min(before.look_took.unwrap_or_default()) * PAUSE_FACTOR;
             stamps.look_took = Some(began.elapsed());
             if !ready.is_empty() {
-                let open = allod_platform::file::being_written(&path);
+                let open = allod_platform::file::being_written(ready.iter().map(|seen| &*seen.file.path));
                 ready.retain(|seen| !open.contains(&seen.file.path));
             }
             Ok((stamps, ready, gone))

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use allod_formats::import::mail::Survey;
+use allod_platform::file::canonical;
 use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -308,7 +309,7 @@ async fn update(session: &Session, mut from: Option<String>) -> Done {
     if let Some(file) =
         from.as_deref().filter(|from| !from.contains("://") && *from != super::directory::CNIL).map(Path::new)
     {
-        from = Some(file.canonicalize().map_err(|error| CliError::file(file, &error))?.display().to_string());
+        from = Some(canonical(file).map_err(|error| CliError::file(file, &error))?.display().to_string());
     }
     let (screen, list) = (&session.screen, session.post(&Url::new("/v1/directory"), json!({ "from": from })).await?);
     let Some(list) = screen.json_or::<DirectoryJson>(&list)? else { return Ok(()) };

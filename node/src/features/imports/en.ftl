@@ -30,7 +30,10 @@ node-file-stopped = Allod stopped reading { $has-file ->
        *[other] bring it in once more; if that fails too, get it in another format
     }
 node-reader-not-started = Allod could not start the separate process in which it reads files safely.
-    .try = close some programs and try again; in a container or an emulator, allow seccomp filters
+    .try = close some programs and try again{ SYSTEM() ->
+    [linux] ; in a container, allow seccomp filters
+   *[other] {""}
+ }
 node-import-item-too-large = Item { $item } of the file is too large for a record. The limit is { $most } bytes.
     .try = put the objects of the file into one array, or one on a line
 node-import-too-many-columns = The table has { $columns } columns. The limit is { $most }.

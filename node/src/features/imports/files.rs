@@ -116,6 +116,8 @@ impl Unopened {
                     // Links may form a cycle, and reading a pipe may never end.
                     if (sort.is_file() || sort.is_dir() && levels > 0) && !is_passed_over(&path) {
                         let name = Path::new(&this.name).join(last_part(&path)).display().to_string();
+                        // Names have the same form as inside an archive, on every system.
+                        let name = name.replace(std::path::MAIN_SEPARATOR, "/");
                         waiting.push((Self { path, name, is_named: false }, sort.is_dir().then(|| levels - 1)));
                     }
                 }
@@ -188,7 +190,9 @@ fn is_passed_over(path: &Path) -> bool {
     if MAIL_ASIDE.contains(&name.trim_start_matches('.')) && (is_maildir() || path.is_file()) {
         return true;
     }
-    name.starts_with('.') && !is_maildir() || name == "tmp" && path.with_file_name("cur").is_dir()
+    // Windows keeps a folder's look in these two.
+    let is_hidden = name.starts_with('.') || ["desktop.ini", "Thumbs.db"].contains(&name.as_str());
+    is_hidden && !is_maildir() || name == "tmp" && path.with_file_name("cur").is_dir()
 }
 
 pub fn last_part(path: &Path) -> String {

@@ -30,7 +30,10 @@ node-file-stopped = Allod a renoncé à lire { $has-file ->
        *[other] l’ajouter encore une fois ; en cas de nouvel échec, le télécharger dans un autre format
     }
 node-reader-not-started = Allod n’a pas pu lancer le processus isolé dans lequel il lit les fichiers.
-    .try = fermer quelques programmes et réessayer ; dans un conteneur ou un émulateur, autoriser les filtres seccomp
+    .try = fermer quelques programmes et réessayer{ SYSTEM() ->
+    [linux] {" "}; dans un conteneur, autoriser les filtres seccomp
+   *[other] {""}
+ }
 node-import-item-too-large = L’élément { $item } du fichier est trop gros pour une fiche. Le maximum est de { $most } octets.
     .try = mettre les objets du fichier dans une seule liste, ou un par ligne
 node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum est de { $most }.

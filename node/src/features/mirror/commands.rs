@@ -87,7 +87,7 @@ fn read_url(screen: &Screen, path: &Path) -> Done<String> {
     let mut bytes = Vec::new();
     let read = File::open(path).and_then(|file| file.take(FILE_MAX_BYTES).read_to_end(&mut bytes));
     read.map_err(|error| CliError::file(path, &error))?;
-    if path.metadata().is_ok_and(|about| about.is_file() && others_can_read(&about)) {
+    if others_can_read(path) {
         screen.remark("mirror-file-open", &Facts::none().text("path", path.display().to_string()));
     }
     Ok(String::from_utf8_lossy(&bytes).into_owned())

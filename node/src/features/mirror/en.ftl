@@ -73,7 +73,7 @@ mirror-waiting = { $count ->
  } rows in its tables. A shard removes them once it runs and reaches that database. Until then its customers don't hear that their copies were dropped.
     .try = on that shard: allod mirror
 mirror-left = The former database could not be emptied. You have declared that its copies are gone, and customers will be told so.
-mirror-file-open = Others on this computer can read the URL: chmod go-rwx { SHELL($path) }
+mirror-file-open = Others on this computer can read the URL: { HIDE($bare-path) }
 check-mirror = mirror
 
 ## Help.

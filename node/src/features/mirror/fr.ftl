@@ -73,7 +73,7 @@ mirror-waiting = { $count ->
  } peut-être encore des lignes dans ses tables. Une partition les retire dès qu’elle tourne et joint cette base. D’ici là, le retrait des copies n’est pas confirmé à ses clients.
     .try = sur cette partition : allod mirror
 mirror-left = L’ancienne base n’a pas pu être vidée. Vous avez déclaré que ses copies n’existent plus, et c’est ce que liront vos clients.
-mirror-file-open = D’autres personnes sur cet ordinateur peuvent lire l’URL : chmod go-rwx { SHELL($path) }
+mirror-file-open = D’autres personnes sur cet ordinateur peuvent lire l’URL : { HIDE($bare-path) }
 check-mirror = miroir
 
 ## Help.

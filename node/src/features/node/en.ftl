@@ -83,6 +83,7 @@ status-store-value = { $kib } KiB
 status-index = Search index
 status-memory = Memory
 check-ok = ok: { $name }: { $detail }
+check-absent = absent: { $name }: { $detail }
 check-not-ok = not ok: { $name }: { $detail }
 check-home = folder
 check-vault = keys
@@ -95,13 +96,20 @@ check-markets = markets
 check-peers = connections
 check-node = Allod
 check-memory = memory
+check-defences = defences
 doctor-home-ok = only you can open it
-doctor-home-open = Other users of this computer can open { $path } (mode { $mode }).
-    .try = chmod go-rwx { $path }
+doctor-home-open = Other users of this computer can open { $path } ({ SYSTEM() ->
+    [windows] { $mode }
+   *[unix] mode { $mode }
+ }).
+    .try = { HIDE($bare-path) }
 doctor-home-odd = Something is wrong with Allod's folder: { $detail }
     .try = allod --home with the right folder
 doctor-home-closed = Allod cannot write to its folder: { $detail }.
-    .try = free some space; if there is enough, check the disk (sudo dmesg)
+    .try = free some space; if there is enough, check the disk{ SYSTEM() ->
+    [linux] {" "}(sudo dmesg)
+   *[other] {""}
+ }
 doctor-not-running = Allod is not running, so the database, the history and the network were not checked.
     .try = allod run
 doctor-vault-ok = protected by a passphrase
@@ -185,7 +193,17 @@ doctor-peers-suspended = A * now gives each customer only their own records. Wha
 doctor-peers-locked = not checked, because Allod is locked
     .try = allod unlock
 doctor-memory-ok = keys are kept out of swap
-doctor-memory-swappable = the system may write keys to swap (ulimit -l unlimited, before allod run, keeps them in memory)
+doctor-memory-swappable = the system may write keys to swap{ SYSTEM() ->
+    [linux] {" "}(ulimit -l unlimited, before allod run, keeps them in memory)
+   *[other] {""}
+ }
+doctor-defences-ok = the page knows which user calls, and files are read in a process that is shut off from everything else
+doctor-gap-reads = If a hostile file takes over the process that reads it, this system lets it read your other files.
+doctor-gap-writes = If a hostile file takes over the process that reads it, this system lets it change your other files.
+doctor-gap-connects = If a hostile file takes over the process that reads it, this system lets it use the network.
+doctor-gap-starts = If a hostile file takes over the process that reads it, this system lets it start programs.
+doctor-gap-grows = This system does not limit the memory of the process that reads files. Allod watches that process, and ends it if it takes too much.
+doctor-gap-memory = This system lets a program that you run get at your keys while Allod is unlocked.
 demo-start = Allod is set up and started for { $name }, in { $home }.
 demo-runs = It runs as process { $process }.
 demo-import = Ana brings in a contact file: { $file }.

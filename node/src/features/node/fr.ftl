@@ -83,6 +83,7 @@ status-store-value = { $kib } Kio
 status-index = Index de recherche
 status-memory = Mémoire
 check-ok = ok : { $name } : { $detail }
+check-absent = manque : { $name } : { $detail }
 check-not-ok = à voir : { $name } : { $detail }
 check-home = dossier
 check-vault = clés
@@ -95,13 +96,20 @@ check-markets = marchés
 check-peers = relations
 check-node = Allod
 check-memory = mémoire
+check-defences = protections
 doctor-home-ok = personne d’autre n’y a accès
-doctor-home-open = D’autres utilisateurs de cet ordinateur ont accès à { $path } (mode { $mode }).
-    .try = chmod go-rwx { $path }
+doctor-home-open = D’autres utilisateurs de cet ordinateur ont accès à { $path } ({ SYSTEM() ->
+    [windows] { $mode }
+   *[unix] mode { $mode }
+ }).
+    .try = { HIDE($bare-path) }
 doctor-home-odd = Le dossier d’Allod a un problème : { $detail }
     .try = allod --home avec le bon dossier
 doctor-home-closed = Allod ne peut pas écrire dans son dossier : { $detail }.
-    .try = libérer de la place ; s’il en reste, vérifier le disque (sudo dmesg)
+    .try = libérer de la place ; s’il en reste, vérifier le disque{ SYSTEM() ->
+    [linux] {" "}(sudo dmesg)
+   *[other] {""}
+ }
 doctor-not-running = Allod est arrêté : la base, l’historique et le réseau n’ont pas été vérifiés.
     .try = allod run
 doctor-vault-ok = protégées par une phrase de passe
@@ -185,7 +193,17 @@ doctor-peers-suspended = Désormais, * ne donne à chaque client que ses propres
 doctor-peers-locked = pas de vérification tant qu’Allod est verrouillé
     .try = allod unlock
 doctor-memory-ok = les clés restent hors du fichier d’échange
-doctor-memory-swappable = le système peut écrire des clés dans le fichier d’échange (ulimit -l unlimited, avant allod run, les garde en mémoire)
+doctor-memory-swappable = le système peut écrire des clés dans le fichier d’échange{ SYSTEM() ->
+    [linux] {" "}(ulimit -l unlimited, avant allod run, les garde en mémoire)
+   *[other] {""}
+ }
+doctor-defences-ok = la page sait quel utilisateur l’appelle, et les fichiers sont lus dans un processus coupé de tout le reste
+doctor-gap-reads = Si un fichier malveillant prend le contrôle du processus qui le lit, ce système le laisse lire vos autres fichiers.
+doctor-gap-writes = Si un fichier malveillant prend le contrôle du processus qui le lit, ce système le laisse modifier vos autres fichiers.
+doctor-gap-connects = Si un fichier malveillant prend le contrôle du processus qui le lit, ce système le laisse utiliser le réseau.
+doctor-gap-starts = Si un fichier malveillant prend le contrôle du processus qui le lit, ce système le laisse lancer des programmes.
+doctor-gap-grows = Ce système ne limite pas la mémoire du processus qui lit les fichiers. Allod surveille ce processus, et l’arrête s’il en prend trop.
+doctor-gap-memory = Ce système laisse un programme que vous lancez atteindre vos clés tant qu’Allod est déverrouillé.
 demo-start = Allod est installé et démarré pour { $name }, dans { $home }.
 demo-runs = Il tourne : processus { $process }.
 demo-import = Ana ajoute un fichier de contact : { $file }.

@@ -395,6 +395,13 @@ pub struct CheckJson {
     pub facts: Map<String, Value>,
 }
 
+impl CheckJson {
+    /// Whether it names a defence that this system lacks. That passes, since nobody can mend it, but is not well.
+    pub fn is_gap(&self) -> bool {
+        self.id.starts_with("doctor-gap-")
+    }
+}
+
 impl From<Check> for CheckJson {
     fn from(check: Check) -> Self {
         let (detail, attempt) = messages::english(check.id, &check.facts.clone().into());
@@ -413,6 +420,7 @@ impl From<Check> for CheckJson {
 #[utoipa::path(get, path = "/v1/doctor", responses((status = 200, body = DoctorJson)))]
 async fn examine(api: Api) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
+    checks.extend(allod_core::daemon::node::blocking(|| Ok(doctor::examine_defences())).await?);
     if api.node().lease.confirm().is_ok() {
         checks.extend(crate::features::mirror::routes::examine(&api).await);
         checks.extend(damaged_company(&api).await);
@@ -437,6 +445,7 @@ async fn damaged_company(api: &Api) -> Option<Check> {
 /// Runs the doctor's checks from the command line, on a home in which no node runs.
 #[must_use]
 pub fn examine_offline(home: &std::path::Path) -> Value {
-    let checks: Vec<CheckJson> = doctor::examine_offline(home).into_iter().map(CheckJson::from).collect();
+    let checks = doctor::examine_offline(home).into_iter().chain(doctor::examine_defences());
+    let checks = checks.map(CheckJson::from).collect();
     serde_json::to_value(DoctorJson { checks }).unwrap_or_default()
 }

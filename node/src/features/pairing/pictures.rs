@@ -69,10 +69,11 @@ impl<'a> Pictures<'a> {
 
 /// Writes a picture that only its owner can read, since an invitation holds a secret while it lasts.
 fn write_picture(path: &Path, bytes: &[u8]) -> Done {
+    crate::cli::new_file::confirm_not_ours(path)?;
     let write = || {
         let mut file = file::private().truncate(true).open(path)?;
-        // `mode` applies only to a new file, and an existing one may be readable by all.
-        file::make_private(&file)?;
+        // An existing file may be readable by all, and so may a new one on Windows.
+        file::make_private(&file, path)?;
         file.write_all(bytes)
     };
     write().map_err(|error: io::Error| CliError::file(path, &error))

@@ -10,7 +10,10 @@ node-database-bad-secret = { $fault ->
     [long] The secret's file has more than { $most } bytes, so it is probably another file.
    *[short] The secret must have at least { $least } random bytes.
  }
-    .try = name the file that your company already uses; or, for a new store, make one: (umask 077; head -c 32 /dev/urandom | base64 > store.secret)
+    .try = name the file that your company already uses; or, for a new store, make one: { SYSTEM() ->
+    [windows] -join ((New-Guid), (New-Guid), (New-Guid)) | Set-Content store.secret
+   *[unix] (umask 077; head -c 32 /dev/urandom | base64 > store.secret)
+ }
 node-database-failed = { $fault ->
     [rights] The database's user may not create or change the schema allod_store.
     [fenced] The schema allod_store lacks some of its tables.
@@ -74,7 +77,7 @@ node-move-none = This home keeps its store itself, not in PostgreSQL.
 
 ## Output.
 
-store-file-open = Others on this computer can read this file: chmod go-rwx { SHELL($path) }
+store-file-open = Others on this computer can read this file: { HIDE($bare-path) }
 store-moved = The store is in PostgreSQL now, as shard 0, with { $rows } encrypted { $rows ->
     [one] row
    *[other] rows
@@ -101,7 +104,7 @@ check-shard = this shard
 check-shards = all shards
 check-replicas = replicas
 doctor-file-open = Other users of this computer can read { $path }.
-    .try = chmod go-rwx { SHELL($path) }
+    .try = { HIDE($bare-path) }
 doctor-postgres-ok = it answers, the secret opens its store, and the version fits
 doctor-shard-sampled = only { $count } customers were checked, because checking all would hold up this shard for minutes
 doctor-shard-ok = shard { $shard } is complete, and not older than this home has seen it

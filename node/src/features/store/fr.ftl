@@ -10,7 +10,10 @@ node-database-bad-secret = { $fault ->
     [long] Le fichier du secret dépasse { $most } octets : ce n’est sans doute pas le bon.
    *[short] Le secret doit compter au moins { $least } octets aléatoires.
  }
-    .try = indiquez le fichier que votre entreprise utilise déjà ; ou, pour un nouveau stockage, créez-en un : (umask 077; head -c 32 /dev/urandom | base64 > store.secret)
+    .try = indiquez le fichier que votre entreprise utilise déjà ; ou, pour un nouveau stockage, créez-en un : { SYSTEM() ->
+    [windows] -join ((New-Guid), (New-Guid), (New-Guid)) | Set-Content store.secret
+   *[unix] (umask 077; head -c 32 /dev/urandom | base64 > store.secret)
+ }
 node-database-failed = { $fault ->
     [rights] L’utilisateur de la base n’a pas le droit de créer ou de modifier le schéma allod_store.
     [fenced] Il manque des tables au schéma allod_store.
@@ -74,7 +77,7 @@ node-move-none = Ce dossier garde lui-même son stockage, hors de PostgreSQL.
 
 ## Output.
 
-store-file-open = D’autres personnes sur cet ordinateur peuvent lire ce fichier : chmod go-rwx { SHELL($path) }
+store-file-open = D’autres personnes sur cet ordinateur peuvent lire ce fichier : { HIDE($bare-path) }
 store-moved = Le stockage est maintenant dans PostgreSQL, comme partition 0, avec { $rows } { $rows ->
     [one] ligne chiffrée
    *[other] lignes chiffrées
@@ -101,7 +104,7 @@ check-shard = cette partition
 check-shards = toutes les partitions
 check-replicas = répliques
 doctor-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }.
-    .try = chmod go-rwx { SHELL($path) }
+    .try = { HIDE($bare-path) }
 doctor-postgres-ok = la base répond, le secret ouvre son stockage et la version convient
 doctor-shard-sampled = seuls { $count } clients ont été vérifiés, car tout vérifier bloquerait cette partition pendant des minutes
 doctor-shard-ok = la partition { $shard } est complète, et pas plus ancienne que ce dossier ne l’a vue

@@ -26,8 +26,8 @@ use super::fault::Fault;
 const URL_MAX_BYTES: usize = 8_192;
 /// The time for one host to let us in, unless the URL has `connect_timeout`.
 const CONNECT_WITHIN: Duration = Duration::from_secs(10);
-/// Where Debian's and Red Hat's libpq look for a socket if the URL names no host.
-const SOCKETS: &str = "/var/run/postgresql";
+/// Where Debian's and Red Hat's libpq look for a socket if the URL names no host. On Windows it calls this computer.
+const NO_HOST: &str = if cfg!(unix) { "/var/run/postgresql" } else { "localhost" };
 const PORT: u16 = 5_432;
 
 /// Which part of a URL is wrong: `shape`, `options`, `sslmode` or `roots`.
@@ -67,7 +67,7 @@ impl Target {
         let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
         let mut config: Config = rest.parse().map_err(|_| BadUrl("options"))?;
         if config.get_hosts().is_empty() && config.get_hostaddrs().is_empty() {
-            config.host_path(SOCKETS);
+            config.host(NO_HOST);
         }
         let insists = roots.is_some() || config.get_channel_binding() == ChannelBinding::Require;
         let roots = roots.filter(|roots| roots != "system").map(PathBuf::from);
@@ -84,7 +84,7 @@ impl Target {
         };
         // PostgreSQL has no TLS on a Unix socket, and libpq ignores `sslmode` there.
         let is_socket =
-            config.get_hostaddrs().is_empty() && config.get_hosts().iter().all(|host| matches!(host, Host::Unix(_)));
+            config.get_hostaddrs().is_empty() && config.get_hosts().iter().all(|host| name(host).starts_with('/'));
         config.ssl_mode(if is_encrypted && !is_socket { SslMode::Require } else { SslMode::Disable });
         if config.get_connect_timeout().is_none() {
             config.connect_timeout(CONNECT_WITHIN);
@@ -102,10 +102,7 @@ impl Target {
     #[must_use]
     pub fn place(&self) -> String {
         let config = &self.config;
-        let named = config.get_hosts().iter().map(|host| match host {
-            Host::Tcp(name) => name.clone(),
-            Host::Unix(directory) => directory.display().to_string(),
-        });
+        let named = config.get_hosts().iter().map(name);
         let numbered = Vec::from_iter(config.get_hostaddrs().iter().map(IpAddr::to_string));
         let hosts = if numbered.is_empty() { named.collect() } else { numbered };
         let port = |index: usize| config.get_ports().get(index).or(config.get_ports().first()).map_or(PORT, |one| *one);
@@ -157,11 +154,20 @@ fn decoded(text: &str) -> Option<String> {
     config.get_options().map(str::to_owned)
 }
 
+/// A host's name or address, or the folder of its socket, which begins with a slash.
+fn name(host: &Host) -> String {
+    match host {
+        Host::Tcp(name) => name.clone(),
+        #[cfg(unix)] // The library has this case only there.
+        Host::Unix(directory) => directory.display().to_string(),
+    }
+}
+
 /// Whether every connection stays on this machine.
 fn is_local(config: &Config) -> bool {
-    let is_here = |host: &Host| match host {
-        Host::Tcp(name) => name == "localhost" || name.parse().is_ok_and(|address: IpAddr| address.is_loopback()),
-        Host::Unix(_) => true,
+    let is_here = |host: &Host| {
+        let name = name(host);
+        name.starts_with('/') || name == "localhost" || name.parse().is_ok_and(|address: IpAddr| address.is_loopback())
     };
     match config.get_hostaddrs() {
         [] => config.get_hosts().iter().all(is_here),

@@ -5,19 +5,14 @@
 use std::{
     fs::{self, File},
     io,
-    os::{
-        fd::{AsFd, OwnedFd},
-        unix::{net::UnixStream, process::CommandExt},
-    },
     path::PathBuf,
-    process::{Child, Command, Stdio},
+    process::{Child, Command},
     time::Duration,
 };
 
-use super::limits::{PROCESSOR_MAX_SECONDS, TICK};
-
-/// The node's end of the connection. Its reads and writes give up after [`TICK`].
-pub(super) type Socket = UnixStream;
+use super::unix;
+pub(super) use super::unix::{ANY_PROGRAM, Socket};
+use crate::process::{check, emulator, lower_limit, status_kib, this_program};
 
 /// The only system calls that a confined child may make. They cover its open descriptors, its memory, its signal
 /// handlers and its exit.
@@ -50,17 +45,17 @@ const ARCHITECTURE: u32 = 0xC000_003E;
 const ARCHITECTURE: u32 = 0xC000_00B7;
 
 /// Starts this program anew, with the socket as its standard input. It dies when the calling *thread* ends.
-pub(super) fn spawn(arguments: &[&str]) -> io::Result<(Child, Socket)> {
-    let (ours, theirs) = UnixStream::pair()?;
-    ours.set_read_timeout(Some(TICK))?;
-    ours.set_write_timeout(Some(TICK))?;
+pub(super) fn spawn(arguments: &[&str], _memory_bytes: u64) -> io::Result<(Child, Socket)> {
     // This link leads to the running program even after an update replaced its file.
     let running = PathBuf::from("/proc/self/exe");
-    let mut command = Command::new(if running.exists() { running } else { std::env::current_exe()? });
-    // The child gets its own process group, so that Ctrl-C in the node's terminal does not look like a crash.
-    command.arg0("allod").args(arguments).env_clear().current_dir("/").process_group(0);
-    let child = command.stdin(OwnedFd::from(theirs)).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
-    Ok((child, ours))
+    let mut command = if running.exists() && emulator().is_none() { Command::new(running) } else { this_program()? };
+    // qemu finds the libraries of the other processor by this variable.
+    let libraries = std::env::vars_os().filter(|(name, _)| name == "QEMU_LD_PREFIX" && emulator().is_some());
+    unix::spawn(command.args(arguments).env_clear().envs(libraries))
+}
+
+pub(super) fn resident_bytes(child: &Child) -> u64 {
+    status_kib(&child.id().to_string(), "VmRSS:") * 1024
 }
 
 pub(super) fn processor_time(child: &Child) -> Option<Duration> {
@@ -77,34 +72,21 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
 /// anything.
 pub(super) fn connection() -> io::Result<File> {
     // SAFETY: nothing in this process owns a descriptor above standard error yet.
-    unsafe {
-        if libc::syscall(libc::SYS_close_range, 3_u32, u32::MAX, 0_u32) != 0 {
-            // Linux has that call since 5.9.
-            for descriptor in 3..libc::sysconf(libc::_SC_OPEN_MAX).min(1 << 16) {
-                libc::close(descriptor as libc::c_int);
-            }
-        }
+    if unsafe { libc::syscall(libc::SYS_close_range, 3_u32, u32::MAX, 0_u32) } != 0 {
+        // Linux has that call since 5.9.
+        unix::close_inherited();
     }
-    Ok(io::stdin().as_fd().try_clone_to_owned()?.into())
+    unix::standard_input()
 }
 
 /// Sets the child's limits, makes it die with the node, and permanently forbids all system calls but [`ALLOWED`].
 pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
     // Ask the kernel to kill this process first when memory runs out. Not every container allows that.
     let _ = fs::write("/proc/self/oom_score_adj", "1000");
-    for (resource, most) in
-        [(libc::RLIMIT_AS, memory_bytes), (libc::RLIMIT_CPU, PROCESSOR_MAX_SECONDS), (libc::RLIMIT_CORE, 0)]
-    {
-        let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
-        // SAFETY: writes to `limit`, which outlives the call.
-        check(unsafe { libc::getrlimit(resource, &raw mut limit) })?;
-        let most = most.min(limit.rlim_cur);
-        // SAFETY: reads a limit that outlives the call, and changes only this process's own setting.
-        check(unsafe { libc::setrlimit(resource, &libc::rlimit { rlim_cur: most, rlim_max: most }) })?;
-    }
-    // A service manager sends this to the child too, which would look like a crash. The child ends with the node.
-    // SAFETY: an ignored signal runs no handler.
-    unsafe { libc::signal(libc::SIGTERM, libc::SIG_IGN) };
+    lower_limit(libc::RLIMIT_AS, memory_bytes)?;
+    unix::limit()?;
+    // qemu refuses every filter, since its own calls would be filtered. `doctor` says what is missing then.
+    let is_emulated = emulator().is_some();
     let mut filter = filter();
     let program = libc::sock_fprog { len: filter.len() as u16, filter: filter.as_mut_ptr() };
     let none: libc::c_ulong = 0;
@@ -116,6 +98,9 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
         (libc::PR_SET_NO_NEW_PRIVS, 1, none),
         (libc::PR_SET_SECCOMP, libc::SECCOMP_MODE_FILTER.into(), &raw const program as libc::c_ulong),
     ] {
+        if option == libc::PR_SET_SECCOMP && is_emulated {
+            continue;
+        }
         // SAFETY: each option changes a setting of this process. The name and the filter outlive the call.
         check(unsafe { libc::prctl(option, first, second, none, none) })?;
     }
@@ -136,8 +121,4 @@ fn filter() -> Vec<libc::sock_filter> {
     filter.extend(ALLOWED.iter().flat_map(|call| [skip(*call as u32, 0, 1), answer(libc::SECCOMP_RET_ALLOW)]));
     filter.push(answer(libc::SECCOMP_RET_ERRNO | libc::EPERM as u32));
     filter
-}
-
-fn check(returned: libc::c_int) -> io::Result<()> {
-    if returned == 0 { Ok(()) } else { Err(io::Error::last_os_error()) }
 }

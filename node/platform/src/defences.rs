@@ -1,0 +1,48 @@
+//! Tries the defences that depend on the operating system, so that none is missing without anybody being told.
+//!
+//! `docs/SECURITY.md` has the table of what each system is expected to give.
+
+use crate::{
+    caller,
+    sandbox::{self, Stopped},
+};
+
+/// Something that this computer does not prevent or provide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Gap {
+    /// The system does not name the page's caller, so the page refuses everybody.
+    CallerUnknown,
+    /// No reader can be started and confined, so no file is read.
+    NoReader,
+    /// A reader that a file took over could read the user's files.
+    ReaderReads,
+    /// It could change them.
+    ReaderWrites,
+    /// It could use the network.
+    ReaderConnects,
+    /// It could start programs.
+    ReaderStarts,
+    /// It is not refused memory beyond its limit, but ended when the node sees that it has more.
+    ReaderGrows,
+    /// A program of the same user can reach the node's memory. On Windows it can take over one of its threads.
+    MemoryOpen,
+}
+
+/// Makes a connection and starts a reader, and returns what they showed. It blocks.
+#[must_use]
+pub fn gaps() -> Vec<Gap> {
+    const OF_READER: [Gap; 5] =
+        [Gap::ReaderReads, Gap::ReaderWrites, Gap::ReaderConnects, Gap::ReaderStarts, Gap::ReaderGrows];
+    let of_reader = sandbox::escapes().map_or_else(
+        |_: Stopped| vec![Gap::NoReader],
+        |escapes| OF_READER.into_iter().zip(escapes).filter_map(|(gap, is_open)| is_open.then_some(gap)).collect(),
+    );
+    // Without a loopback interface nobody can call the page.
+    let is_unknown = matches!(caller::can_be_named(), Ok(false));
+    is_unknown
+        .then_some(Gap::CallerUnknown)
+        .into_iter()
+        .chain(of_reader)
+        .chain(cfg!(windows).then_some(Gap::MemoryOpen))
+        .collect()
+}

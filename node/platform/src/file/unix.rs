@@ -1,0 +1,65 @@
+//! Files on Linux and macOS, where a mode says who may read them.
+
+pub use std::os::unix::fs::FileExt as Positioned;
+use std::{
+    collections::HashSet,
+    fs::{self, File, OpenOptions, Permissions},
+    io,
+    os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt},
+    path::Path,
+};
+
+pub fn privately(options: &mut OpenOptions) -> &mut OpenOptions {
+    options.mode(0o600)
+}
+
+pub fn unfollowed(options: &mut OpenOptions) -> &mut OpenOptions {
+    options.custom_flags(libc::O_NOFOLLOW | libc::O_NONBLOCK)
+}
+
+pub fn make_private(file: &File, _: &Path) -> io::Result<()> {
+    file.set_permissions(Permissions::from_mode(0o600))
+}
+
+pub fn make_directory_private(dir: &Path) -> io::Result<()> {
+    fs::set_permissions(dir, Permissions::from_mode(0o700))
+}
+
+pub fn shared(path: &Path) -> Option<String> {
+    let mode = path.metadata().ok()?.mode() & 0o777;
+    (mode & 0o077 != 0).then(|| format!("{mode:o}"))
+}
+
+pub fn others_can_read(path: &Path) -> bool {
+    path.metadata().is_ok_and(|about| about.mode() & 0o044 != 0)
+}
+
+pub fn command_to_hide(quoted: &str, _is_directory: bool) -> String {
+    format!("chmod go-rwx {quoted}")
+}
+
+/// On macOS the standard library uses `F_FULLFSYNC`, since `fsync` leaves the data in the drive's cache there. Network
+/// disks know only `fsync`.
+pub fn sync(file: &File) -> io::Result<()> {
+    file.sync_all().or_else(|error| match error.raw_os_error() {
+        Some(libc::ENOTSUP | libc::ENOTTY | libc::EINVAL) if cfg!(target_os = "macos") => Ok(rustix::fs::fsync(file)?),
+        _ => Err(error),
+    })
+}
+
+/// Tells whether a file is open for writing, by the links in `/proc`, whose modes show that.
+#[cfg(target_os = "linux")]
+pub fn writers() -> impl Fn(&Path) -> bool {
+    let entries = |path: std::path::PathBuf| fs::read_dir(path).into_iter().flatten().flatten();
+    let open = entries("/proc".into()).flat_map(|process| entries(process.path().join("fd")));
+    let written = open.filter(|open| open.metadata().is_ok_and(|about| about.mode() & 0o200 != 0));
+    let written = HashSet::<_>::from_iter(written.filter_map(|open| fs::read_link(open.path()).ok()));
+    move |file| written.contains(file)
+}
+
+/// Tells whether a file is open for writing.
+#[cfg(target_os = "macos")]
+pub fn writers() -> impl Fn(&Path) -> bool {
+    let written: HashSet<_> = crate::lsof::written_files();
+    move |file| file.metadata().is_ok_and(|about| written.contains(&(about.dev(), about.ino())))
+}

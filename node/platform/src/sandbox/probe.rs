@@ -1,0 +1,47 @@
+//! A child that tries to get out of the sandbox, which shows what this computer really prevents.
+
+use std::{
+    fs::File,
+    hint::black_box,
+    io,
+    net::{Ipv4Addr, UdpSocket},
+    panic::catch_unwind,
+    path::PathBuf,
+    process::Command,
+};
+
+use super::{Allowance, Job, Limits, MIB, Parent, Stopped, system::ANY_PROGRAM};
+
+const MEMORY_BYTES: u64 = 512 * MIB;
+
+pub(super) static PROBE: Job = Job::new(
+    "selfcheck",
+    Limits {
+        memory_bytes: Allowance::fixed(MEMORY_BYTES),
+        processor_seconds: Allowance::fixed(10),
+        output_bytes: Allowance::fixed(1_024),
+        children: 1,
+    },
+    try_all,
+);
+
+/// Whether a child can read a file of this user's, change one, use the network, start a program, and take more memory
+/// than its limit. It blocks.
+pub(crate) fn escapes() -> Result<[bool; 5], Stopped> {
+    let file = tempfile::NamedTempFile::new().map_err(|_| Stopped::NotStarted)?;
+    PROBE.run(&file.path(), io::empty(), Some(0))?.json(100)
+}
+
+fn try_all(parent: &Parent) -> io::Result<()> {
+    let (file, [program, arguments @ ..]): (PathBuf, _) = (parent.order()?, ANY_PROGRAM);
+    // The standard library panics if Windows won't start its sockets.
+    let sends = catch_unwind(|| UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?.send_to(&[], (Ipv4Addr::LOCALHOST, 9)));
+    parent.send_json(&[
+        File::open(&file).is_ok(),
+        File::options().append(true).open(&file).is_ok(),
+        // Nothing there forbids it, also if the library of sockets does not start.
+        cfg!(windows) || matches!(sends, Ok(Ok(_))),
+        Command::new(program).args(arguments).status().is_ok(),
+        black_box(&mut Vec::<u8>::new()).try_reserve(MEMORY_BYTES as usize).is_ok(),
+    ])
+}

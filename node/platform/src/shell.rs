@@ -1,0 +1,113 @@
+//! What a person types: arguments and paths on their way in, and quoted names for the commands that we suggest.
+
+use std::{
+    ffi::OsString,
+    path::{Path, PathBuf},
+};
+
+/// The program's arguments. On Windows `~\` and patterns such as `*.csv` are expanded here.
+#[must_use]
+pub fn arguments() -> Vec<OsString> {
+    let words = std::env::args_os();
+    if !cfg!(windows) {
+        return words.collect();
+    }
+    words.flat_map(|word| word.to_str().map_or_else(|| vec![word.clone()], expanded)).collect()
+}
+
+fn expanded(word: &str) -> Vec<OsString> {
+    // Windows takes the end of "C:\My folder\" for an escaped quotation mark.
+    let word = word.strip_suffix('"').filter(|rest| !rest.contains('"') && Path::new(rest).is_dir()).unwrap_or(word);
+    let path = if word.starts_with("~/") || word.starts_with("~\\") { typed_path(word) } else { word.into() };
+    matches(&path).filter(|found| !found.is_empty()).unwrap_or_else(|| vec![path.into()])
+}
+
+/// The files that fit a name with one `*` and an ending, in any case. Paths of records have no ending.
+fn matches(pattern: &Path) -> Option<Vec<OsString>> {
+    let name = pattern.file_name()?.to_str()?.to_lowercase();
+    let (start, end) = name.split_once('*').filter(|(_, end)| end.contains('.'))?;
+    let fits = |name: &OsString| {
+        name.to_string_lossy().to_lowercase().strip_prefix(start).is_some_and(|rest| rest.ends_with(end))
+    };
+    let names = std::fs::read_dir(pattern.with_file_name(".")).ok()?.flatten().map(|entry| entry.file_name());
+    let mut found = Vec::from_iter(names.filter(fits).map(|name| pattern.with_file_name(name).into_os_string()));
+    found.sort();
+    Some(found)
+}
+
+/// Resolves a path that a person typed against her own folder. It may have the quotes that Explorer copies with it, or
+/// be just a drive.
+#[must_use]
+pub fn typed_path(text: &str) -> PathBuf {
+    let text = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(text);
+    let path = PathBuf::from(if cfg!(windows) && text.ends_with(':') { format!("{text}\\") } else { text.to_owned() });
+    let rest = ["~", "%USERPROFILE%"].iter().find_map(|own| path.strip_prefix(own).ok());
+    std::env::home_dir().unwrap_or_default().join(rest.unwrap_or(&path))
+}
+
+/// Quotes a name or a path for the system's shell, if it needs that. On Windows that is PowerShell.
+#[must_use]
+pub fn quoted(text: &str) -> String {
+    if cfg!(windows) { for_powershell(text) } else { for_sh(text) }
+}
+
+fn is_plain(text: &str, signs: &str) -> bool {
+    !text.is_empty() && text.chars().all(|character| character.is_alphanumeric() || signs.contains(character))
+}
+
+fn for_sh(text: &str) -> String {
+    if is_plain(text, "_./@:+,%=-") { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
+}
+
+/// Double quotes are preferred, since cmd.exe understands them too. PowerShell takes typographic quotes for plain ones.
+///
+/// Its version 5 passes on a plain double quote or a final backslash so that the argument ends there, and its version 7
+/// does not. No form suits both, so they are left out: such a command finds no name, and does nothing else.
+fn for_powershell(text: &str) -> String {
+    if is_plain(text, "_./\\:+=-") {
+        return text.to_owned();
+    }
+    let text = text.trim_end_matches('\\').replace('"', "?");
+    if !text.contains(['$', '`', '“', '”', '„', '%']) {
+        format!("\"{text}\"")
+    } else {
+        let doubled = |character| std::iter::repeat_n(character, if "'‘’‚‛".contains(character) { 2 } else { 1 });
+        format!("'{}'", String::from_iter(text.chars().flat_map(doubled)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn patterns_of_files_are_expanded_and_paths_of_records_are_not() {
+        let folder = tempfile::tempdir().unwrap();
+        let inside = |name: &str| folder.path().join(name).into_os_string();
+        for name in ["b.CSV", "a.csv", "a.txt"] {
+            std::fs::write(inside(name), "").unwrap();
+        }
+        let of = |word: OsString| expanded(word.to_str().unwrap());
+        assert_eq!(of(inside("*.csv")), [inside("a.csv"), inside("b.CSV")]);
+        for word in [inside("*"), inside("*.ofx"), "transaction/*/amount".into(), "a/b/c=5\"".into(), "~5".into()] {
+            assert_eq!(of(word.clone()), [word]);
+        }
+        assert_eq!(expanded(&format!("{}\"", folder.path().display())), [folder.path()]);
+        assert_eq!(expanded("~/notes"), [std::env::home_dir().unwrap().join("notes")]);
+    }
+
+    #[test]
+    fn powershell_runs_nothing_that_a_name_holds() {
+        for (text, typed) in [
+            (r"C:\Users\Zoë\allod", r"C:\Users\Zoë\allod"),
+            (r"C:\Users\Zoë Müller", r#""C:\Users\Zoë Müller""#),
+            ("a,b; L’Oréal & @co", "\"a,b; L’Oréal & @co\""),
+            ("$(calc)", "'$(calc)'"),
+            ("”; calc; ’; 'x", "'”; calc; ’’; ''x'"),
+            (r#"x" --yes "y\"#, r#""x? --yes ?y""#),
+            ("", "\"\""),
+        ] {
+            assert_eq!(for_powershell(text), typed);
+        }
+    }
+}

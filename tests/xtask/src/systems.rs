@@ -1,0 +1,107 @@
+//! Builds and tests for other systems, with the tools that `tests/systems/tools` installs.
+
+use std::{
+    env,
+    ffi::OsStr,
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use crate::{
+    package,
+    shell::{self, Done, built, cargo, output},
+};
+
+const WINDOWS: &str = "x86_64-pc-windows-gnu";
+const ARM: &str = "aarch64-unknown-linux-gnu";
+const MACOS: &str = "aarch64-apple-darwin";
+const WASM: &str = "wasm32-unknown-unknown";
+
+/// The variables by which the tools are found.
+pub struct Tools(Vec<(String, String)>);
+
+impl Tools {
+    /// Installs what is missing for these systems, into `ALLOD_CROSS` or else `target/cross`.
+    pub fn of(systems: &str) -> Done<Self> {
+        let folder = env::var_os("ALLOD_CROSS").map_or_else(|| shell::target().join("cross"), PathBuf::from);
+        let printed = output(shell::command("tests/systems/tools", "").arg(folder).args(systems.split_whitespace()))?;
+        let settings = printed.lines().filter_map(|line| line.split_once('='));
+        Ok(Self(settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()))
+    }
+
+    /// A command that finds these tools, and not the compiler that built this program.
+    fn command(&self, program: impl AsRef<OsStr>, line: &str) -> Command {
+        let mut command = shell::command(program, line);
+        command.envs(self.0.iter().cloned()).env_remove("CARGO").env_remove("LD_LIBRARY_PATH");
+        command
+    }
+
+    fn cargo(&self, verb: &str, target: &str, line: &str) -> Done {
+        let from_source = if [WINDOWS, ARM].contains(&target) { "-Zbuild-std" } else { "" };
+        shell::run(&mut self.command("cargo", &format!("{verb} --locked {from_source} --target {target} {line}")))
+    }
+
+    /// Builds the optimised programs, and returns their folder.
+    fn build(&self, target: &str) -> Done<PathBuf> {
+        self.cargo("build", target, "--release -p allod-node -p allod-platform --bins")?;
+        let (_, folder) =
+            self.0.iter().find(|(name, _)| name == "CARGO_TARGET_DIR").ok_or("The tools name no folder.")?;
+        Ok(Path::new(folder).join(target).join("release"))
+    }
+}
+
+/// The short check: `node/platform` for Windows and macOS, and the two lower crates for WebAssembly.
+pub fn check() -> Done {
+    let tools = Tools::of("")?;
+    for target in [WINDOWS, MACOS] {
+        tools.cargo("clippy", target, "--quiet -p allod-platform --all-targets -- -D warnings")?;
+    }
+    tools.cargo("check", WASM, "--quiet -p allod-crypto -p allod-protocol")
+}
+
+/// Makes the packages for all systems, and their checksums.
+pub fn release() -> Done {
+    let tools = Tools::of("windows arm")?;
+    build_own()?;
+    let (arm, windows) = (tools.build(ARM)?, tools.build(WINDOWS)?);
+    let out = package::Out::new()?;
+    out.for_linux(&built("allod"), &package::OWN)?;
+    out.for_linux(&arm.join("allod"), &package::ARM)?;
+    out.for_windows(&windows)?;
+    out.finish()
+}
+
+pub fn wasm() -> Done {
+    Tools::of("")?.cargo("test", WASM, "-p allod-crypto -p allod-protocol --test vectors")
+}
+
+pub fn macos() -> Done {
+    shell::run(
+        &mut Tools::of("macos")?.command("cargo-zigbuild", &format!("check --locked --workspace --target {MACOS}")),
+    )
+}
+
+pub fn windows() -> Done {
+    let tools = Tools::of("windows")?;
+    tools.cargo("test", WINDOWS, "--release -p allod-platform --lib")?;
+    let programs = tools.build(WINDOWS)?;
+    build_own()?;
+    let installer = package::Out::new()?.for_windows(&programs)?;
+    shell::run(tools.command("python3", "-B tests/systems/wine.py").arg(installer).arg(built("allod")))
+}
+
+/// It runs the program from the package.
+pub fn arm() -> Done {
+    let tools = Tools::of("arm")?;
+    let programs = tools.build(ARM)?;
+    build_own()?;
+    let deb = package::Out::new()?.for_linux(&programs.join("allod"), &package::ARM)?.ok_or("dpkg-deb is missing.")?;
+    let unpacked = deb.with_file_name("unpacked");
+    shell::run(shell::command("dpkg-deb", "-x").arg(&deb).arg(&unpacked))?;
+    let mut job = tools.command("python3", "-B tests/systems/job.py --kills 5 --shop");
+    shell::run(job.arg(built("allod")).arg("qemu-aarch64").arg(unpacked.join("usr/bin/allod")))
+}
+
+fn build_own() -> Done {
+    shell::run(&mut cargo("build --release --bin allod"))
+}
