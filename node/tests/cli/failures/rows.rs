@@ -311,7 +311,7 @@ pub fn lonely_rows() -> Vec<Row> {
             6,
             "locked",
             "The passphrase file missing cannot be read: it does not exist.",
-            "--passphrase-file with a file that you may read",
+            "--passphrase-file with a file in UTF-8 that you may read",
         ),
         row(
             "set contact/me/photo=@missing.jpg",
