@@ -16,7 +16,7 @@ use crate::model::{
     value::Type,
 };
 
-const FILES: [&str; 11] = [
+const FILES: [&str; 12] = [
     include_str!("../../schemas/contact.v1.toml"),
     include_str!("../../schemas/identity.v1.toml"),
     include_str!("../../schemas/address.v1.toml"),
@@ -28,6 +28,7 @@ const FILES: [&str; 11] = [
     include_str!("../../schemas/document.v1.toml"),
     include_str!("../../schemas/event.v1.toml"),
     include_str!("../../schemas/order.v1.toml"),
+    include_str!("../../schemas/health.v1.toml"),
 ];
 
 static BUILT_IN: LazyLock<Vec<Schema>> = LazyLock::new(|| {
@@ -179,7 +180,10 @@ impl Kind {
     /// Whether Allod keeps the person's own affairs in this kind. Such records can't be asked for, lent or given.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
-        matches!(self.as_str(), "company" | "request" | "terms" | "rule" | "intent" | "renewal" | "answer_file")
+        matches!(
+            self.as_str(),
+            "company" | "request" | "terms" | "rule" | "intent" | "renewal" | "answer_file" | "file_part"
+        )
     }
 }
 
@@ -232,7 +236,8 @@ mod tests {
                 "intent.v1",
                 "document.v1",
                 "event.v1",
-                "order.v1"
+                "order.v1",
+                "health.v1"
             ]
         );
         for schema in Schema::all() {

@@ -1,0 +1,1 @@
+//! Talks to a mail provider: reads by IMAP and sends by SMTP, always over verified TLS.
