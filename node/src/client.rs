@@ -390,6 +390,12 @@ impl Download {
         self.0.headers().get(name)?.to_str().ok()
     }
 
+    /// The rest of the file, as the body of another response. That one breaks off if this one does.
+    #[must_use]
+    pub fn into_body(self) -> axum::body::Body {
+        axum::body::Body::new(self.0.into_body())
+    }
+
     /// Returns the next chunk, or `None` once the file is complete.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {

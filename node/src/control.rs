@@ -59,6 +59,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
     tokio::spawn(features::backups::schedule::keep_saving(api.clone()));
     tokio::spawn(features::collect::watcher::watch(api.clone()));
+    tokio::spawn(features::files::keep_tidy(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
     tokio::spawn(features::wishes::errands::keep_running(api.clone()));
     tokio::spawn(features::mirror::routes::start(api.clone()));
@@ -182,6 +183,8 @@ mod contract {
             "get /v1/imports",
             "post /v1/imports/{id}/undo",
             "get /v1/export",
+            "post /v1/files",
+            "get /v1/files/{id}",
             "get /v1/collect",
             "post /v1/collect",
             "post /v1/collect/remove",

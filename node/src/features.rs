@@ -18,6 +18,7 @@ pub mod customer_list;
 pub mod customers;
 pub mod domain;
 pub mod events;
+pub mod files;
 pub mod gateway;
 pub mod gifts;
 pub mod grants;
@@ -75,7 +76,7 @@ macro_rules! commands {
 use commands;
 
 /// Joins the features' commands and routes. `allod --help` lists the commands in this order. `FEATURE + page` adds the
-/// screens of `FEATURE/page.rs` to the page.
+/// screens of `FEATURE/page.rs` to the page. `files` has no command, so it is not in the table.
 macro_rules! features {
     ($($feature:ident $(+ $page:ident)?,)+) => {
         #[derive(clap::Subcommand, Debug)]
@@ -98,11 +99,11 @@ macro_rules! features {
         }
 
         pub fn screens() -> Router<Page> {
-            Router::new()$($(.merge($feature::$page::routes()))?)+
+            files::page::routes()$($(.merge($feature::$page::routes()))?)+
         }
 
         pub fn routes() -> OpenApiRouter<Api> {
-            OpenApiRouter::new()$(.merge($feature::routes::routes()))+
+            files::routes::routes()$(.merge($feature::routes::routes()))+
         }
     };
 }

@@ -4,6 +4,7 @@
 //! own. A version number is never reused within a record, even if the record is removed and created again.
 
 pub mod answers;
+pub mod files;
 pub(crate) mod identities;
 pub(crate) mod import_digests;
 pub(crate) mod packing;

@@ -325,6 +325,12 @@ allod_protocol::refusals! {
     /// The database that the mirror would leave could not be emptied.
     MirrorNotEmptied { fault: Text, sqlstate: Text } = "node-mirror-not-emptied", Conflict;
 
+    // The originals of documents and answers.
+    NoFile { } = "node-no-file", NotFound;
+    FileTooLarge { mebibytes: Number } = "node-file-too-large", TooLarge;
+    /// No record names this file of an export.
+    FileUnnamed { } = "node-file-unnamed", Invalid;
+
     // Backups.
     BackupUnderWay { } = "node-backup-under-way", Conflict;
     BackupNoRoom { home: Text } = "node-backup-no-room", Failed;

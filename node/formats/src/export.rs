@@ -29,8 +29,16 @@ pub const MARK: &str = "allod";
 pub const VERSION: u64 = 1;
 /// The member that holds the records.
 pub const RECORDS: &str = "records";
+/// The folder of an exported archive that holds the originals.
+pub const ORIGINALS: &str = "allod.originals";
 /// The member of a given field that says whether it counts as one's own.
 pub const ACCEPTED: &str = "accepted";
+
+/// Whether this path, inside an archive or a folder, is that of an exported original.
+#[must_use]
+pub fn is_original(path: &str) -> bool {
+    path.rsplit('/').nth(1) == Some(ORIGINALS)
+}
 
 /// The JSON of a field in an export.
 #[must_use]

@@ -52,17 +52,25 @@ impl Api {
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<R, Failure> {
-        let step = Step(Opaque(Box::new(|tx| {
+        self.step(|tx| {
             let before: R = tx.get(&Key::meta(R::NAME))?.unwrap_or_default();
             let mut row = before.clone();
             change(&mut row);
             if row != before {
                 tx.put(&Key::meta(R::NAME), &row);
             }
-            Ok(Opaque(before))
-        })));
-        let (Opaque(before), _) = self.run(step).await?;
-        Ok(before)
+            Ok(before)
+        })
+        .await
+    }
+
+    /// Runs `work` as one durable step of the engine.
+    pub(crate) async fn step<T: Send + Sync + 'static>(
+        &self,
+        work: impl FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync + 'static,
+    ) -> Result<T, Failure> {
+        let (Opaque(output), _) = self.run(Step(Opaque(Box::new(|tx| work(tx).map(Opaque))))).await?;
+        Ok(output)
     }
 }
 

@@ -220,7 +220,7 @@ pub(crate) async fn answer(request: Request<Incoming>, router: Router, pace: Pac
 /// Reads the whole body, within its size and time limits.
 async fn take(parts: &Parts, mut body: Incoming, pace: Pace) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let began = Instant::now();
-    let is_file = parts.method == Method::POST && parts.uri.path() == "/v1/import";
+    let is_file = parts.method == Method::POST && matches!(parts.uri.path(), "/v1/import" | "/v1/files");
     let size_max_bytes = if is_file { pace.file_max_bytes } else { BODY_MAX_BYTES };
     let too_large = || Failure::from(NodeRefusal::BodyTooLarge { most: size_max_bytes as u64 });
     if hyper::body::Body::size_hint(&body).lower() > size_max_bytes as u64 {

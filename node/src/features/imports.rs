@@ -16,5 +16,7 @@ use crate::cli::notes::Notes;
 super::commands! {
     Imports(commands::ImportsArgs) => commands::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
-        Notes::keys(r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; --to: {"records","file"}"#);
+        Notes::keys(
+            r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; --to: {"records","file","originals"?}"#
+        );
 }

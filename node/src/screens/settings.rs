@@ -20,6 +20,7 @@ use crate::{
     client::{ClientError, Url},
     features::{
         backups::{self, routes::BackupsJson},
+        files::archive::{Archive, Piece, ZIP},
         node::routes::{CheckJson, DoctorJson, StatusJson},
         records::routes::ExportPageJson,
     },
@@ -187,13 +188,14 @@ async fn settings(context: PageContext) -> Shown {
             h2 { (locale.word("page-leaving")) }
             p { (locale.word("page-leaving-what")) }
             (context.one_shard_note("page-shards-copy"))
-            p { a href="/settings/everything" { (locale.word("page-leaving-do")) } }
+            p { a href={ "/settings/everything?format=" (ZIP) } { (locale.word("page-leaving-do")) } }
             @for (wanted, id) in [
+                ("json", "page-files-export"),
                 ("vcard", "page-export-contacts"),
                 ("ics", "page-export-events"),
                 ("csv&kind=transaction", "page-export-payments"),
                 ("csv&kind=consumption", "page-export-energy"),
-            ].into_iter().take(if context.is_company() { 1 } else { usize::MAX }) {
+            ].into_iter().take(if context.is_company() { 2 } else { usize::MAX }) {
                 p { a href={ "/settings/everything?format=" (wanted) } { (locale.word(id)) } }
             }
         }
@@ -300,15 +302,14 @@ fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 async fn copy(context: PageContext) -> Shown {
     let download =
         context.page.client().download(&Url::new("/v1/backup")).await.map_err(|error| context.trouble(&error))?;
-    let pieces = stream::unfold(download, |mut download| async move {
-        let piece = download.next().await.transpose()?;
-        Some((piece.map_err(|_| std::io::Error::from(std::io::ErrorKind::UnexpectedEof)), download))
-    });
-    Ok(attached("backup", "application/octet-stream", Body::from_stream(pieces)))
+    Ok(attached("backup", "application/octet-stream", download.into_body()))
 }
 
 /// All records, or those of one kind, as one document for other programs.
 async fn everything(context: PageContext, wanted: Sent) -> Shown {
+    if wanted.some("format") == Some(ZIP) {
+        return with_originals(context).await;
+    }
     let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
     let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", wanted.some("kind").or(format.kind()));
@@ -325,6 +326,18 @@ async fn everything(context: PageContext, wanted: Sent) -> Shown {
     let (written, _) = document.end().map_err(broken)?;
     let (extension, media_type) = format.file();
     Ok(attached(extension, media_type, written.into()))
+}
+
+async fn with_originals(context: PageContext) -> Shown {
+    let archive = Archive::begin(context.page.client(), None).await.map_err(|error| context.trouble(&error))?;
+    let pieces = stream::try_unfold(archive, |mut archive| async move {
+        match archive.next().await {
+            Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),
+            Ok(Piece::End(_)) => Ok(None),
+            Err(_) => Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)),
+        }
+    });
+    Ok(attached(ZIP, "application/zip", Body::from_stream(pieces)))
 }
 
 async fn lock(context: PageContext) -> Shown {

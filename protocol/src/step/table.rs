@@ -233,6 +233,10 @@ tables! {
     Agreed = b'}', Tight;
     /// The shared items that this shard has changed since, in the order in which they are published.
     Unpublished = b'_', Tight;
+    /// The name, size and key of each original file.
+    Files = b'-', Padded;
+    /// The parts of these files, sealed under their keys.
+    FileParts = b'`', Raw;
 }
 
 impl Table {
@@ -363,6 +367,8 @@ keys! {
     all_versions_of(record: [u8; 16]) = Versions[&record];
     /// Long values of all fields of a record.
     all_long_values_of(record: [u8; 16]) = LongValues[&record];
+    file(file: [u8; 16]) = Files[&file];
+    file_part(file: [u8; 16], number: u32) = FileParts[&file, &number.to_be_bytes()];
     tombstone(record: [u8; 16]) = Tombstones[&record];
     last_about_another(record: [u8; 16]) = Tombstones[&record, &[1]];
     brought(record: [u8; 16]) = ImportDigests[&record];

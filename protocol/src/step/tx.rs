@@ -512,6 +512,11 @@ impl<'a> Tx<'a> {
         self.tag(b"shared", name)
     }
 
+    /// The blinded form of a file's fingerprint.
+    pub(crate) fn file_tag(&self, fingerprint: &str) -> [u8; 16] {
+        self.tag(b"file", fingerprint)
+    }
+
     /// This home's name in its company's mirror.
     pub(crate) fn writer_tag(&self) -> [u8; 16] {
         self.tag(b"mirror", "")

@@ -122,6 +122,8 @@ impl<R: Read + Seek> Iterator for Archive<R> {
 /// Reads the beginning of a file into `bytes`, and says what the file is if no reader would take it.
 pub fn unreadable(file: impl Read, name: &str, bytes: &mut Vec<u8>) -> Option<LooksLike> {
     match file.take(SNIFF_MAX_BYTES as u64 + 1).read_to_end(bytes) {
+        // An original goes back to its record as it is, whatever it holds.
+        Ok(_) if crate::export::is_original(name) => None,
         // Whether a ZIP file is a workbook shows only at its end.
         Ok(_) => detect::format(bytes, name).err().filter(|what| *what != LooksLike::Zip),
         Err(_) => Some(LooksLike::Damaged),

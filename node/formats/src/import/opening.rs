@@ -143,6 +143,7 @@ fn work(parent: &Parent) -> io::Result<()> {
         return parent.send_json(&Look::Mail).and_then(|()| send_survey(parent, &survey));
     }
     match parent.size_bytes() {
+        _ if crate::export::is_original(&name) => {}
         Some(size_bytes) => {
             file.rewind()?;
             if let Some(mut archive) = Archive::open(file, size_bytes) {

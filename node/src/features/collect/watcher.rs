@@ -214,6 +214,10 @@ impl<'v> Visit<'v> {
         let mut budget = Budget::of_collected(seen.size_bytes);
         while let (Some(Found { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
             files = rest;
+            // These belong to an export, which is never collected.
+            if allod_formats::export::is_original(&name) {
+                continue;
+            }
             let is_whole_file = name == seen.file.name;
             let bytes = match content {
                 Content::Mail(mail) => {

@@ -542,5 +542,5 @@ help-import-map = Read what the columns mean from this file, and remember it for
 help-import-ask = Show how a table of payments is read, and let me correct it first
 help-import-about = The column with the customer of each row: their account, a name that you typed, or their id
 help-export = Exports your own records, without what is lent to you
-help-export-format = json holds everything, vcard contacts, ics events, csv one kind [default: by the name of the file, else json]
+help-export-format = zip holds everything, json all but original files, vcard contacts, ics events, csv one kind [default: by the name of the file, else json]
 help-export-to = Write to this new file, which only you can read [default: stdout]

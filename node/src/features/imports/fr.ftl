@@ -544,5 +544,5 @@ help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour 
 help-import-ask = Montrer comment un tableau de paiements est lu, et me laisser corriger d’abord
 help-import-about = La colonne qui désigne le client de chaque ligne : son compte, un nom saisi par vous ou son identifiant
 help-export = Exporte vos fiches, sans ce qu’on vous prête
-help-export-format = json contient tout, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]
+help-export-format = zip contient tout, json tout sauf les originaux, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]
 help-export-to = Écrire dans ce nouveau fichier, que personne d’autre ne pourra lire [par défaut : la sortie standard]

@@ -5,6 +5,7 @@
 
 mod me;
 pub mod number;
+mod originals;
 mod tables;
 #[cfg(test)]
 mod tests;
@@ -18,6 +19,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_formats::{
+    export,
     import::{
         self, Format, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMap, TableMaps, Understood,
     },
@@ -46,7 +48,7 @@ use crate::{
         input::{Whole, path, read_kind},
         known_time, routes, time,
     },
-    features::records::search,
+    features::{files, records::search},
     messages::Lang,
 };
 
@@ -291,6 +293,7 @@ impl From<Skipped> for SkippedJson {
 async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<ImportedJson> {
     let (name, from) = (parameters.one("name")?.unwrap_or_default(), parameters.one("from")?);
     let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
+    let is_exported_original = from.is_none() && export::is_original(&name);
     let format = match parameters.one("format")? {
         None => None,
         Some(word) => Some(Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))?),
@@ -308,6 +311,9 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
 
     let wants_reserved = has_mine || kind.as_ref().is_some_and(Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
+    if is_exported_original {
+        return Ok(Json(writing.return_original(&api, file.as_ref()).await?));
+    }
     let (home, has_map) = (api.node().home().to_owned(), map.is_some());
     let read = move || {
         let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
@@ -437,6 +443,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         if page.next.is_none() {
             // The removed values leave memory now, and not only at the next search.
             search::forget(api).await;
+            files::remove_unnamed(api).await?;
             tables::forget(api, page.import.import.long()).await?;
             return Ok(UndoneJson {
                 import: page.import.into(),

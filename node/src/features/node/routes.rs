@@ -312,6 +312,7 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, Body(request): Body
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     crate::features::collect::watcher::wake(&api);
     crate::features::backups::schedule::wake(&api);
+    crate::features::files::wake(&api);
     tokio::spawn(crate::features::customers::roster::prepare(api.clone()));
     tokio::spawn(crate::features::agents::summary::sweep(api.clone()));
     tokio::spawn(crate::features::records::search::prepare(api));

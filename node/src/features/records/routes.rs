@@ -33,6 +33,7 @@ use crate::{
         json::FieldJson,
         known_time, routes, told,
     },
+    features::files,
     messages::Lang,
     typed,
 };
@@ -350,7 +351,11 @@ async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
 #[utoipa::path(post, path = "/v1/remove", request_body = RemoveRequest, responses((status = 200, body = RemovedJson)))]
 async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
+    let may_name_a_file = files::may_name(&record_of(path.clone()).kind);
     let (removed, who) = api.run(command::Remove { path }).await?;
+    if may_name_a_file {
+        files::remove_unnamed(&api).await?;
+    }
     let backup_until = crate::features::backups::schedule::holds_until(&api).await.map(known_time);
     Ok(Json(RemovedJson { removed, told: told(who), backup_until }))
 }

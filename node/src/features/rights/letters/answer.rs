@@ -14,7 +14,7 @@ use allod_formats::import::{
     opening::{Inside, Opener},
 };
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
-use data_encoding::{BASE64, HEXLOWER};
+use data_encoding::BASE64;
 use http_body_util::{BodyExt, Full};
 use hyper::{Method, body::Bytes};
 use serde::Deserialize;
@@ -32,16 +32,16 @@ use crate::{
         reply::Items,
     },
     client::{self, Body, Client, ClientError, IMPORT_DEADLINE, Url},
-    features::{imports::routes::ImportedJson, records::routes::RecordJson},
+    features::{
+        files::{self, routes::StoredFileJson},
+        imports::routes::ImportedJson,
+        records::routes::RecordJson,
+    },
     messages::Lang,
 };
 
-/// The kind of the records that hold the files.
-pub const KEPT: &str = "answer_file";
-/// Enough for a scanned letter. A larger file is imported, but not kept.
-const KEPT_MAX_BYTES: usize = 8 * 1024 * 1024;
-/// The size of one field of a kept file, well below what one step may write.
-const PART_BYTES: usize = 192 * 1024;
+/// The kind of the records that name the files.
+pub const KEPT: &str = files::ANSWER;
 /// How much of a file is searched for answers to the questions.
 const SEARCHED_BYTES: usize = 1024 * 1024;
 /// The most field names that are noted for one answer.
@@ -220,30 +220,35 @@ fn kind(who: &str, name: &str) -> String {
     format!("from_{}_{}", slug(who), slug(&Path::new(name).file_stem().unwrap_or_default().to_string_lossy()))
 }
 
-/// Stores a file as it came, and returns its record.
-async fn keep(client: &Client, name: &str, bytes: &[u8]) -> Result<String, ClientError> {
-    if bytes.len() > KEPT_MAX_BYTES {
+/// Stores a file as it came, and returns its record. One that is too large is imported, but not kept.
+async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, ClientError> {
+    if bytes.len() > files::MAX_BYTES {
         return Ok(String::new());
     }
-    let record = format!("{KEPT}/{}", HEXLOWER.encode(&<sha2::Sha256 as sha2::Digest>::digest(bytes)[..16]));
-    let url = Url::new("/v1/set");
-    client.post(&url, json!({ "items": [{ "path": format!("{record}/name"), "value": name }] })).await?;
-    for (place, part) in bytes.chunks(PART_BYTES).enumerate() {
-        let item =
-            json!({ "path": format!("{record}/part.{place:02}"), "type": "bytes", "bytes": BASE64.encode(part) });
-        client.post(&url, json!({ "items": [item] })).await?;
-    }
-    Ok(record)
+    let url = Url::new("/v1/files").with("name", &files::safe_name(name));
+    let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
+    let stored: StoredFileJson = client::read(client.call(Method::POST, &url, body, IMPORT_DEADLINE).await?)?;
+    Ok(stored.record)
 }
 
 /// The name and the bytes of a file that was kept.
 pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
     let fields: Items<FieldJson> = client.fetch(&Url::new("/v1/fields").with("path", record)).await?;
-    let (mut parts, others): (Vec<_>, Vec<_>) = fields.items.iter().partition(|field| field.r#type == "bytes");
-    parts.sort_by_key(|part| &part.path);
-    let name = others.iter().find(|field| field.path.ends_with("/name")).map_or("", |name| name.value.as_text());
-    Ok((
-        name.to_owned(),
-        parts.iter().flat_map(|part| BASE64.decode(part.value.as_text().as_bytes())).flatten().collect(),
-    ))
+    let text = |name: &str| {
+        let field = fields.items.iter().find(|field| field.path.rsplit('/').next() == Some(name));
+        field.map(|field| field.value.as_text())
+    };
+    let mut bytes = Vec::new();
+    if let Some(fingerprint) = text(files::ORIGINAL) {
+        let mut download = client.download(&files::url(fingerprint)).await?;
+        while let Some(piece) = download.next().await? {
+            bytes.extend_from_slice(&piece);
+        }
+    } else {
+        // An earlier release kept the file in the record itself.
+        let mut parts: Vec<_> = fields.items.iter().filter(|field| field.r#type == "bytes").collect();
+        parts.sort_by_key(|part| &part.path);
+        bytes.extend(parts.iter().flat_map(|part| BASE64.decode(part.value.as_text().as_bytes())).flatten());
+    }
+    Ok((files::safe_name(text("name").unwrap_or_default()), bytes))
 }

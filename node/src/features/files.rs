@@ -1,0 +1,23 @@
+//! The originals of documents and of companies' answers: storing them, handing them back, and exporting them.
+//!
+//! A record names its file by the fingerprint in its field `original`. A file that no record names is removed.
+
+pub mod archive;
+mod download;
+mod name;
+pub mod page;
+pub mod routes;
+mod store;
+
+pub use allod_protocol::record::files::ORIGINAL;
+
+pub use self::{
+    download::{save, url},
+    name::safe_name,
+    page::link,
+    routes::reply,
+    store::{
+        ANSWER, Kept, MAX_BYTES, fingerprint, get, has, is_named, keep_tidy, may_name, put, put_answer, remove_unnamed,
+        wake,
+    },
+};

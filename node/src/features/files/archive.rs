@@ -1,0 +1,139 @@
+//! Writes the export that holds everything: a ZIP file with the records as JSON, and then their originals.
+//!
+//! It is written as it is read, so only a few pieces are in memory. The command line and the page both use it.
+
+use std::{
+    collections::BTreeSet,
+    io::{self, BufWriter, Write},
+};
+
+use allod_formats::export::{Document, ExportFormat, ORIGINALS};
+use allod_protocol::model::path::RecordPath;
+use data_encoding::BASE64;
+use tokio::{runtime::Handle, sync::mpsc};
+use zip::{ZipWriter, write::SimpleFileOptions};
+
+use super::{ORIGINAL, may_name, routes::NAME, safe_name};
+use crate::client::{Client, ClientError, Url};
+
+/// The word for this format, and the ending of its files.
+pub const ZIP: &str = "zip";
+/// The member with the records. It sorts before the originals, so an unpacked archive is imported in the same order.
+const RECORDS: &str = "allod.json";
+const PIECE_BYTES: usize = 64 * 1024;
+
+/// What an archive holds.
+#[derive(Default)]
+pub struct Counts {
+    pub records: u64,
+    pub originals: u64,
+}
+
+/// A piece of an archive, or its end.
+pub enum Piece {
+    Bytes(Vec<u8>),
+    End(Counts),
+}
+
+/// An archive that is being written. Dropping it stops the work.
+pub struct Archive(mpsc::Receiver<Result<Piece, ClientError>>);
+
+/// A page of `/v1/export`.
+#[derive(serde::Deserialize)]
+struct Records {
+    exported: String,
+    items: Vec<serde_json::Value>,
+    next: Option<String>,
+}
+
+impl Archive {
+    /// Begins the archive of all records, or of one kind. A refusal comes here, before any byte.
+    pub async fn begin(client: &Client, kind: Option<&str>) -> Result<Self, ClientError> {
+        let url = Url::new("/v1/export").with("limit", "500").with_some("kind", kind);
+        let (first, client, runtime) = (client.fetch(&url).await?, client.clone(), Handle::current());
+        let (pieces, archive) = mpsc::channel(2);
+        tokio::task::spawn_blocking(move || {
+            let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(pieces.clone()));
+            let _ = pieces.blocking_send(write(&client, &runtime, &url, first, out).map(Piece::End));
+        });
+        Ok(Self(archive))
+    }
+
+    /// The next piece. An archive is whole only if [`Piece::End`] came.
+    pub async fn next(&mut self) -> Result<Piece, ClientError> {
+        self.0.recv().await.unwrap_or_else(|| Err(broken(io::Error::from(io::ErrorKind::UnexpectedEof))))
+    }
+}
+
+/// The fingerprint of the file that an exported record names.
+#[must_use]
+pub fn original_of(record: &serde_json::Value) -> Option<&str> {
+    let fingerprint = record["fields"][ORIGINAL]["value"].as_str()?;
+    may_name(&record["record"].as_str()?.parse::<RecordPath>().ok()?.kind).then_some(fingerprint)
+}
+
+fn write(
+    client: &Client,
+    runtime: &Handle,
+    url: &Url,
+    mut page: Records,
+    out: impl Write,
+) -> Result<Counts, ClientError> {
+    // A stream can be read back only if it is compressed. The lowest level is enough, since most originals are already.
+    let options = SimpleFileOptions::default().compression_level(Some(1)).unix_permissions(0o600);
+    let (mut zip, mut fingerprints) = (ZipWriter::new_stream(out), BTreeSet::new());
+    zip.start_file(RECORDS, options.large_file(true)).map_err(broken)?;
+    let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
+    let mut document = Document::begin(json, ExportFormat::Json, &page.exported).map_err(broken)?;
+    loop {
+        for record in &page.items {
+            document.add(record).map_err(broken)?;
+            fingerprints.extend(original_of(record).map(str::to_owned));
+        }
+        let Some(next) = &page.next else { break };
+        page = runtime.block_on(client.fetch(&url.clone().with("after", next)))?;
+    }
+    let mut counts = Counts { records: document.end().map_err(broken)?.1, originals: 0 };
+    let mut taken = BTreeSet::new();
+    for fingerprint in fingerprints {
+        let mut download = match runtime.block_on(client.download(&super::url(&fingerprint))) {
+            // Its record came from an export without originals.
+            Err(ClientError::Answered(error)) if error.code == "not_found" => continue,
+            download => download?,
+        };
+        let name = BASE64.decode(download.header(NAME).unwrap_or_default().as_bytes()).map_err(broken)?;
+        let name = free_name(&safe_name(&String::from_utf8_lossy(&name)), &mut taken);
+        zip.start_file(format!("{ORIGINALS}/{name}"), options).map_err(broken)?;
+        while let Some(piece) = runtime.block_on(download.next())? {
+            zip.write_all(&piece).map_err(broken)?;
+        }
+        counts.originals += 1;
+    }
+    zip.finish().map_err(broken)?.flush().map_err(broken)?;
+    Ok(counts)
+}
+
+/// Numbers a name that is taken. Some disks do not tell capitals from small letters.
+fn free_name(name: &str, taken: &mut BTreeSet<String>) -> String {
+    let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
+    let mut names =
+        std::iter::once(name.to_owned()).chain((2_u64..).map(|number| format!("{stem} ({number}).{ending}")));
+    names.find(|name| taken.insert(name.to_lowercase())).unwrap_or_default()
+}
+
+fn broken(error: impl ToString) -> ClientError {
+    ClientError::Broken(error.to_string())
+}
+
+struct Pieces(mpsc::Sender<Result<Piece, ClientError>>);
+
+impl Write for Pieces {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.blocking_send(Ok(Piece::Bytes(bytes.to_vec()))).map_err(|_| io::ErrorKind::BrokenPipe)?;
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}

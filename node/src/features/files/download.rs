@@ -1,0 +1,28 @@
+//! Fetches a stored file from the node for a command.
+
+use std::{io::Write, path::Path};
+
+use crate::{
+    cli::{
+        CliError, Done, Session,
+        new_file::{Former, NewFile},
+    },
+    client::Url,
+};
+
+/// The route that returns this file.
+#[must_use]
+pub fn url(fingerprint: &str) -> Url {
+    Url::new("/v1/files").part(fingerprint)
+}
+
+/// Writes a stored file to a new one on the disk, and returns its size.
+pub async fn save(session: &Session, fingerprint: &str, to: &Path) -> Done<u64> {
+    let (mut file, mut size_bytes) = (NewFile::begin(to, Former::Kept)?, 0);
+    let mut download = session.client.download(&url(fingerprint)).await.map_err(|error| session.explain(error))?;
+    while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
+        file.write_all(&piece).map_err(|error| CliError::file(to, &error))?;
+        size_bytes += piece.len() as u64;
+    }
+    file.finish().map(|()| size_bytes)
+}

@@ -1,0 +1,17 @@
+## Originaux des documents et des réponses
+
+node-no-file = Allod n’en a pas l’original.
+    .try = importer de nouveau le fichier, ou l’export qui se termine par .zip
+node-file-too-large = Allod garde les fichiers jusqu’à { $mebibytes } Mio, et celui-ci est plus grand.
+    .try = le garder dans un de vos dossiers
+node-file-unnamed = Ce fichier d’un export ne correspond à rien de ce que vous gardez ici.
+    .try = allod import --me avec l’export entier
+
+files-exported = { $count ->
+    [one] L’original de { $count } document ou réponse s’y trouve aussi, dans le dossier { $folder }.
+   *[other] Les originaux de { $count } documents et réponses s’y trouvent aussi, dans le dossier { $folder }.
+}
+files-not-exported = Les originaux de vos documents n’y sont pas. Pour les avoir aussi : allod export --to tout.zip
+files-zip-needs-file = Un fichier ZIP ne s’affiche pas à l’écran.
+    .try = allod export --to tout.zip
+page-files-export = Enregistrer la même chose sans les originaux de vos documents (JSON)
