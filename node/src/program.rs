@@ -36,8 +36,9 @@ use crate::{
 };
 
 /// The sandbox jobs, which are all that parses untrusted files.
-pub(crate) static JOBS: [&Job; 5] = [
+pub(crate) static JOBS: [&Job; 6] = [
     &allod_formats::import::confined::RECORDS,
+    &allod_formats::import::mail::HEADS,
     &allod_formats::import::opening::OPEN,
     &allod_formats::qr::PICTURE,
     &features::companies::directory::LIST,

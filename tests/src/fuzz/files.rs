@@ -4,7 +4,10 @@ use std::io::Cursor;
 
 use allod_core::failure::Failure;
 use allod_formats::{
-    import::{self, Archive, Format, Hints, mail::Survey},
+    import::{
+        self, Archive, Format, Hints,
+        mail::{Head, Provider, Survey},
+    },
     json, offer, payee,
 };
 use allod_node::{
@@ -107,8 +110,9 @@ pub fn archive(bytes: &[u8]) {
     assert!(unpacked <= 200 * bytes.len());
 }
 
-/// Mail archives. No mail is counted for two senders.
+/// Mail archives, and the headers of one mail. The node accepts each head, and no mail is counted for two senders.
 pub fn mail(mut bytes: &[u8]) {
+    assert!(Head::parse(bytes, &Provider::of("ana@post.example", "imap.post.example")).is_sound());
     let survey = Survey::read(&mut bytes).expect("memory can be read");
     assert!(survey.senders.values().map(|sender| u64::from(sender.mails)).sum::<u64>() <= survey.mails);
 }

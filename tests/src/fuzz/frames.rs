@@ -3,6 +3,7 @@
 use allod_core::failure::Failure;
 use allod_formats::import::{
     confined::{self, RECORDS},
+    mail::{HEADS, Heads},
     opening::{self, Inside, OPEN},
 };
 use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
@@ -30,6 +31,9 @@ pub fn frames(bytes: &[u8]) {
         }
         Ok(Err(error)) => drop(Failure::from(error)),
         Err(_) => {}
+    }
+    if let Ok(heads) = Heads::receive(HEADS.replay(bytes, FILE), 1) {
+        assert!(heads.len() == 1 && !heads[0].subject.contains(char::is_control));
     }
     if let Ok(Inside::Archive(members)) = opening::receive(OPEN.replay(bytes, FILE)) {
         let kept: usize = members.flatten().map(|member| member.content.map_or(0, |content| content.len())).sum();

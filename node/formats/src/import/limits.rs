@@ -55,7 +55,9 @@ pub(crate) const MAIL_BLOCK_BYTES: usize = 512 * 1024;
 /// The most companies in one survey of mail, and the most people. Twenty years of mail have a few thousand.
 pub(crate) const SENDERS_MAX: usize = 20_000;
 /// The size of one sender or person of a survey as JSON, several times the longest names and addresses.
-pub(crate) const SENDER_MAX_BYTES: usize = 4 * 1024;
+pub(crate) const SENDER_MAX_BYTES: usize = 8 * 1024;
+/// The longest address for unsubscribing. Those of mailing services reach 1,000 bytes.
+pub(crate) const UNSUBSCRIBE_MAX_BYTES: usize = 2_000;
 /// The longest name of a file in an archive, including its folders.
 pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
@@ -82,4 +84,11 @@ pub(crate) const OPENING: Limits = Limits {
     processor_seconds: PROCESSOR_SECONDS,
     output_bytes: Allowance { base: 16 * MIB, per_mib: RATIO_MAX * MIB, most: 2 * ARCHIVE_MAX_BYTES },
     children: 4,
+};
+/// The limits of the child that reads the headers of a mailbox. A MiB of them takes a few milliseconds.
+pub(crate) const HEADING: Limits = Limits {
+    memory_bytes: Allowance::fixed(512 * MIB),
+    processor_seconds: Allowance { base: 10, per_mib: 2, most: 120 },
+    output_bytes: Allowance { base: 16 * MIB, per_mib: 8 * MIB, most: 256 * MIB },
+    children: 2,
 };

@@ -2,9 +2,12 @@
 //!
 //! Only headers are read, and neither subjects nor bodies are kept. An mbox can have gigabytes, so it is not sent to
 //! the node like other files. A child process streams it through [`Survey::read`], and the node gets one [`Sender`] for
-//! each company.
+//! each company. A connected mailbox is read mail by mail instead, as a [`Head`] for each.
 
+mod fields;
+mod head;
 mod headers;
+mod results;
 #[cfg(test)]
 mod tests;
 
@@ -18,7 +21,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use self::headers::Author;
-pub use self::headers::{is_filler, key, label, short_key};
+pub use self::{
+    head::{HEADS, Head, Heads},
+    headers::{is_filler, key, label, short_key},
+    results::Provider,
+};
 use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 
 /// A summary of one company's mail.
@@ -46,6 +53,10 @@ pub struct Sender {
     pub to: String,
     /// An address of the company that seems to take replies.
     pub reply: String,
+    /// Where one click unsubscribes (RFC 8058), if a signature that the provider confirmed covers that offer.
+    pub unsubscribe: String,
+    /// When its last newsletter arrived, in RFC 3339; empty if none did.
+    pub last_ad: String,
 }
 
 impl Sender {
@@ -78,7 +89,10 @@ impl Sender {
         self.mails = count(self.mails, other.mails);
         self.purchases = count(self.purchases, other.purchases);
         self.ads = count(self.ads, other.ads);
-        for (newer, older) in [(&mut self.to, other.to), (&mut self.reply, other.reply)] {
+        self.last_ad = other.last_ad.max(std::mem::take(&mut self.last_ad));
+        for (newer, older) in
+            [(&mut self.to, other.to), (&mut self.reply, other.reply), (&mut self.unsubscribe, other.unsubscribe)]
+        {
             if newer.is_empty() {
                 *newer = older;
             }

@@ -97,11 +97,20 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
 }
 
 fn item(sender: Sender) -> Result<ImportItem, Failure> {
-    let Sender { sender, name, proven, mails, purchases, ads, first, last, to, reply } = sender;
+    let Sender { sender, name, proven, mails, purchases, ads, first, last, to, reply, unsubscribe, last_ad } = sender;
     let id = RecordId::escape(&sender).ok().filter(|_| sender.contains('.'));
     let record =
         RecordPath { kind: read_kind("company")?, id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))? };
-    let texts = [("name", name), ("sender", sender), ("first", first), ("last", last), ("to", to), ("reply", reply)];
+    let texts = [
+        ("name", name),
+        ("sender", sender),
+        ("first", first),
+        ("last", last),
+        ("to", to),
+        ("reply", reply),
+        ("unsubscribe", unsubscribe),
+        ("last_ad", last_ad),
+    ];
     let counts = [("mails", mails), ("purchases", purchases), ("ads", ads)];
     let fields =
         (texts.into_iter().filter(|(_, text)| !text.is_empty()).map(|(name, text)| (name, Scalar::Text(text))))

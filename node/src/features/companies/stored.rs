@@ -76,6 +76,8 @@ impl Stored {
             last: text("last"),
             to: text("to"),
             reply: text("reply"),
+            unsubscribe: text("unsubscribe"),
+            last_ad: text("last_ad"),
         })
     }
 

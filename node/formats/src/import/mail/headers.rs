@@ -1,15 +1,18 @@
 //! Identifies a mail's author from its headers.
 //!
-//! The author controls all of them except the topmost `Authentication-Results`.
+//! The author controls all of them except those that the provider adds; see [`super::results`].
 
 use std::{collections::HashSet, sync::LazyLock};
 
-use allod_protocol::model::time::Timestamp;
-use mailparse::{MailHeader, SingleInfo};
+use mailparse::SingleInfo;
 use unicode_normalization::UnicodeNormalization;
 
-use super::Sender;
-use crate::{text::plain, time_text::known_time};
+use super::{
+    Sender,
+    fields::Fields,
+    results::{Provider, Results},
+};
+use crate::text::plain;
 
 type Words = LazyLock<HashSet<&'static str>>;
 
@@ -62,9 +65,8 @@ static PURCHASES: Words = LazyLock::new(|| {
     )
 });
 
-/// The most characters in a company's name, and the most bytes in an address.
-const NAME_MAX: usize = 60;
-const ADDRESS_MAX: usize = 120;
+/// The most characters in a company's name.
+pub(super) const NAME_MAX: usize = 60;
 
 fn words(list: &'static str) -> HashSet<&'static str> {
     list.split_whitespace().collect()
@@ -107,68 +109,18 @@ pub fn short_key(name: &str) -> String {
     }
 }
 
-/// Each header's name and all its bytes. Only the few that matter are decoded.
-struct Head<'m>(Vec<(&'m [u8], &'m [u8])>);
-
-impl<'m> Head<'m> {
-    fn of(mail: &'m [u8]) -> Self {
-        let (mut headers, mut start) = (Vec::with_capacity(32), 0);
-        for end in memchr::memchr_iter(b'\n', mail).filter(|end| !matches!(mail.get(end + 1), Some(b' ' | b'\t'))) {
-            let header = &mail[start..=end];
-            match header.iter().position(|byte| !matches!(byte, b'-' | b'_' | b'.') && !byte.is_ascii_alphanumeric()) {
-                Some(colon @ 1..) if header[colon] == b':' => headers.push((&header[..colon], header)),
-                _ => break,
-            }
-            start = end + 1;
-        }
-        Self(headers)
-    }
-
-    /// The topmost header of this name.
-    fn get(&self, name: &str) -> Option<MailHeader<'m>> {
-        let (_, bytes) = self.0.iter().find(|(known, _)| known.eq_ignore_ascii_case(name.as_bytes()))?;
-        Some(mailparse::parse_header(bytes).ok()?.0)
-    }
-
-    fn text(&self, name: &str) -> String {
-        self.get(name).map(|header| header.get_value().to_lowercase()).unwrap_or_default()
-    }
-
-    fn mailbox(&self, name: &str) -> Option<SingleInfo> {
-        let header = self.get(name)?;
-        // Some senders forget the quotation marks around a name with a comma.
-        let careless = || {
-            let text = header.get_value();
-            let (name, address) = text.trim_end().strip_suffix('>')?.split_once('<')?;
-            (!name.contains('@')).then(|| SingleInfo { display_name: Some(name.to_owned()), addr: address.to_owned() })
-        };
-        let parsed = mailparse::addrparse_header(&header).ok().and_then(|list| list.extract_single_info());
-        let mut mailbox = parsed.or_else(careless)?;
-        mailbox.addr.make_ascii_lowercase();
-        let is_plain = mailbox.addr.chars().all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
-        (is_plain && mailbox.addr.len() <= ADDRESS_MAX).then_some(mailbox)
-    }
-
-    fn time(&self) -> Option<String> {
-        // Accept only 1980 to 2100, since the parser returns 0 for a text without a date.
-        let read = |text: &str| mailparse::dateparse(text).ok().filter(|at| (315_532_800..4_102_444_800).contains(at));
-        let written = self.get("date").and_then(|date| read(&date.get_value()));
-        let at = written.or_else(|| read(self.get("received")?.get_value().rsplit_once(';')?.1))?;
-        Some(known_time(Timestamp::from_millis(at.unsigned_abs() * 1_000)))
-    }
-}
-
 pub(super) fn is_mail(bytes: &[u8]) -> bool {
-    Head::of(bytes).get("from").is_some()
+    Fields::of(bytes).get("from").is_some()
 }
 
 /// The author of a mail, or `None` if the bytes are not a mail.
 pub(super) fn author(mail: &[u8]) -> Option<Author> {
-    let head = Head::of(mail);
-    head.get("from").map(|_| judge(&head).unwrap_or(Author::Ignored))
+    let head = Fields::of(mail);
+    head.get("from").map(|_| judge(&head, &Results::of(&head, None), None).unwrap_or(Author::Ignored))
 }
 
-fn judge(head: &Head<'_>) -> Option<Author> {
+/// `provider` is known for a connected mailbox, and not for an archive.
+pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Provider>) -> Option<Author> {
     let SingleInfo { addr: from, display_name } = head.mailbox("from")?;
     let (local, host) = from.rsplit_once('@')?;
     let (local, domain) = (key(local), crate::text::registered_domain(host)?);
@@ -179,9 +131,7 @@ fn judge(head: &Head<'_>) -> Option<Author> {
     {
         return None;
     }
-    let results = head.get("authentication-results");
-    let results = results.map(|header| String::from_utf8_lossy(header.get_value_raw()).to_ascii_lowercase());
-    let proven = is_proven(&results.unwrap_or_default(), domain)?;
+    let proven = results.confirm(domain)?;
     let shown: String = plain(&display_name.unwrap_or_default()).trim().chars().take(NAME_MAX).collect();
 
     // A discussion list puts its bulk headers on what people write.
@@ -205,6 +155,13 @@ fn judge(head: &Head<'_>) -> Option<Author> {
     if is_personal && (at_provider || is_discussion || is_at_work) {
         return Some(Author::Person(shown));
     }
+    // Nobody looks through what a mailbox brings before it is kept, so there a doubt counts for the private person.
+    let is_neighbour = provider.is_some_and(|provider| provider.gives_addresses_at(domain));
+    let has_no_sign =
+        own_name.is_none() && (!is_purchase || is_passed_on) && head.text("auto-submitted") != "auto-generated";
+    if is_personal && provider.is_some() && (is_neighbour || has_no_sign) {
+        return Some(Author::Person(shown));
+    }
     let at_mailer = MAILERS.contains(label(domain)) && own_name.is_none() && shown != from;
     let (sender, name) = match () {
         // Shops may even share the mailbox, so that only their names tell them apart.
@@ -212,7 +169,8 @@ fn judge(head: &Head<'_>) -> Option<Author> {
         () if at_provider && !is_the_provider => (from.clone(), shown),
         () => (domain.to_owned(), own_name.unwrap_or_else(|| name_of_domain(domain))),
     };
-    let at = head.time().unwrap_or_default();
+    let at = head.written().or_else(|| head.received()).unwrap_or_default();
+    let is_ad = is_bulk && !is_purchase;
     Some(Author::Company(Sender {
         reply: if proven && !is_robot && !at_mailer && (is_desk || sender == from) {
             from.clone()
@@ -224,7 +182,9 @@ fn judge(head: &Head<'_>) -> Option<Author> {
         proven,
         mails: 1,
         purchases: is_purchase.into(),
-        ads: (is_bulk && !is_purchase).into(),
+        ads: is_ad.into(),
+        last_ad: if is_ad { head.received().unwrap_or_else(|| at.clone()) } else { String::new() },
+        unsubscribe: if proven { results.one_click(head, domain).unwrap_or_default() } else { String::new() },
         first: at.clone(),
         last: at,
         to: head.mailbox("delivered-to").or_else(|| head.mailbox("to")).map(|to| to.addr).unwrap_or_default(),
@@ -239,40 +199,6 @@ fn is_own_mailbox(shown: &str, local: &str) -> bool {
         Some((mailbox, _)) => mailbox.split_once('.').is_some_and(|(_, family)| !is_filler(family)),
         None => has_name() && !names.iter().any(|name| is_filler(name)),
     }
-}
-
-/// Whether DMARC or an aligned DKIM signature passed (RFC 8601). Returns `None` if none passed and a check failed.
-fn is_proven(results: &str, domain: &str) -> Option<bool> {
-    // Comments and quoted strings are ignored, since they repeat the sender's own text.
-    let (mut depth, mut is_quoted, mut is_escaped) = (0_u32, false, false);
-    let mut bare = results.to_owned();
-    bare.retain(|letter| {
-        match letter {
-            _ if is_escaped => is_escaped = false,
-            '\\' => is_escaped = true,
-            '"' if depth == 0 => is_quoted = !is_quoted,
-            '(' if !is_quoted => depth += 1,
-            ')' if !is_quoted => depth = depth.saturating_sub(1),
-            _ => return depth == 0 && !is_quoted,
-        }
-        false
-    });
-    let mut has_failed = false;
-    for result in bare.split(';') {
-        let is_aligned = |property: &str| {
-            let value = result.split_whitespace().find_map(|word| word.strip_prefix(property))?;
-            Some(crate::text::registered_domain(value.rsplit('@').next()?) == Some(domain))
-        };
-        match result.split_whitespace().next() {
-            Some("dmarc=pass") if is_aligned("header.from=") != Some(false) => return Some(true),
-            Some("dkim=pass") if is_aligned("header.d=").or_else(|| is_aligned("header.i=")) == Some(true) => {
-                return Some(true);
-            }
-            Some("dmarc=fail" | "dkim=fail" | "spf=fail") => has_failed = true,
-            _ => {}
-        }
-    }
-    (!has_failed).then_some(false)
 }
 
 /// The part of a display name that spells out the domain in whole words. A name that doesn't may be anybody's.

@@ -105,3 +105,115 @@ fn mails_that_are_read_again_or_unconfirmed_do_not_add_up() {
     let shop = &survey.senders["shop.example"];
     assert_eq!((&shop.first[..10], &shop.last[..10]), ("2024-03-02", "2024-03-05"));
 }
+
+const OWN: &str = "Authentication-Results: mx.post.example; dmarc=pass header.from=shop.example\n";
+const ENTRY: &str =
+    "Received: from out.shop.example (out.shop.example\n [203.0.113.5]) by mx.post.example; 2 Mar 2024\n";
+const INNER: &str = "Received: from mx.post.example ([10.0.0.2]) by store.post.example with LMTP\n";
+
+fn head_at(host: &str, headers: &str) -> Head {
+    let head = Head::parse(format!("{headers}\n").as_bytes(), &Provider::of("ana@post.example", host));
+    assert!(head.is_sound(), "{head:?}");
+    head
+}
+
+fn head(headers: &str) -> Head {
+    head_at("imap.post.example", headers)
+}
+
+#[test]
+fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sender_can_write() {
+    let (google, spf) =
+        (OWN.replace("mx.post.example", "mx.google.com"), "Authentication-Results: post.example; spf=pass\n");
+    let greeting = "Received: from by ([127.0.0.1]) (unknown [IPv6:2001:db8::1]) by mx.post.example\n";
+    for (host, top, is_confirmed) in [
+        ("localhost", OWN.to_owned(), true),
+        ("localhost", format!("{INNER}{OWN}"), true),
+        ("localhost", format!("{INNER}{OWN}{ENTRY}"), true),
+        ("localhost", format!("{spf}{OWN}{ENTRY}"), true),
+        ("imap.gmail.com", format!("{ENTRY}{google}"), true),
+        ("localhost", format!("{INNER}{ENTRY}{OWN}"), false),
+        ("localhost", format!("{greeting}{OWN}{ENTRY}"), false),
+        ("localhost", format!("Received: from evil.example by mx.post.example\n{OWN}"), false),
+        ("localhost", format!("{spf}{ENTRY}{OWN}"), false),
+        ("localhost", format!("{spf}{OWN}"), false),
+        ("localhost", google.clone(), false),
+        ("localhost", OWN.replace("mx.post.example", "post.example.evil.example"), false),
+        ("localhost", format!("{OWN}From: a@shop.example\n"), false),
+        ("imap.gmail.com", format!("{ENTRY}Authentication-Results: mx.google.com; spf=pass\n{google}"), false),
+    ] {
+        let head = head_at(host, &format!("{top}From: info@shop.example\n"));
+        assert_eq!(
+            (head.confirmed == "shop.example", head.company.unwrap().proven),
+            (is_confirmed, is_confirmed),
+            "{top}"
+        );
+    }
+    let failed = head("Authentication-Results: unknown.example; dmarc=fail\nFrom: info@shop.example\n");
+    assert_eq!((failed.has_failed, failed.company), (true, None));
+}
+
+#[test]
+fn in_a_mailbox_a_doubtful_sender_is_a_private_person() {
+    for (from, subject, is_company) in [
+        ("Papa <jm42@famille.example>", "Photos", false),
+        ("Papa <jm42@famille.example>", "Tr: facture", false),
+        ("Nour <nour@post.example>", "La facture", false),
+        ("Comptabilité <cpt@morel.example>", "Votre facture", true),
+        ("Morel <atelier@morel.example>", "Devis", true),
+    ] {
+        assert_eq!(head(&format!("From: {from}\nSubject: {subject}\n")).company.is_some(), is_company, "{from}");
+    }
+}
+
+#[test]
+fn one_click_is_offered_only_if_the_signature_that_passed_covers_it() {
+    let signed = "DKIM-Signature: d=shop.example; s=a; h=From:List-Unsubscribe:\n List-Unsubscribe-Post; b=Abc123\n";
+    let link = "List-Unsubscribe: <mailto:u@shop.example>,\n <https://shop.example/U?1>\n";
+    let offer = format!(
+        "Authentication-Results: mx.post.example; dkim=pass header.i=@shop.example header.s=a header.b=Abc\n\
+         From: news@shop.example\n{signed}{link}List-Unsubscribe-Post: List-Unsubscribe=One-Click\n"
+    );
+    let offered = |headers: &str| head(headers).company.unwrap().unsubscribe;
+    assert_eq!(offered(&offer), "https://shop.example/U?1");
+    let uncovered = offer.replace("List-Unsubscribe-Post; b", "To; b");
+    for forged in [
+        offer.replace("dkim=pass header.i=@shop", "dmarc=pass; dkim=pass header.i=@other"),
+        offer.replace("https:", "http:"),
+        offer.replace("=One-Click", "=Later"),
+        format!("{offer}{link}"),
+        format!("{offer}broken\n{link}"),
+        format!("{uncovered}{signed}"),
+        format!("{uncovered}{}", signed.replace("Abc", "Xyz")),
+        uncovered,
+    ] {
+        assert_eq!(offered(&forged), "", "{forged}");
+    }
+}
+
+#[test]
+fn a_head_tells_threads_robots_and_copies_apart() {
+    let mail = "From: Shop <Help@shop.example>\nMessage-ID: <3@shop>\nSubject: =?utf-8?q?Re=C3=A7u=1B?=\n\
+                In-Reply-To: <2@post>\nReferences: <1@post>\n <2@post>\nAuto-Submitted: auto-replied\n";
+    let reply = head(&format!("{OWN}{mail}"));
+    assert_eq!((&*reply.from, &*reply.message_id, &*reply.subject), ("help@shop.example", "<3@shop>", "Reçu"));
+    assert_eq!(reply.thread, ["<2@post>", "<1@post>", "<2@post>"]);
+    assert_eq!((reply.is_automatic, reply.is_report), (true, false));
+    assert!(head("From: MAILER-DAEMON (Mail Delivery System)\n").is_report);
+    assert_eq!(head(&format!("{INNER}{OWN}{mail}")).digest, reply.digest);
+    assert_ne!(head(mail).digest, reply.digest, "a forged copy that came first would hide the real mail");
+}
+
+#[test]
+fn a_child_cannot_confirm_another_domain_or_send_another_count_of_heads() {
+    let real = head(&format!("{OWN}From: info@shop.example\n"));
+    let received = |heads: &[&Head]| {
+        let frames: Vec<_> = heads.iter().map(|head| serde_json::to_vec(head).unwrap()).collect();
+        let sent = allod_platform::sandbox::sent(&frames.iter().map(Vec::as_slice).collect::<Vec<_>>());
+        Heads::receive(HEADS.replay(&sent, b""), 1).is_ok()
+    };
+    assert!(received(&[&real]));
+    assert!(!received(&[]) && !received(&[&real, &real]));
+    assert!(!received(&[&Head { confirmed: "bank.example".to_owned(), ..real.clone() }]));
+    assert!(!received(&[&Head { subject: "\u{1b}[2J".to_owned(), ..real }]));
+}

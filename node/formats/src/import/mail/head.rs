@@ -1,0 +1,188 @@
+//! What the headers of one mail in a connected mailbox say, and the sandbox job that reads them.
+//!
+//! The child gets the headers of many mails in one file, with their lengths, and sends one [`Head`] for each.
+
+use std::io::{self, Cursor, Read, Seek};
+
+use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+use super::{
+    Sender,
+    fields::{ADDRESS_MAX, Fields},
+    headers::{Author, NAME_MAX, judge},
+    results::{Provider, Results, is_https},
+};
+use crate::{
+    import::limits::{HEADING, MAIL_HEAD_MAX_BYTES},
+    text::{plain, registered_domain},
+};
+
+/// The sandbox job that reads the headers of mails.
+pub static HEADS: Job = Job::new("heads", HEADING, work);
+
+/// The most ids of a thread. A letter's own id is among the first or the last of them.
+const THREAD_MAX: usize = 32;
+/// The most bytes in a message id, and the most characters in a subject.
+const ID_MAX_BYTES: usize = 250;
+const SUBJECT_MAX: usize = 300;
+/// The size of the largest head as JSON.
+const FRAME_MAX_BYTES: usize = 32 * 1024;
+
+/// What the headers of one mail say.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Head {
+    /// The author's address in lower case; empty if it is missing or unusual.
+    pub from: String,
+    /// The registered domain of `from` if the provider confirmed it, and otherwise empty.
+    pub confirmed: String,
+    /// Whether it failed the provider's checks.
+    pub has_failed: bool,
+    /// With its angle brackets; empty if it has none.
+    pub message_id: String,
+    /// The ids in `In-Reply-To` and `References`, with their angle brackets.
+    pub thread: Vec<String>,
+    pub subject: String,
+    /// Whether it says that a program wrote it.
+    pub is_automatic: bool,
+    /// Whether it may be a bounce, or another report about a delivery.
+    pub is_report: bool,
+    /// The same for one mail in any folder and under any number. A forged copy has another.
+    pub digest: u64,
+    /// `None` for a private person, a forgery, spam or a bounce.
+    pub company: Option<Sender>,
+}
+
+impl Head {
+    /// Parses headers in this process. The node uses [`Heads`].
+    #[must_use]
+    pub fn parse(headers: &[u8], provider: &Provider) -> Self {
+        let fields = Fields::of(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
+        let results = Results::of(&fields, Some(provider));
+        let from = fields.mailbox("from").map(|from| from.addr).unwrap_or_default();
+        let (local, host) = from.rsplit_once('@').unwrap_or_default();
+        let domain = registered_domain(host).unwrap_or_default();
+        let verdict = results.confirm(domain);
+        let raw = |name| fields.raw(name).next().map(|(_, value)| value).unwrap_or_default();
+        let has = |name| fields.raw(name).next().is_some();
+
+        let mut thread = [ids(&raw("in-reply-to")), ids(&raw("references"))].concat();
+        if thread.len() > THREAD_MAX {
+            thread.drain(THREAD_MAX / 2..thread.len() - THREAD_MAX / 2);
+        }
+        let confirmed = if verdict == Some(true) { domain.to_owned() } else { String::new() };
+        let named = ["message-id", "from", "date", "subject"].map(raw).join("\n");
+        let digest = Sha256::new().chain_update(&confirmed).chain_update("\n").chain_update(named);
+        // Without an id, only the way that it took tells one mail from the next.
+        let digest = digest.chain_update(if has("message-id") { String::new() } else { raw("received") }).finalize();
+        let subject = fields.get("subject").map(|subject| subject.get_value()).unwrap_or_default();
+        Self {
+            has_failed: verdict.is_none(),
+            message_id: ids(&raw("message-id")).into_iter().next().unwrap_or_default(),
+            subject: plain(&subject).trim().chars().take(SUBJECT_MAX).collect(),
+            is_automatic: has("auto-submitted") && !fields.text("auto-submitted").starts_with("no")
+                || has("x-autoreply")
+                || has("x-autorespond")
+                || fields.text("precedence") == "auto_reply",
+            is_report: fields.text("content-type").starts_with("multipart/report")
+                || matches!(local, "mailer-daemon" | "postmaster")
+                || fields.text("from").contains("mailer-daemon")
+                || has("x-failed-recipients")
+                || raw("return-path") == "<>" && thread.is_empty(),
+            digest: digest.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte)),
+            company: match judge(&fields, &results, Some(provider)) {
+                Some(Author::Company(sender)) => Some(sender),
+                _ => None,
+            },
+            from,
+            confirmed,
+            thread,
+        }
+    }
+
+    /// Whether [`Self::parse`] could have made it.
+    #[must_use]
+    pub fn is_sound(&self) -> bool {
+        let fits = |text: &str, most: usize| text.chars().count() <= most && plain(text) == text;
+        let is_time = |text: &str| text.is_empty() || text.parse::<jiff::Timestamp>().is_ok();
+        let domain = self.from.rsplit_once('@').and_then(|(_, host)| registered_domain(host));
+        fits(&self.from, ADDRESS_MAX)
+            && fits(&self.subject, SUBJECT_MAX)
+            && (self.confirmed.is_empty() || domain == Some(&self.confirmed) && !self.has_failed)
+            && (self.message_id.is_empty() || is_id(&self.message_id))
+            && self.thread.len() <= THREAD_MAX
+            && self.thread.iter().all(|id| is_id(id))
+            && self.company.as_ref().is_none_or(|sender| {
+                !self.has_failed
+                    && sender.proven != self.confirmed.is_empty()
+                    && domain.is_some_and(|domain| sender.sender.ends_with(domain))
+                    && (sender.mails, sender.purchases.saturating_add(sender.ads) <= 1) == (1, true)
+                    && fits(&sender.sender, 4 * NAME_MAX + 2 * ADDRESS_MAX)
+                    && [&sender.name, &sender.to, &sender.reply].iter().all(|text| fits(text, 2 * ADDRESS_MAX))
+                    && [&sender.first, &sender.last, &sender.last_ad].iter().all(|text| is_time(text))
+                    && (sender.unsubscribe.is_empty() || sender.proven && is_https(&sender.unsubscribe))
+            })
+    }
+}
+
+fn ids(text: &str) -> Vec<String> {
+    let found = text.split('<').skip(1).filter_map(|rest| Some(format!("<{}>", rest.split_once('>')?.0)));
+    found.filter(|id| is_id(id)).collect()
+}
+
+fn is_id(id: &str) -> bool {
+    (3..=ID_MAX_BYTES).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic())
+}
+
+/// Reads the headers of one mailbox, in a child that starts with the first of them.
+#[derive(Clone)]
+pub struct Heads {
+    provider: Provider,
+    sandbox: Sandbox,
+}
+
+impl Heads {
+    #[must_use]
+    pub fn of(provider: Provider) -> Self {
+        Self { provider, sandbox: Sandbox::of(&HEADS) }
+    }
+
+    /// Returns a head for each mail, or why there is none. A mail that stops the child costs only its own. This blocks.
+    ///
+    /// # Errors
+    /// [`Stopped::NotStarted`], which is no mail's fault.
+    pub fn read(&self, mails: &[&[u8]]) -> Result<Vec<Result<Head, Stopped>>, Stopped> {
+        let mails: Vec<&[u8]> = mails.iter().map(|mail| &mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)]).collect();
+        let (lengths, file) = (mails.iter().map(|mail| mail.len()).collect::<Vec<_>>(), mails.concat());
+        let size_bytes = Some(file.len() as u64);
+        let stream = self.sandbox.run(&(&self.provider, lengths), Cursor::new(file), size_bytes);
+        match stream.and_then(|stream| Self::receive(stream, mails.len())) {
+            Ok(heads) => Ok(heads.into_iter().map(Ok).collect()),
+            Err(Stopped::NotStarted) => Err(Stopped::NotStarted),
+            Err(why) if mails.len() <= 1 => Ok(vec![Err(why); mails.len()]),
+            Err(_) => {
+                let (earlier, later) = mails.split_at(mails.len() / 2);
+                Ok([self.read(earlier)?, self.read(later)?].concat())
+            }
+        }
+    }
+
+    /// Reads and checks what a child sends about this many mails.
+    pub fn receive(mut stream: Stream<impl Read + Seek>, count: usize) -> Result<Vec<Head>, Stopped> {
+        let next = |_| Some(stream.json(FRAME_MAX_BYTES)?).filter(Head::is_sound).ok_or(Stopped::Crashed);
+        let heads = (0..count).map(next).collect::<Result<_, _>>()?;
+        stream.end().map(|()| heads)
+    }
+}
+
+fn work(parent: &Parent) -> io::Result<()> {
+    let (provider, lengths): (Provider, Vec<usize>) = parent.order()?;
+    let (mut file, mut headers) = (parent.file(), Vec::new());
+    for length in lengths {
+        headers.resize(length, 0);
+        file.read_exact(&mut headers)?;
+        parent.send_json(&Head::parse(&headers, &provider))?;
+    }
+    Ok(())
+}

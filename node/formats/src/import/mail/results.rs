@@ -1,0 +1,219 @@
+//! What the person's provider found out about a mail's sender (RFC 8601).
+//!
+//! A sender can write `Authentication-Results` too, and where the provider adds none, the topmost one is the sender's.
+//! So in a connected mailbox a result counts only if it bears the provider's name, and stands where no sender can
+//! write: above the `Received` of the hop by which the mail came in from outside. A few providers write theirs below
+//! that hop, but on every mail, so that the topmost is theirs. An archive doesn't say whose it is, and its topmost
+//! result is believed.
+
+use std::net::{IpAddr, SocketAddr};
+
+use serde::{Deserialize, Serialize};
+
+use super::fields::Fields;
+use crate::{import::limits::UNSUBSCRIBE_MAX_BYTES, text::registered_domain};
+
+/// Where a provider puts its result.
+#[derive(Clone, Copy, PartialEq)]
+enum Place {
+    AboveEntry,
+    /// It adds one to every mail, perhaps below the `Received` of its own server.
+    Topmost,
+}
+
+/// The domain of an IMAP server, the domain by which that provider names its results, and their place.
+const KNOWN: [(&str, &str, Place); 12] = [
+    ("gmail.com", "google.com", Place::Topmost),
+    ("googlemail.com", "google.com", Place::Topmost),
+    ("yahoo.com", "yahoo.com", Place::Topmost),
+    ("aol.com", "yahoo.com", Place::Topmost),
+    ("fastmail.com", "messagingengine.com", Place::Topmost),
+    ("zoho.com", "zohomail.com", Place::Topmost),
+    ("zoho.eu", "zohomail.eu", Place::Topmost),
+    ("me.com", "icloud.com", Place::AboveEntry),
+    ("gmx.com", "gmx.net", Place::AboveEntry),
+    ("ionos.de", "kundenserver.de", Place::AboveEntry),
+    ("ionos.fr", "kundenserver.de", Place::AboveEntry),
+    ("infomaniak.com", "infomaniak.ch", Place::AboveEntry),
+];
+
+/// Who keeps a connected mailbox.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Provider {
+    /// The registered domains of the person's address and of the IMAP server.
+    address: String,
+    server: String,
+}
+
+impl Provider {
+    /// The provider of this address, whose IMAP server is `host`.
+    #[must_use]
+    pub fn of(address: &str, host: &str) -> Self {
+        let domain = |host: &str| {
+            let host = host.to_ascii_lowercase();
+            registered_domain(&host).unwrap_or(&host).to_owned()
+        };
+        Self { address: domain(address.rsplit('@').next().unwrap_or_default()), server: domain(host) }
+    }
+
+    /// Whether this is the domain of the person's own address, at which other people have theirs.
+    pub(super) fn gives_addresses_at(&self, domain: &str) -> bool {
+        self.address == domain
+    }
+
+    /// Where the provider puts a result under this host's name. `None` if the host is somebody else's.
+    fn place(&self, host: &str) -> Option<Place> {
+        let domain = registered_domain(host)?;
+        let known = KNOWN.iter().find(|(server, named, _)| *server == self.server && *named == domain);
+        known
+            .map(|(.., place)| *place)
+            .or((domain == self.address || domain == self.server).then_some(Place::AboveEntry))
+    }
+
+    /// Whether a `Received` tells of a hop from outside. A sender's greeting can add an address to it, but hide none.
+    fn is_entry(&self, received: &str) -> bool {
+        let Some(from) = received.strip_prefix("from ") else { return false };
+        let from = from.rsplit_once(" by ").map_or(from, |(from, _)| from).replace("ipv6:", " ");
+        let words = from.split(|letter: char| !letter.is_ascii_alphanumeric() && !".:-".contains(letter));
+        let address = |word: &str| word.parse().ok().or_else(|| Some(word.parse::<SocketAddr>().ok()?.ip()));
+        let addresses: Vec<IpAddr> = words.filter_map(address).collect();
+        if !addresses.is_empty() {
+            return addresses.into_iter().any(is_public);
+        }
+        let host = from.split(' ').next().unwrap_or_default();
+        let is_inner = [".internal", ".local", ".localdomain", ".lan"].iter().any(|end| host.ends_with(end));
+        host.contains('.') && !is_inner && self.place(host).is_none()
+    }
+}
+
+fn is_public(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(address) => !(address.is_loopback() || address.is_private() || address.is_link_local()),
+        IpAddr::V6(address) => !(address.is_loopback() || address.is_unique_local() || address.is_unicast_link_local()),
+    }
+}
+
+/// The results of one mail, in lower case and without comments.
+pub(super) struct Results {
+    /// Those of the provider.
+    own: String,
+    /// The topmost one, whoever wrote it. A failure is believed from anybody.
+    topmost: String,
+}
+
+impl Results {
+    pub(super) fn of(fields: &Fields<'_>, provider: Option<&Provider>) -> Self {
+        let mut all = fields.raw("authentication-results").map(|(place, value)| (place, bare(&value))).peekable();
+        let (top, topmost) = all.peek().cloned().unwrap_or_default();
+        let own = match provider {
+            // With two authors, the provider may have checked the other one.
+            _ if fields.only("from").is_none() => String::new(),
+            None => topmost.clone(),
+            Some(provider) => {
+                let entry = fields.raw("received").find(|(_, hop)| provider.is_entry(&hop.to_ascii_lowercase()));
+                let is_own = |(place, results): &(usize, String)| {
+                    let name = results.split([';', ' ']).find(|word| !word.is_empty()).unwrap_or_default();
+                    provider.place(name).is_some_and(|usual| match entry {
+                        Some((entry, _)) => *place < entry || *place == top && usual == Place::Topmost,
+                        None => *place == top,
+                    })
+                };
+                all.take_while(is_own).map(|(_, results)| results).collect::<Vec<_>>().join(";")
+            }
+        };
+        Self { own, topmost }
+    }
+
+    /// Whether DMARC or an aligned DKIM signature passed. Returns `None` if none passed and a check failed.
+    pub(super) fn confirm(&self, domain: &str) -> Option<bool> {
+        match verdict(&self.own, domain)? {
+            true => Some(true),
+            false => verdict(&self.topmost, domain).map(|_| false),
+        }
+    }
+
+    /// The address at which one click unsubscribes, if a signature that passed for `domain` covers the offer.
+    pub(super) fn one_click(&self, fields: &Fields<'_>, domain: &str) -> Option<String> {
+        // A signature covers the lowest field of a name, so anybody could add one above it.
+        let (links, post) = (fields.only("list-unsubscribe")?, fields.only("list-unsubscribe-post")?);
+        if !fields.is_complete || !post.eq_ignore_ascii_case("List-Unsubscribe=One-Click") {
+            return None;
+        }
+        let signatures: Vec<String> =
+            fields.raw("dkim-signature").map(|(_, tags)| tags.replace(' ', "").to_ascii_lowercase()).collect();
+        let is_covered = self.own.split(';').filter(|result| is_signed_by(result, domain)).any(|result| {
+            // Anybody can add a signature that fails, so each one that the result may mean must cover the offer.
+            let mut meant = signatures.iter().filter(|tags| may_mean(result, tags, domain)).peekable();
+            meant.peek().is_some() && meant.all(|tags| covers_offer(tags))
+        });
+        let links = links.replace(' ', "");
+        let link = links.split('<').filter_map(|rest| Some(rest.split_once('>')?.0)).find(|link| is_https(link))?;
+        is_covered.then(|| link.to_owned())
+    }
+}
+
+pub(super) fn is_https(link: &str) -> bool {
+    link.starts_with("https://")
+        && link.len() <= UNSUBSCRIBE_MAX_BYTES
+        && link.bytes().all(|byte| byte.is_ascii_graphic())
+}
+
+/// Leaves out comments and quoted strings, since they repeat the sender's own text.
+fn bare(results: &str) -> String {
+    let (mut depth, mut is_quoted, mut is_escaped) = (0_u32, false, false);
+    let mut bare = results.to_ascii_lowercase();
+    bare.retain(|letter| {
+        match letter {
+            _ if is_escaped => is_escaped = false,
+            '\\' => is_escaped = true,
+            '"' if depth == 0 => is_quoted = !is_quoted,
+            '(' if !is_quoted => depth += 1,
+            ')' if !is_quoted => depth = depth.saturating_sub(1),
+            _ => return depth == 0 && !is_quoted,
+        }
+        false
+    });
+    bare
+}
+
+fn verdict(results: &str, domain: &str) -> Option<bool> {
+    let mut has_failed = false;
+    for result in results.split(';') {
+        match result.split_whitespace().next() {
+            Some("dmarc=pass") if is_aligned(result, "header.from=", domain) != Some(false) => return Some(true),
+            _ if is_signed_by(result, domain) => return Some(true),
+            Some("dmarc=fail" | "dkim=fail" | "spf=fail") => has_failed = true,
+            _ => {}
+        }
+    }
+    (!has_failed).then_some(false)
+}
+
+fn property<'r>(result: &'r str, name: &str) -> Option<&'r str> {
+    result.split_whitespace().find_map(|word| word.strip_prefix(name))
+}
+
+fn is_aligned(result: &str, name: &str, domain: &str) -> Option<bool> {
+    Some(registered_domain(property(result, name)?.rsplit('@').next()?) == Some(domain))
+}
+
+fn is_signed_by(result: &str, domain: &str) -> bool {
+    result.split_whitespace().next() == Some("dkim=pass")
+        && is_aligned(result, "header.d=", domain).or_else(|| is_aligned(result, "header.i=", domain)) == Some(true)
+}
+
+fn tag<'t>(tags: &'t str, name: &str) -> &'t str {
+    tags.split(';').find_map(|tag| tag.strip_prefix(name)).unwrap_or_default()
+}
+
+/// Whether a result may be about the signature with these tags (RFC 6008).
+fn may_mean(result: &str, tags: &str, domain: &str) -> bool {
+    registered_domain(tag(tags, "d=")) == Some(domain)
+        && [("header.s=", "s="), ("header.b=", "b=")]
+            .iter()
+            .all(|(said, name)| tag(tags, name).starts_with(property(result, said).unwrap_or_default()))
+}
+
+fn covers_offer(tags: &str) -> bool {
+    ["list-unsubscribe", "list-unsubscribe-post"].iter().all(|name| tag(tags, "h=").split(':').any(|it| it == *name))
+}
