@@ -25,6 +25,8 @@ pub mod grants;
 pub mod imports;
 pub mod insights;
 pub mod log;
+pub mod mail;
+pub mod mailboxes;
 pub mod market_server;
 pub mod markets;
 pub mod mirror;
@@ -76,7 +78,7 @@ macro_rules! commands {
 use commands;
 
 /// Joins the features' commands and routes. `allod --help` lists the commands in this order. `FEATURE + page` adds the
-/// screens of `FEATURE/page.rs` to the page. `files` has no command, so it is not in the table.
+/// screens of `FEATURE/page.rs` to the page. `files` and `mailboxes` have no command, so they are not in the table.
 macro_rules! features {
     ($($feature:ident $(+ $page:ident)?,)+) => {
         #[derive(clap::Subcommand, Debug)]
@@ -99,11 +101,11 @@ macro_rules! features {
         }
 
         pub fn screens() -> Router<Page> {
-            files::page::routes()$($(.merge($feature::$page::routes()))?)+
+            files::page::routes().merge(mailboxes::page::routes())$($(.merge($feature::$page::routes()))?)+
         }
 
         pub fn routes() -> OpenApiRouter<Api> {
-            files::routes::routes()$(.merge($feature::routes::routes()))+
+            files::routes::routes().merge(mailboxes::routes::routes())$(.merge($feature::routes::routes()))+
         }
     };
 }
@@ -116,6 +118,7 @@ features! {
     answers + page,
     imports,
     collect + page,
+    mail,
     customer_list + page,
     pairing + page,
     codes + page,

@@ -18,6 +18,7 @@ pub mod company;
 pub mod control;
 pub mod desktop;
 pub mod http;
+pub mod mail;
 pub mod market;
 pub mod memory;
 pub mod namespace;

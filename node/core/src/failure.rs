@@ -268,6 +268,29 @@ allod_protocol::refusals! {
     NotGivenUp { file: Text } = "node-not-given-up", NotFound;
     TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
 
+    // Mailboxes. None of these has a part of the password.
+    /// `what` is `address`, `imap`, `smtp`, `user`, `password`, `ca` or `every`.
+    BadMailbox { what: Text } = "node-mail-bad-setting", Usage;
+    NoMailbox { mailbox: Text } = "node-mail-no-mailbox", NotFound;
+    NoMailboxes { } = "node-mail-no-mailboxes", NotFound;
+    SeveralMailboxes { first: Text } = "node-mail-several", Usage;
+    TooManyMailboxes { most: Number } = "node-mail-too-many", Conflict;
+    /// Neither the table of providers nor an autoconfig file names the servers of this address.
+    MailServersUnknown { mailbox: Text } = "node-mail-servers-unknown", NotFound;
+    MailNoSmtp { mailbox: Text } = "node-mail-no-smtp", Usage;
+    MailLoginRefused { mailbox: Text, host: Text } = "node-mail-login-refused", LoginRefused;
+    MailNeedsOauth { mailbox: Text } = "node-mail-needs-oauth", NeedsOauth;
+    MailUntrusted { mailbox: Text, host: Text } = "node-mail-untrusted", Untrusted;
+    /// The server offers no TLS at this port.
+    MailNoTls { mailbox: Text, host: Text } = "node-mail-no-tls", Untrusted;
+    MailUnreachable { host: Text } = "node-mail-unreachable", Unreachable;
+    /// The server does not follow the protocol, or exceeds a limit.
+    MailMisbehaved { host: Text } = "node-mail-misbehaved", Unreachable;
+    /// `said` holds the server's own words.
+    MailRejected { host: Text, said: Text } = "node-mail-rejected", Rejected;
+    /// A mail was handed over, and no answer came.
+    MailOutcomeUnknown { host: Text } = "node-mail-outcome-unknown", Failed;
+
     // Wishes, and choosing an offer.
     BadCategory { } = "node-wishes-bad-category", Usage;
     /// The area is malformed, or is missing and no country is known.

@@ -37,7 +37,8 @@ pub struct ErrorJson {
 pub struct ErrorBody {
     /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`,
     /// `lease_over`, `declined`, `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`,
-    /// `already_exists`, `unauthorized`, `forbidden` or `failed`. Others may come.
+    /// `already_exists`, `unauthorized`, `forbidden`, `login_refused`, `needs_oauth`, `untrusted`, `rejected` or
+    /// `failed`. Others may come.
     #[serde(default)]
     #[schema(required = true)]
     pub code: String,
@@ -98,12 +99,12 @@ pub const fn status(code: Code) -> StatusCode {
         Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
         Code::NoGrant | Code::Revoked | Code::Expired | Code::LeaseOver | Code::Declined => StatusCode::FORBIDDEN,
         Code::Unauthorized => StatusCode::UNAUTHORIZED,
-        Code::Forbidden => StatusCode::FORBIDDEN,
+        Code::Forbidden | Code::LoginRefused | Code::NeedsOauth | Code::Rejected => StatusCode::FORBIDDEN,
         Code::NotFound => StatusCode::NOT_FOUND,
         Code::Conflict | Code::AlreadyExists => StatusCode::CONFLICT,
         Code::Locked => StatusCode::LOCKED,
         Code::Failed | Code::Damaged | Code::Forked | Code::NotRunning => StatusCode::INTERNAL_SERVER_ERROR,
-        Code::Unreachable => StatusCode::GATEWAY_TIMEOUT,
+        Code::Unreachable | Code::Untrusted => StatusCode::GATEWAY_TIMEOUT,
     }
 }
 

@@ -63,6 +63,23 @@ impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Body<T> {
     }
 }
 
+/// A text that is wiped when it is dropped.
+#[derive(serde::Deserialize)]
+#[serde(transparent)]
+pub struct Secret(String);
+
+impl Secret {
+    pub fn wiped(mut self) -> Zeroizing<String> {
+        Zeroizing::new(std::mem::take(&mut self.0))
+    }
+}
+
+impl Drop for Secret {
+    fn drop(&mut self) {
+        zeroize::Zeroize::zeroize(&mut self.0);
+    }
+}
+
 /// The variable segment of a request's path.
 pub struct PathPart(pub String);
 

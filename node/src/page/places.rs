@@ -38,7 +38,7 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
         ["companies"] | ["companies", "find" | "found" | "search" | "add"] => "/customers",
         ["terms"] | ["terms", "choose" | "letter"] => "/shop/terms",
         ["requests", "new" | "correct"] => "/requests",
-        ["import", "how", _] => "/import",
+        ["import", "how", _] | ["mail", ..] => "/import",
         [
             "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
             ..,

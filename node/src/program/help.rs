@@ -28,7 +28,7 @@ use crate::{
 const HEADINGS: [(&str, &str); 10] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
     ("help-group-data", "me set get list history remove search query insights payments answers"),
-    ("help-group-files", "import imports collect customer-list export"),
+    ("help-group-files", "import imports collect mail customer-list export"),
     ("help-group-connect", "invite accept invitations code peers customers sync forget domain market markets"),
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
     ("help-group-watch", "access used downloads log watch breaches breach"),

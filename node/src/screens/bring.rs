@@ -90,6 +90,7 @@ async fn choose(context: PageContext) -> Shown {
     let mut brought: Vec<ImportJson> = context.items(&Url::new("/v1/imports").with("limit", "20")).await?;
     brought.retain(|import| import.new + import.changed > 0);
     let folders = crate::features::collect::page::section(&context).await?;
+    let mailboxes = crate::features::mailboxes::page::section(&context).await?;
     let locale = &context.locale;
     let content = html! {
         div.top {
@@ -102,6 +103,7 @@ async fn choose(context: PageContext) -> Shown {
         @if context.is_company() {
             p { (locale.word("page-import-customers")) }
         } @else {
+            (mailboxes)
             section.part {
                 h2 { (locale.word("page-import-where")) }
                 ul.ledger {

@@ -30,6 +30,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         crate::features::rights::letters::news(reader).boxed(),
         features::wishes::page::news::news(reader).boxed(),
         features::terms::page::news(reader).boxed(),
+        features::mailboxes::page::news(reader).boxed(),
         features::collect::page::news(reader).boxed(),
         features::backups::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),

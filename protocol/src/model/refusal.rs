@@ -28,6 +28,10 @@ words! {
         Failed = "failed",
         Unauthorized = "unauthorized",
         Forbidden = "forbidden",
+        LoginRefused = "login_refused",
+        NeedsOauth = "needs_oauth",
+        Untrusted = "untrusted",
+        Rejected = "rejected",
     }
 }
 
@@ -40,11 +44,11 @@ impl Code {
             Self::NotRunning => 3,
             Self::NotFound => 4,
             Self::NoGrant | Self::Revoked | Self::Expired | Self::LeaseOver | Self::Declined => 5,
-            Self::Unauthorized | Self::Forbidden => 5,
+            Self::Unauthorized | Self::Forbidden | Self::LoginRefused | Self::NeedsOauth => 5,
             Self::Locked => 6,
             Self::Damaged | Self::Forked => 7,
-            Self::Unreachable => 8,
-            Self::Invalid | Self::Conflict | Self::TooLarge | Self::AlreadyExists | Self::Failed => 1,
+            Self::Unreachable | Self::Untrusted => 8,
+            Self::Invalid | Self::Conflict | Self::TooLarge | Self::AlreadyExists | Self::Failed | Self::Rejected => 1,
         }
     }
 }

@@ -23,6 +23,7 @@ pub const CRATES: [&str; 10] = [
     "node/core",
     "node/formats",
     "node/gateway",
+    "node/mail",
     "node/market",
     "node/network",
     "node/platform",

@@ -20,7 +20,7 @@ const UNITS: Suite = Suite {
     name: "unit tests",
     selection: "--workspace --exclude allod-sim --exclude allod-tests --lib --bin xtask",
     // The cryptography stays optimised, since the other crates' tests spend their time in it.
-    unoptimised: &["protocol", "platform", "store", "network", "formats", "core", "gateway", "market", "node"],
+    unoptimised: &["protocol", "platform", "store", "network", "formats", "core", "gateway", "mail", "market", "node"],
 };
 const HARNESS: Suite = Suite {
     name: "tests of the harness",

@@ -22,12 +22,11 @@ use axum::{Extension, Json};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
-use zeroize::Zeroizing;
 
 use crate::{
     api::{
-        Api, Body, Parameters, Reply, Routes, bad_parameter, errors::facts, gate::Inside, json::ProblemJson, routes,
-        server::GatewayUrl,
+        Api, Body, Parameters, Reply, Routes, bad_parameter, errors::facts, gate::Inside, input::Secret,
+        json::ProblemJson, routes, server::GatewayUrl,
     },
     messages::{self, Facts},
     page::Page,
@@ -261,24 +260,8 @@ pub async fn lock(api: Api) -> Reply<VaultJson> {
         Ok(())
     });
     locked.await?;
+    crate::features::mailboxes::wake(&api);
     Ok(Json(VaultJson { vault: "sealed" }))
-}
-
-/// A text that is wiped when it is dropped.
-#[derive(Deserialize)]
-#[serde(transparent)]
-pub struct Secret(String);
-
-impl Secret {
-    fn wiped(mut self) -> Zeroizing<String> {
-        Zeroizing::new(std::mem::take(&mut self.0))
-    }
-}
-
-impl Drop for Secret {
-    fn drop(&mut self) {
-        zeroize::Zeroize::zeroize(&mut self.0);
-    }
 }
 
 /// What `POST /v1/unlock` takes: one of both, or nothing where the home has no passphrase.
@@ -311,6 +294,7 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, Body(request): Body
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     crate::features::collect::watcher::wake(&api);
+    crate::features::mailboxes::wake(&api);
     crate::features::backups::schedule::wake(&api);
     crate::features::files::wake(&api);
     tokio::spawn(crate::features::customers::roster::prepare(api.clone()));

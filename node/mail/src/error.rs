@@ -1,0 +1,57 @@
+//! Why a provider could not be read from or sent through.
+
+use std::io;
+
+use crate::limits::SAID_MAX_CHARS;
+
+/// After [`Error::Unreachable`] and [`Error::Misbehaved`] a connection is of no more use.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Error {
+    #[error("the server refused the name or the password")]
+    LoginRefused,
+    #[error("the server takes no password, only OAuth")]
+    NeedsOauth,
+    #[error("the server's certificate is not valid")]
+    Untrusted,
+    #[error("the server offers no TLS")]
+    NoTls,
+    /// There is no connection, it broke, time ran out, or the server says to come back later.
+    #[error("the server can't be reached")]
+    Unreachable,
+    #[error("the server broke the protocol or a limit")]
+    Misbehaved,
+    /// It holds the server's words, as one short line of ASCII.
+    #[error("the server refused the command")]
+    Rejected(String),
+    /// A mail was handed over, and no answer came. After any other error the mail was surely not sent.
+    #[error("the server may have taken the mail")]
+    OutcomeUnknown,
+}
+
+impl Error {
+    pub(crate) fn rejected(said: &[u8]) -> Self {
+        let shown = |byte: &u8| if byte.is_ascii_graphic() { char::from(*byte) } else { ' ' };
+        Self::Rejected(said.iter().take(SAID_MAX_CHARS).map(shown).collect::<String>().trim().to_owned())
+    }
+
+    /// The error that a failed TLS handshake means.
+    pub(crate) fn of_handshake(error: &io::Error) -> Self {
+        match error.get_ref().and_then(|inner| inner.downcast_ref()) {
+            Some(rustls::Error::InvalidMessage(_) | rustls::Error::PeerIncompatible(_)) => Self::NoTls,
+            Some(rustls::Error::AlertReceived(_)) | None => Self::Unreachable,
+            Some(_) => Self::Untrusted,
+        }
+    }
+}
+
+impl From<io::Error> for Error {
+    fn from(_: io::Error) -> Self {
+        Self::Unreachable
+    }
+}
+
+impl From<tokio::time::error::Elapsed> for Error {
+    fn from(_: tokio::time::error::Elapsed) -> Self {
+        Self::Unreachable
+    }
+}

@@ -1,0 +1,111 @@
+//! A mailbox's folders, and what each is for.
+
+use data_encoding::BASE64_NOPAD;
+
+use super::value::Value;
+use crate::limits::NAME_MAX_BYTES;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Folder {
+    /// The name as the server writes it.
+    pub name: String,
+    pub role: Role,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Inbox,
+    /// It shows the mail of all other folders, as at Gmail.
+    All,
+    Sent,
+    Junk,
+    Trash,
+    Drafts,
+    /// It shows some mail of other folders, such as that with a star.
+    Virtual,
+    Other,
+}
+
+/// The attributes of RFC 6154 and RFC 8457, each with the usual names at servers that have no such attribute.
+const ROLES: [(Role, &str, &str); 7] = [
+    (
+        Role::Sent,
+        "\\Sent",
+        "sent|sent items|sent messages|sent mail|envoyés|éléments envoyés|messages envoyés|gesendet",
+    ),
+    (Role::Junk, "\\Junk", "junk|spam|junk e-mail|junk email|bulk|quarantaine|indésirables|courrier indésirable"),
+    (Role::Trash, "\\Trash", "trash|deleted items|deleted messages|corbeille|éléments supprimés|papierkorb"),
+    (Role::Drafts, "\\Drafts", "drafts|draft|brouillons|entwürfe"),
+    (Role::All, "\\All", ""),
+    (Role::Virtual, "\\Flagged", ""),
+    (Role::Virtual, "\\Important", ""),
+];
+
+impl Folder {
+    /// The name for people. Servers write other letters than ASCII's in a form of UTF-7.
+    #[must_use]
+    pub fn shown(&self) -> String {
+        let decoded = |piece: &str| {
+            let (encoded, plain) = piece.split_once('-')?;
+            let bytes = BASE64_NOPAD.decode(encoded.replace(',', "/").as_bytes()).ok()?;
+            let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(u16::from_be_bytes).collect();
+            Some(if encoded.is_empty() { "&".to_owned() } else { String::from_utf16_lossy(&units) } + plain)
+        };
+        let mut pieces = self.name.split('&');
+        let first = pieces.next().unwrap_or_default().to_owned();
+        let name = pieces.fold(first, |name, piece| name + &decoded(piece).unwrap_or_else(|| format!("&{piece}")));
+        name.replace(char::is_control, " ")
+    }
+}
+
+/// The folder of a `LIST` response, if it can hold mail.
+pub fn listed(response: &[u8]) -> Option<Folder> {
+    let values = Value::read_all(response)?;
+    let [word, Value::List(attributes), _, name, ..] = &values[..] else { return None };
+    let has = |attribute| attributes.iter().any(|one| one.is(attribute));
+    let name = str::from_utf8(name.bytes()?).ok()?;
+    let is_usable = name.len() <= NAME_MAX_BYTES && !name.contains(char::is_control);
+    let role = ROLES.iter().find(|(_, attribute, _)| has(attribute)).map_or(Role::Other, |(role, ..)| *role);
+    let role = if name.eq_ignore_ascii_case("INBOX") { Role::Inbox } else { role };
+    (word.is("LIST") && is_usable && !has("\\Noselect") && !has("\\NonExistent"))
+        .then(|| Folder { name: name.to_owned(), role })
+}
+
+/// Goes by the name for each role that no attribute gave, and puts the inbox first.
+pub fn with_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
+    for (role, _, names) in ROLES {
+        if names.is_empty() || folders.iter().any(|folder| folder.role == role) {
+            continue;
+        }
+        for folder in folders.iter_mut().filter(|folder| folder.role == Role::Other) {
+            let name = folder.shown().to_lowercase();
+            let name = ["inbox.", "inbox/"].iter().find_map(|parent| name.strip_prefix(parent)).unwrap_or(&name);
+            if names.split('|').any(|usual| usual == name) {
+                folder.role = role;
+            }
+        }
+    }
+    folders.sort_by_key(|folder| folder.role != Role::Inbox);
+    folders
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_attribute_decides_and_a_name_counts_only_without_one() {
+        let lines = [
+            r#"LIST (\HasNoChildren \sent) "/" "Envoy&AOk-s""#,
+            r#"LIST () "/" Sent"#,
+            r#"LIST (\Noselect) "/" "[Gmail]""#,
+            r#"LIST () "." INBOX.Ind&AOk-sirables"#,
+            "LIST () NIL {7}\r\nA\r\nb OK",
+            r#"LIST () "/" "R&-D \"x\"""#,
+            r#"LIST () "/" inbox"#,
+        ];
+        let folders = with_roles(lines.iter().filter_map(|line| listed(line.as_bytes())).collect());
+        let found: Vec<_> = folders.iter().map(|folder| format!("{} {:?}", folder.shown(), folder.role)).collect();
+        assert_eq!(found, ["inbox Inbox", "Envoyés Sent", "Sent Other", "INBOX.Indésirables Junk", "R&D \"x\" Other"]);
+    }
+}

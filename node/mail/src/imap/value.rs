@@ -1,0 +1,130 @@
+//! The values of an IMAP response: atoms, strings, and lists of them.
+//!
+//! Only this outer form is checked, so a server's quirk in an item that we don't use costs no mail.
+
+use std::borrow::Cow;
+
+use crate::limits::{DEPTH_MAX, VALUES_MAX};
+
+pub enum Value<'a> {
+    Atom(&'a [u8]),
+    Text(Cow<'a, [u8]>),
+    List(Vec<Self>),
+}
+
+impl<'a> Value<'a> {
+    /// `None` if the response is malformed, nests too deeply, or has too many values.
+    pub fn read_all(response: &'a [u8]) -> Option<Vec<Self>> {
+        Reader { rest: response, values_left: VALUES_MAX }.list(0)
+    }
+
+    /// The bytes of a string or an atom. `NIL` has none.
+    pub fn bytes(&self) -> Option<&[u8]> {
+        match self {
+            Self::Atom(atom) => Some(*atom).filter(|atom| !atom.eq_ignore_ascii_case(b"NIL")),
+            Self::Text(text) => Some(text),
+            Self::List(_) => None,
+        }
+    }
+
+    pub fn list(&self) -> Option<&[Self]> {
+        if let Self::List(values) = self { Some(values) } else { None }
+    }
+
+    pub fn is(&self, word: &str) -> bool {
+        self.bytes().is_some_and(|bytes| bytes.eq_ignore_ascii_case(word.as_bytes()))
+    }
+}
+
+struct Reader<'a> {
+    rest: &'a [u8],
+    values_left: usize,
+}
+
+impl<'a> Reader<'a> {
+    fn list(&mut self, depth: usize) -> Option<Vec<Value<'a>>> {
+        let mut values = Vec::new();
+        loop {
+            self.rest = self.rest.trim_ascii_start();
+            self.values_left = self.values_left.checked_sub(1)?;
+            values.push(match self.rest.first() {
+                None => return (depth == 0).then_some(values),
+                Some(b')') => return self.take(1).filter(|_| depth > 0).map(|_| values),
+                Some(b'(') => {
+                    self.take(1).filter(|_| depth < DEPTH_MAX)?;
+                    Value::List(self.list(depth + 1)?)
+                }
+                Some(b'"') => Value::Text(self.quoted()?.into()),
+                Some(b'{') => Value::Text(self.literal()?.into()),
+                Some(_) => Value::Atom(self.take_until(b" ()")?),
+            });
+        }
+    }
+
+    fn take(&mut self, count: usize) -> Option<&'a [u8]> {
+        self.rest.split_off(..count)
+    }
+
+    fn take_until(&mut self, ends: &[u8]) -> Option<&'a [u8]> {
+        self.take(self.rest.iter().position(|byte| ends.contains(byte)).unwrap_or(self.rest.len()))
+    }
+
+    fn quoted(&mut self) -> Option<Vec<u8>> {
+        let mut text = Vec::new();
+        self.take(1)?;
+        loop {
+            text.extend(self.take_until(b"\"\\")?);
+            if self.take(1)? == b"\"" {
+                return Some(text);
+            }
+            text.extend(self.take(1)?);
+        }
+    }
+
+    fn literal(&mut self) -> Option<&'a [u8]> {
+        let count = number(&self.take_until(b"}")?[1..])?;
+        self.take(3).filter(|end| *end == b"}\r\n")?;
+        self.take(count as usize)
+    }
+}
+
+/// The items of a `FETCH` response: each name is followed by its value.
+pub struct Fetched<'a>(Vec<Value<'a>>);
+
+impl<'a> Fetched<'a> {
+    pub fn read(response: &'a [u8]) -> Option<Self> {
+        match <[Value<'a>; 3]>::try_from(Value::read_all(response)?).ok()? {
+            [_, word, Value::List(items)] if word.is("FETCH") => Some(Self(items)),
+            _ => None,
+        }
+    }
+
+    /// The value of the first item whose name begins so.
+    pub fn item(&self, beginning: &str) -> Option<&Value<'a>> {
+        let is_it = |name: &Value<'_>| name.bytes().and_then(|name| after(name, beginning)).is_some();
+        self.0.as_chunks().0.iter().find_map(|[name, value]| is_it(name).then_some(value))
+    }
+
+    pub fn number(&self, name: &str) -> Option<u32> {
+        number(self.item(name)?.bytes()?)
+    }
+
+    /// The one section of the mail that was asked for.
+    pub fn body(&self) -> Option<&[u8]> {
+        self.item("BODY[")?.bytes()
+    }
+}
+
+/// What follows this beginning, in any case.
+pub fn after<'a>(line: &'a [u8], beginning: &str) -> Option<&'a [u8]> {
+    let (first, rest) = line.split_at_checked(beginning.len())?;
+    first.eq_ignore_ascii_case(beginning.as_bytes()).then_some(rest)
+}
+
+pub fn number(digits: &[u8]) -> Option<u32> {
+    str::from_utf8(digits).ok()?.parse().ok()
+}
+
+pub fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}

@@ -1,0 +1,176 @@
+//! Sends one mail by SMTP.
+//!
+//! The commands are given one by one, since only so can "surely not sent" be told from "maybe sent".
+
+use std::{error::Error as _, io, net::Ipv4Addr};
+
+use lettre::{
+    Address,
+    transport::smtp::{
+        self,
+        authentication::{Credentials, Mechanism},
+        client::AsyncSmtpConnection,
+        commands::{Data, Mail, Rcpt},
+        extension::{ClientId, Extension, MailBodyParameter, MailParameter},
+    },
+};
+use tokio::time::timeout;
+
+use crate::{
+    Account, Error, Security, is_address,
+    limits::{COMMAND_WITHIN, GOODBYE_WITHIN, LOGIN_WITHIN, SILENCE_MAX},
+    tls,
+};
+
+/// Recipients can read this name, so it is not the computer's.
+const HELLO: ClientId = ClientId::Ipv4(Ipv4Addr::LOCALHOST);
+const MECHANISMS: [Mechanism; 2] = [Mechanism::Plain, Mechanism::Login];
+
+/// A connection that is logged in.
+pub struct Smtp {
+    connection: AsyncSmtpConnection,
+    from: String,
+}
+
+/// Logs in, and sends a whole message to one recipient.
+pub async fn send(account: &Account, to: &str, mail: &[u8]) -> Result<(), Error> {
+    Smtp::connect(account).await?.send(to, mail).await
+}
+
+impl Smtp {
+    pub async fn connect(account: &Account) -> Result<Self, Error> {
+        let connection = timeout(LOGIN_WITHIN, Box::pin(log_in(account))).await??;
+        Ok(Self { connection, from: account.address.clone() })
+    }
+
+    /// Sends a whole message. After any error but [`Error::OutcomeUnknown`], it was surely not sent.
+    pub async fn send(mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
+        timeout(SILENCE_MAX, self.announce(to, mail)).await??;
+        let outcome = match timeout(COMMAND_WITHIN, self.connection.message(&with_crlf(mail))).await {
+            Ok(Ok(answer)) if answer.has_code(250) => Ok(()),
+            Ok(Err(error)) if error.status().is_some() => Err(refusal(&error)),
+            _ => return Err(Error::OutcomeUnknown),
+        };
+        self.quit().await;
+        outcome
+    }
+
+    pub async fn quit(mut self) {
+        let _ = timeout(GOODBYE_WITHIN, self.connection.quit()).await;
+    }
+
+    async fn announce(&mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
+        let address = |text: &str| {
+            let address = text.parse::<Address>().ok().filter(|_| is_address(text));
+            address.ok_or_else(|| Error::rejected(b"501 bad address"))
+        };
+        let (from, to, connection) = (address(&self.from)?, address(to)?, &mut self.connection);
+        let is_8_bit = !mail.is_ascii() && connection.server_info().supports_feature(Extension::EightBitMime);
+        let options = Vec::from_iter(is_8_bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)));
+        connection.command(Mail::new(Some(from), options)).await.map_err(|error| refusal(&error))?;
+        connection.command(Rcpt::new(to, Vec::new())).await.map_err(|error| refusal(&error))?;
+        let answer = connection.command(Data).await.map_err(|error| refusal(&error))?;
+        // After any other answer, the server would take the mail's lines for commands.
+        if answer.has_code(354) { Ok(()) } else { Err(Error::Misbehaved) }
+    }
+}
+
+async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
+    let server = account.smtp.as_ref().ok_or(Error::Unreachable)?;
+    let tls = tls::for_smtp(&server.host, account.ca.as_deref())?;
+    let at_once = (server.security == Security::Tls).then(|| tls.clone());
+    let connecting = AsyncSmtpConnection::connect_tokio1((&*server.host, server.port), None, &HELLO, at_once, None);
+    let mut connection = connecting.await.map_err(|error| breakdown(&error))?;
+    if connection.can_starttls() {
+        connection.starttls(tls, &HELLO).await.map_err(|error| breakdown(&error))?;
+    }
+    if !connection.is_encrypted() {
+        return Err(Error::NoTls);
+    }
+    let offers = connection.server_info();
+    if offers.get_auth_mechanism(&MECHANISMS).is_none() {
+        let has_oauth = offers.supports_auth_mechanism(Mechanism::Xoauth2);
+        return Err(if has_oauth { Error::NeedsOauth } else { Error::Misbehaved });
+    }
+    match connection.auth(&MECHANISMS, &Credentials::new(account.user.clone(), account.password.0.clone())).await {
+        Ok(_) => Ok(connection),
+        Err(error) if error.is_permanent() => Err(Error::LoginRefused),
+        Err(error) => Err(breakdown(&error)),
+    }
+}
+
+fn refusal(error: &smtp::Error) -> Error {
+    let Some(code) = error.status() else { return breakdown(error) };
+    Error::rejected(format!("{code} {}", error.source().map(ToString::to_string).unwrap_or_default()).as_bytes())
+}
+
+fn breakdown(error: &smtp::Error) -> Error {
+    let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
+    match causes.find_map(|cause| cause.downcast_ref::<io::Error>()) {
+        Some(cause) => Error::of_handshake(cause),
+        None if error.is_response() => Error::Misbehaved,
+        None => Error::Unreachable,
+    }
+}
+
+/// Servers refuse a bare CR or LF, or disagree on what it means.
+pub fn with_crlf(mail: &[u8]) -> Vec<u8> {
+    let mut lines = Vec::with_capacity(mail.len());
+    for (at, byte) in mail.iter().enumerate() {
+        match byte {
+            b'\r' if mail.get(at + 1) == Some(&b'\n') => {}
+            b'\r' | b'\n' => lines.extend(b"\r\n"),
+            _ => lines.push(*byte),
+        }
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::{
+        io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
+        net::TcpListener,
+    };
+
+    use super::*;
+
+    /// Sends to a server that gives these answers after `MAIL FROM`, and then hangs up. Also returns what it heard.
+    async fn outcome(to: &str, answers: &[&str]) -> (Result<(), Error>, String) {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let server = async {
+            let (mut stream, mut heard) = (BufReader::new(listener.accept().await.unwrap().0), String::new());
+            for answer in ["220 hello", "250 hello", "250 ok"].iter().chain(answers) {
+                let _ = stream.write_all(format!("{answer}\r\n").as_bytes()).await;
+                let end = if answer.starts_with("354") { "\r\n.\r\n" } else { "\n" };
+                while stream.read_line(&mut heard).await.unwrap_or(0) > 0 && !heard.ends_with(end) {}
+            }
+            heard
+        };
+        let client = async {
+            let connecting = AsyncSmtpConnection::connect_tokio1(listener.local_addr()?, None, &HELLO, None, None);
+            let smtp = Smtp { connection: connecting.await.unwrap(), from: "ana@post.example".into() };
+            smtp.send(to, b"A: b\n\n.\rQUIT\n").await
+        };
+        tokio::join!(client, server)
+    }
+
+    #[tokio::test]
+    async fn the_outcome_is_unknown_only_once_the_mail_was_handed_over() {
+        let to = "privacy@shop.example";
+        let (sent, heard) = outcome(to, &["250 ok", "354 go on", "250 queued"]).await;
+        assert!(sent.is_ok() && heard.contains("DATA\r\nA: b\r\n\r\n..\r\nQUIT\r\n.\r\n"), "{heard}");
+        assert_eq!(outcome(to, &["250 ok", "354 go on"]).await.0, Err(Error::OutcomeUnknown));
+        assert_eq!(
+            outcome(to, &["250 ok", "354 go on", "451 later"]).await.0,
+            Err(Error::Rejected("451 later".into()))
+        );
+        assert_eq!(outcome(to, &["550 who?"]).await.0, Err(Error::Rejected("550 who?".into())));
+        for answers in [&["250 ok"][..], &["250 ok", "250 no data"]] {
+            let (sent, heard) = outcome(to, answers).await;
+            assert!(sent == Err(Error::Misbehaved) && !heard.contains("A: b"), "{sent:?}");
+        }
+        let (sent, heard) = outcome("a@b.example>\r\nRCPT TO:<c@d.example", &[]).await;
+        assert!(sent.is_err() && !heard.contains("RCPT"));
+    }
+}

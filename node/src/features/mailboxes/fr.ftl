@@ -1,0 +1,123 @@
+## Errors.
+
+node-mail-bad-setting = { $what ->
+    [address] Ce n’est pas une adresse e-mail. Écrivez-la comme ana@post.example.
+    [imap] Indiquez le serveur de lecture comme imaps://imap.post.example:993.
+    [smtp] Indiquez le serveur d’envoi comme smtps://smtp.post.example:465.
+    [user] Un identifiant compte de 1 à 254 caractères, sans accents.
+    [password] Le mot de passe doit tenir sur une ligne, et ne pas être vide.
+    [ca] Ce n’est pas un certificat PEM d’au plus 16 Kio, sans sa clé.
+   *[every] La pause entre deux relèves doit durer entre une seconde et 30 jours.
+ }
+    .try = allod mail add --help
+node-mail-no-mailbox = Allod ne lit pas la boîte { $mailbox }.
+    .try = allod mail list
+node-mail-no-mailboxes = Aucune boîte mail n’est reliée.
+    .try = allod mail add ADRESSE
+node-mail-several = Plusieurs boîtes mail sont reliées. Choisissez celle d’où part l’envoi.
+    .try = la même commande avec --from { SHELL($first) }
+node-mail-too-many = Allod lit déjà { $most } boîtes mail, et ne peut pas en prendre plus.
+    .try = allod mail remove ADRESSE
+node-mail-servers-unknown = Allod n’a pas trouvé les serveurs de { $mailbox }. L’aide de votre fournisseur les indique, sous IMAP et SMTP.
+    .try = allod mail add { SHELL($mailbox) } --imap imaps://SERVEUR --smtp smtps://SERVEUR
+node-mail-no-smtp = Allod ne connaît pas de serveur d’envoi pour { $mailbox }.
+    .try = allod mail add { SHELL($mailbox) } --smtp smtps://SERVEUR
+node-mail-login-refused = { $host } a refusé l’identifiant ou le mot de passe de { $mailbox }. Beaucoup de fournisseurs demandent un mot de passe à part pour les logiciels, à créer dans les réglages de votre compte.
+    .try = de nouveau allod mail add { SHELL($mailbox) }, avec le bon mot de passe
+node-mail-needs-oauth = Le fournisseur de { $mailbox } n’accepte pas de mot de passe des logiciels, seulement sa propre connexion (OAuth), qu’Allod n’a pas. Relevez votre courrier avec Thunderbird, et laissez Allod lire le dossier de Thunderbird.
+    .try = allod collect add DOSSIER, avec le dossier de profil de Thunderbird
+node-mail-untrusted = Le certificat de { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de { $mailbox }.
+    .try = vérifiez le nom du serveur et la date de cet ordinateur ; pour votre propre serveur, indiquez son autorité avec --ca FICHIER
+node-mail-no-tls = { $host } ne propose pas de connexion chiffrée. Allod ne lui a donc pas envoyé le mot de passe de { $mailbox }.
+    .try = imaps://SERVEUR:993 et smtps://SERVEUR:465, ou les ports qu’indique votre fournisseur
+node-mail-unreachable = { $host } est injoignable pour le moment.
+    .try = vérifiez le nom du serveur et votre connexion, ou réessayez plus tard
+node-mail-misbehaved = { $host } ne répond pas comme un serveur de courrier. Allod a coupé la connexion.
+    .try = vérifiez le nom et le port du serveur
+node-mail-rejected = { $host } a refusé, en disant : « { $said } »
+    .try = vérifiez l’adresse du destinataire, ou réessayez plus tard
+node-mail-outcome-unknown = La connexion à { $host } a été coupée après la remise de la lettre. Elle est peut-être partie.
+    .try = regardez dans votre boîte mail avant de la renvoyer
+mailbox-no-password = Il n’y a pas de terminal pour demander le mot de passe de { $mailbox }.
+    .try = la même commande avec --password-file FICHIER
+
+## Output.
+
+mailbox-goes-to = Allod va se connecter à { $imap } avec l’identifiant { $user }, pour lire votre courrier.
+mailbox-sends-through = Il se connectera aussi à { $smtp }, pour envoyer les lettres que vous approuvez.
+mailbox-only-read = Sans --smtp, il ne peut pas envoyer de lettres depuis cette boîte.
+mailbox-promise = Allod ne marque rien comme lu, ne déplace rien, et ne garde rien du courrier des particuliers. Il garde votre mot de passe chiffré, sans jamais l’exporter ni le prêter.
+mailbox-app-password = Ce fournisseur n’accepte pas votre mot de passe habituel. Créez un mot de passe d’application dans les réglages de sécurité de votre compte, et utilisez-le ici.
+mailbox-confirm = Y envoyer votre mot de passe ?
+mailbox-ask-password = Mot de passe de { $mailbox } :
+mailbox-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }. Allod n’en a besoin que cette fois : vous pouvez le retirer ensuite.
+mailbox-added = Allod lit maintenant { $mailbox } tant qu’il est ouvert. La première lecture peut prendre quelques minutes.
+mailbox-removed = Allod ne lit plus { $mailbox }, et a oublié son mot de passe. Ce qui en est venu reste.
+mailbox-none = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
+mailbox-column-address = Boîte mail
+mailbox-column-state = État
+mailbox-column-last = Dernière lecture
+mailbox-column-mails = Messages
+mailbox-ok = à jour
+mailbox-reading = lecture en cours
+mailbox-refused = mot de passe refusé
+mailbox-untrusted = certificat non valable
+mailbox-unreachable = injoignable
+mailbox-refused-why = Le fournisseur a refusé le mot de passe de { $mailbox }. Allod n’essaie plus tant que vous ne le redonnez pas.
+    .try = allod mail add { SHELL($mailbox) }
+mailbox-untrusted-why = Le serveur de { $mailbox } n’a pas pu prouver son identité. Allod ne lui a donc pas envoyé votre mot de passe. Cela arrive souvent sur le Wi-Fi d’un hôtel ou d’un train.
+    .try = allod mail sync, sur un autre réseau
+mailbox-unreachable-why = Le serveur de { $mailbox } ne répond pas correctement. Allod réessaie de lui-même.
+    .try = allod mail sync
+
+## The page.
+
+page-mailbox-title = Votre boîte mail
+page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite toutes seules.
+page-mailbox-connected = Déjà en place : { $mailboxes }.
+page-mailbox-see = Voir vos boîtes mail
+page-mailbox-add = Relier une boîte mail
+page-mailbox-another = Relier une autre boîte mail
+page-mailbox-address = Votre adresse e-mail
+page-mailbox-looks-up = Si Allod ne connaît pas votre fournisseur, il lui demande ses serveurs, puis consulte la liste publique de Thunderbird. Tous deux ne voient que ce qui suit le @.
+page-mailbox-next = Continuer
+page-mailbox-connect-title = Relier { $mailbox }
+page-mailbox-goes-to = Votre mot de passe ira à { $hosts }, et nulle part ailleurs.
+page-mailbox-unknown = Allod a besoin du nom des serveurs de votre fournisseur. Son aide les indique, sous IMAP et SMTP.
+page-mailbox-password = Le mot de passe de la boîte mail
+page-mailbox-app-password = Le mot de passe d’application
+page-mailbox-settings = Autres réglages
+page-mailbox-imap = Serveur de lecture (IMAP) <span class="hint">Par exemple imap.post.example</span>
+page-mailbox-smtp = Serveur d’envoi (SMTP) <span class="hint">Sans lui, Allod ne peut pas envoyer vos lettres</span>
+page-mailbox-user = Identifiant
+page-mailbox-ca = Autorité de certification, en PEM <span class="hint">Seulement pour votre propre serveur. Elle ne vaut que pour cette boîte.</span>
+page-mailbox-do = Relier cette boîte mail
+page-mailbox-no = Pas maintenant
+page-mailbox-remove = Ne plus lire
+page-mailbox-again = Relier de nouveau
+page-mailbox-reading = Allod est en train de la lire.
+page-mailbox-read = { $count ->
+    [0] Il n’y avait aucun message à lire.
+    [one] Un message a été lu.
+   *[other] { $count } messages ont été lus.
+ } Dernière relève : { $when }.
+page-mailbox-last = Dernière lecture : { $when }.
+page-mailbox-fails = Allod ne peut pas lire { $mailbox }
+page-mailbox-notice = Allod ne peut pas lire votre boîte mail.
+page-mailbox-notice-line = Aucune facture et aucune réponse n’en arrive pour le moment.
+
+## Help.
+
+help-mail = Lit votre boîte mail : entreprises, factures et réponses
+help-mail-add = Relie une boîte mail, ou change son mot de passe ou ses réglages
+help-mail-add-address = Votre adresse e-mail
+help-mail-add-imap = Le serveur de lecture : imaps://SERVEUR:PORT, ou imap:// pour STARTTLS. Sinon, Allod le cherche
+help-mail-add-smtp = Le serveur d’envoi : smtps://SERVEUR:PORT, ou smtp:// pour STARTTLS
+help-mail-add-user = L’identifiant, si ce n’est pas l’adresse
+help-mail-add-password-file = Lit le mot de passe de la boîte dans ce fichier
+help-mail-add-ca = Ne se fie qu’à l’autorité de certification de ce fichier PEM, pour cette seule boîte
+help-mail-add-every = La pause entre deux relèves ; 15m par défaut
+help-mail-add-yes = Envoie le mot de passe aux serveurs sans demander d’abord
+help-mail-list = Liste les boîtes mail, avec leur état
+help-mail-remove = Cesse de lire une boîte mail et oublie son mot de passe ; ce qui en est venu reste
+help-mail-remove-address = Une adresse que montre allod mail list

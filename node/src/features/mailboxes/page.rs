@@ -1,0 +1,219 @@
+//! The screens that list and connect mailboxes, and the news of one that fails.
+//!
+//! The address is asked first, so that the screen with the password can name the server that will get it. No screen
+//! ever holds a password, not even the one that was just typed.
+
+use allod_mail::{Server, Service};
+use axum::{Router, response::Response};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{
+    State,
+    routes::{MailServersJson, MailboxJson},
+};
+use crate::{
+    client::{ClientError, Url},
+    page::{
+        Field, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, get_post, go, late,
+        post, time,
+    },
+};
+
+const HERE: &str = "/mail";
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route(HERE, get_post(list, look_up))
+        .route("/mail/connect", get_post(|_| async { go(HERE) }, connect))
+        .route("/mail/remove", post(remove))
+}
+
+/// The entry on the import screen.
+pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
+    let (mailboxes, locale) = (context.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &context.locale);
+    let names: Vec<_> = mailboxes.iter().map(|one| bdi(&one.mailbox)).collect();
+    Ok(html! {
+        section.part {
+            h2 { (locale.word("page-mailbox-title")) }
+            @if names.is_empty() {
+                p { (locale.word("page-mailbox-lead")) }
+                div.actions { a.button.second href=(HERE) { (locale.word("page-mailbox-add")) } }
+            } @else {
+                p { (locale.say("page-mailbox-connected", [("mailboxes", locale.list(&names).into())])) }
+                p { a href=(HERE) { (locale.word("page-mailbox-see")) } }
+            }
+        }
+    })
+}
+
+async fn list(context: PageContext) -> Shown {
+    listed(&context, "", None).await
+}
+
+/// The list, with the form for an address. `wrong` says why the one that was typed is refused.
+async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Shown {
+    let (mailboxes, locale) = (context.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &context.locale);
+    let label = locale.word("page-mailbox-address");
+    let address = Field { name: "mailbox", label, kind: "email", complete: "email", value: typed };
+    let content = html! {
+        (back("/import", locale.word("page-data-import")))
+        div.top { h1 { (locale.word("page-mailbox-title")) } p.lead { (locale.word("page-mailbox-lead")) } }
+        @if !mailboxes.is_empty() { ul.ledger { @for one in &mailboxes { (row(context, one)) } } }
+        form.part method="post" action=(context.to(HERE)) {
+            h2 { (locale.word(if mailboxes.is_empty() { "page-mailbox-add" } else { "page-mailbox-another" })) }
+            @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
+            (address.checked(wrong.is_some()))
+            p.soft { (locale.word("page-mailbox-looks-up")) }
+            div.actions { button { (locale.word("page-mailbox-next")) } }
+        }
+    };
+    Ok(context.screen(Tab::Data, &locale.text("page-mailbox-title", []), &content))
+}
+
+fn row(context: &PageContext, one: &MailboxJson) -> Markup {
+    let (locale, address) = (&context.locale, &one.mailbox);
+    html! {
+        li {
+            div.row {
+                h2.name.yours { (bdi(address)) }
+                form.end method="post" action=(context.to("/mail/remove")) {
+                    button.plain name="mailbox" value=(address) {
+                        (locale.word("page-mailbox-remove")) span.unseen { " " (address) }
+                    }
+                }
+            }
+            @if one.state.is_failing() { p.late { (why(locale, one)) } }
+            @if one.state == State::Reading { p { (locale.word("page-mailbox-reading")) } }
+            @if let Some(last) = time(&one.last) {
+                @let parts = [("count", one.mails.into()), ("when", locale.moment(last).into())];
+                p.soft { (locale.say("page-mailbox-read", parts)) }
+            }
+            @if one.state.is_failing() {
+                form.actions method="post" action=(context.to(HERE)) {
+                    button.second name="mailbox" value=(address) {
+                        (locale.word("page-mailbox-again")) span.unseen { " " (address) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn why(locale: &Locale, one: &MailboxJson) -> Markup {
+    locale.say(&format!("{}-why", one.state.message()), [("mailbox", (&one.mailbox).into())])
+}
+
+/// Why the node refused, and what can be done about it on the page.
+fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble> {
+    let (why, locale) = (context.refusal(error)?, &context.locale);
+    let code = if let ClientError::Answered(error) = error { error.code.as_str() } else { "" };
+    Ok(html! {
+        p { (late(why)) }
+        @if code == "needs_oauth" { p { a href="/import#folders" { (locale.word("page-collect-mail")) } } }
+    })
+}
+
+async fn look_up(context: PageContext, sent: Sent) -> Shown {
+    let mailbox = sent.one("mailbox");
+    match context.try_post_for(&Url::new("/v1/mail/servers"), json!({ "mailbox": mailbox })).await {
+        Ok(servers) => Ok(ask_password(&context, &servers, "", None)),
+        Err(ClientError::Answered(error)) if error.code == "not_found" => {
+            let unknown = MailServersJson { mailbox: mailbox.into(), user: mailbox.into(), ..Default::default() };
+            Ok(ask_password(&context, &unknown, "", None))
+        }
+        Err(error) => listed(&context, mailbox, Some(refusal(&context, &error)?)).await,
+    }
+}
+
+fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wrong: Option<Markup>) -> Response {
+    let (locale, smtp) = (&context.locale, servers.smtp.as_deref().unwrap_or_default());
+    let named = [Server::parse(&servers.imap, Service::Imap), Server::parse(smtp, Service::Smtp)];
+    let is_known = named[0].is_some();
+    let mut hosts: Vec<_> = named.into_iter().flatten().map(|server| server.host).collect();
+    hosts.dedup();
+    let hosts = locale.list(&Vec::from_iter(hosts.iter().map(|host| html! { b { (bdi(host)) } })));
+    let label = locale.word(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
+    let password = Field { name: "password", label, kind: "password", complete: "off", value: "" };
+    let settings = html! {
+        (Field::text("imap", locale.word("page-mailbox-imap"), &servers.imap))
+        (Field::text("smtp", locale.word("page-mailbox-smtp"), smtp))
+        (Field::text("user", locale.word("page-mailbox-user"), &servers.user))
+    };
+    let authority = html! {
+        div.field { label for="ca" { (locale.word("page-mailbox-ca")) } textarea #ca name="ca" rows="3" { (ca) } }
+    };
+    let title = [("mailbox", (&servers.mailbox).into())];
+    let content = html! {
+        (back(HERE, locale.word("page-mailbox-title")))
+        div.top {
+            h1 { (locale.say("page-mailbox-connect-title", title)) }
+            @if is_known {
+                p.lead { (locale.say("page-mailbox-goes-to", [("hosts", hosts.into())])) }
+            } @else {
+                p.lead { (locale.word("page-mailbox-unknown")) }
+            }
+        }
+        form.part method="post" action=(context.to("/mail/connect")) {
+            @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
+            input type="hidden" name="mailbox" value=(servers.mailbox);
+            @if servers.app_password { input type="hidden" name="app" value="yes"; }
+            @if servers.connected { input type="hidden" name="connected" value=(servers.imap); }
+            @if !is_known { (settings) }
+            @if servers.app_password { p { (locale.word("mailbox-app-password")) } }
+            (password.checked(wrong.is_some()))
+            details {
+                summary { (locale.word("page-mailbox-settings")) }
+                div.opened { @if is_known { (settings) } (authority) }
+            }
+            p { (locale.word("mailbox-promise")) }
+            div.actions { button { (locale.word("page-mailbox-do")) } a href=(HERE) { (locale.word("page-mailbox-no")) } }
+        }
+    };
+    context.question(Tab::Data, &locale.text("page-mailbox-add", []), &content)
+}
+
+async fn connect(context: PageContext, sent: Sent) -> Shown {
+    let (mailbox, imap) = (sent.one("mailbox"), sent.one("imap"));
+    // A new password for the same server keeps the settings that this screen does not show.
+    let connected = sent.some("connected") == Some(imap);
+    let request = json!({
+        "mailbox": mailbox, "password": sent.exact("password"), "imap": (!connected).then_some(imap),
+        "smtp": sent.some("smtp"), "user": sent.some("user"), "ca": sent.some("ca"),
+    });
+    let Err(error) = context.try_post(&Url::new("/v1/mail"), request).await else {
+        return Ok(context.done(HERE, context.locale.say("mailbox-added", [("mailbox", mailbox.into())])));
+    };
+    let typed = MailServersJson {
+        mailbox: mailbox.into(),
+        imap: imap.into(),
+        smtp: sent.some("smtp").map(str::to_owned),
+        user: sent.one("user").into(),
+        app_password: sent.some("app").is_some(),
+        connected,
+    };
+    Ok(ask_password(&context, &typed, sent.one("ca"), Some(refusal(&context, &error)?)))
+}
+
+async fn remove(context: PageContext, sent: Sent) -> Shown {
+    let mailbox = sent.one("mailbox");
+    let removed = context.try_post(&Url::new("/v1/mail/remove"), json!({ "mailbox": mailbox })).await;
+    removed.map_err(|error| context.refused(HERE, &error))?;
+    Ok(context.done(HERE, context.locale.say("mailbox-removed", [("mailbox", mailbox.into())])))
+}
+
+/// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it is not notified.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (mailboxes, locale) = (reader.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &reader.locale);
+    let item = |one: &MailboxJson| {
+        let title = locale.say("page-mailbox-fails", [("mailbox", (&one.mailbox).into())]);
+        let last = time(&one.last).map(|at| locale.say("page-mailbox-last", [("when", locale.moment(at).into())]));
+        let line = html! { (why(locale, one)) @if let Some(last) = last { " " (last) } };
+        let item = Item::new(Rank::Waits, title, HERE.to_owned(), line);
+        if one.state == State::Unreachable {
+            return item;
+        }
+        item.notice(locale.text("page-mailbox-notice", []), locale.text("page-mailbox-notice-line", []))
+    };
+    Ok(mailboxes.iter().filter(|one| one.state.is_failing()).map(item).collect())
+}

@@ -1,0 +1,160 @@
+//! A mail provider of one test's own: Dovecot and Postfix on loopback, started by `tests/mailserver.py`.
+//!
+//! Mail is put into its Maildir and read from there, so a test does not depend on the client that it tests.
+
+use std::{
+    fs,
+    os::unix::fs::{MetadataExt, PermissionsExt, chown},
+    path::{Path, PathBuf},
+    process::Command,
+    sync::atomic::{AtomicU64, Ordering},
+};
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+use super::{Node, Outcome, root};
+
+/// The folders that have a role, as they are named on the wire. Their names are French.
+pub const SENT: &str = "Envoy&AOk-s";
+pub const JUNK: &str = "Ind&AOk-sirables";
+pub const TRASH: &str = "Corbeille";
+const NOBODY: u32 = 65_534;
+
+/// It is stopped and removed on drop.
+pub struct MailServer {
+    pub imaps: u16,
+    pub imap: u16,
+    pub smtps: u16,
+    pub submission: u16,
+    /// The authority of its certificate, which names `localhost` alone.
+    pub ca: PathBuf,
+    place: TempDir,
+    stored: AtomicU64,
+}
+
+fn script(verb: &str, place: &Path, more: &[&str]) -> Outcome {
+    Outcome::of(Command::new("python3").arg(root().join("tests/mailserver.py")).arg(verb).arg(place).args(more), b"")
+}
+
+impl MailServer {
+    /// Starts a provider with these mailboxes. If it can't run here, it prints that the test is skipped.
+    #[must_use]
+    pub fn start(addresses: &[&str]) -> Option<Self> {
+        let place = tempfile::Builder::new().prefix("allod-mail-").tempdir().expect("a temporary directory");
+        let is_installed = ["/usr/sbin/dovecot", "/usr/sbin/postfix"].iter().all(|path| Path::new(path).exists());
+        if !is_installed || place.path().metadata().expect("it was just made").uid() != 0 {
+            println!("skipped: the mail server needs Dovecot, Postfix and root");
+            return None;
+        }
+        let ready: Value = serde_json::from_str(&script("up", place.path(), addresses).good().said()).expect("JSON");
+        let [imaps, imap, smtps, submission] = ["imaps", "imap", "smtps", "submission"]
+            .map(|name| ready[name].as_u64().and_then(|port| port.try_into().ok()).expect("a port"));
+        let ca = place.path().join("ca.pem");
+        Some(Self { imaps, imap, smtps, submission, ca, place, stored: AtomicU64::new(0) })
+    }
+
+    pub fn stop(&self) {
+        script("down", self.place.path(), &[]).good();
+    }
+
+    /// Starts it again, with the same mail and ports.
+    pub fn resume(&self) {
+        script("up", self.place.path(), &[]).good();
+    }
+
+    /// Gives the inbox a new UIDVALIDITY, and numbers its mail from 1.
+    pub fn renumber(&self, address: &str) {
+        script("renumber", self.place.path(), &[address]).good();
+    }
+
+    #[must_use]
+    pub fn password(&self, address: &str) -> String {
+        let (all, key) = (self.read("passwords"), format!("{address}:{{PLAIN}}"));
+        all.lines().find_map(|line| line.strip_prefix(&key)).expect("it has this mailbox").to_owned()
+    }
+
+    /// The old password is refused within a second.
+    pub fn change_password(&self, address: &str) {
+        let old = self.password(address);
+        for name in ["passwords", "ready.json"] {
+            fs::write(self.place.path().join(name), self.read(name).replace(&old, &format!("new{old}"))).expect("ours");
+        }
+    }
+
+    /// Dovecot's log. Each session ends with a line that has `hdr_count=` and `body_count=`.
+    #[must_use]
+    pub fn log(&self) -> String {
+        self.read("dovecot.log")
+    }
+
+    /// The words of the command that connects a mailbox, to be checked each second.
+    #[must_use]
+    pub fn add_words(&self, address: &str) -> Vec<String> {
+        let file = self.place.path().join(format!("password-of-{address}"));
+        fs::write(&file, self.password(address) + "\n").expect("ours");
+        fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).expect("ours");
+        let (Self { imaps, submission, .. }, ca, file) = (self, self.ca.display(), file.display());
+        let servers = format!("--imap imaps://localhost:{imaps} --smtp smtp://localhost:{submission}");
+        super::words::words(&format!("mail add {address} {servers} --ca {ca} --password-file {file} --every 1s --yes"))
+    }
+
+    pub fn connect(&self, node: &Node, address: &str) -> Value {
+        node.does(&self.add_words(address).join(" "))
+    }
+
+    /// Stores a mail as it is. The server adds no header.
+    pub fn put(&self, address: &str, folder: &str, mail: &[u8]) {
+        self.put_many(address, folder, &[mail.to_vec()]);
+    }
+
+    pub fn put_many(&self, address: &str, folder: &str, mails: &[Vec<u8>]) {
+        let folder = self.folder(address, folder);
+        for part in ["tmp", "new", "cur"] {
+            fs::create_dir_all(folder.join(part)).expect("ours");
+            for made in folder.join(part).ancestors().take_while(|path| *path != self.place.path()) {
+                chown(made, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
+            }
+        }
+        let seconds = std::time::UNIX_EPOCH.elapsed().expect("it is after 1970").as_secs();
+        for mail in mails {
+            // Dovecot numbers new files in the order of these two numbers.
+            let name = format!("{seconds}.M{}.test", self.stored.fetch_add(1, Ordering::Relaxed));
+            let draft = folder.join("tmp").join(&name);
+            fs::write(&draft, mail).expect("ours");
+            chown(&draft, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
+            fs::rename(draft, folder.join("new").join(name)).expect("ours");
+        }
+    }
+
+    /// A folder's mails, the oldest first, each with its Maildir flags. `S` means that it was read.
+    #[must_use]
+    pub fn mails(&self, address: &str, folder: &str) -> Vec<(Vec<u8>, String)> {
+        let folder = self.folder(address, folder);
+        let read = |entry: std::io::Result<fs::DirEntry>| {
+            let entry = entry.ok()?;
+            let name = entry.file_name().into_string().ok()?;
+            let (name, flags) = name.split_once(":2,").unwrap_or((&name, ""));
+            let order = (entry.metadata().ok()?.modified().ok()?, name.len(), name.to_owned());
+            Some((order, (fs::read(entry.path()).ok()?, flags.to_owned())))
+        };
+        // A file that Dovecot moves meanwhile goes from `new` to `cur`, so it is seen at least once.
+        let entries = ["new", "cur"].into_iter().filter_map(|part| fs::read_dir(folder.join(part)).ok()).flatten();
+        entries.filter_map(read).collect::<std::collections::BTreeMap<_, _>>().into_values().collect()
+    }
+
+    fn folder(&self, address: &str, folder: &str) -> PathBuf {
+        let inbox = self.place.path().join("mail").join(address).join("Maildir");
+        if folder == "INBOX" { inbox } else { inbox.join(format!(".{folder}")) }
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.place.path().join(name)).expect("the script wrote it")
+    }
+}
+
+impl Drop for MailServer {
+    fn drop(&mut self) {
+        script("down", self.place.path(), &[]);
+    }
+}
