@@ -8,6 +8,7 @@ pub mod engines;
 pub mod files;
 pub mod frames;
 pub mod gossip;
+pub mod provider;
 pub mod wire;
 
 /// One target.
@@ -47,6 +48,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("exports", files::exports),
     ("archive", files::archive),
     ("mail", files::mail),
+    ("provider", provider::provider),
     ("mcp", files::mcp),
     ("engines", engines::engines),
 ];

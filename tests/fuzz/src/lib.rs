@@ -11,6 +11,8 @@ pub mod fuzz {
     pub mod frames;
     #[cfg(feature = "node")]
     pub mod gossip;
+    #[cfg(feature = "node")]
+    pub mod provider;
     pub mod wire;
 }
 

@@ -40,6 +40,7 @@ mod ledger;
 mod lending;
 mod letters;
 mod linking;
+mod mailboxes;
 mod market;
 mod mirror;
 mod moving;

@@ -26,15 +26,15 @@ node-mail-login-refused = { $host } a refusé l’identifiant ou le mot de passe
     .try = de nouveau allod mail add { SHELL($mailbox) }, avec le bon mot de passe
 node-mail-needs-oauth = Le fournisseur de { $mailbox } n’accepte pas de mot de passe des logiciels, seulement sa propre connexion (OAuth), qu’Allod n’a pas. Relevez votre courrier avec Thunderbird, et laissez Allod lire le dossier de Thunderbird.
     .try = allod collect add DOSSIER, avec le dossier de profil de Thunderbird
-node-mail-untrusted = Le certificat de { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de { $mailbox }.
-    .try = vérifiez le nom du serveur et la date de cet ordinateur ; pour votre propre serveur, indiquez son autorité avec --ca FICHIER
+node-mail-untrusted = Le certificat de { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de { $mailbox }.
+    .try = vérifiez le nom du serveur et la date de cet ordinateur ; pour votre propre serveur, indiquez son autorité avec --ca FICHIER
 node-mail-no-tls = { $host } ne propose pas de connexion chiffrée. Allod ne lui a donc pas envoyé le mot de passe de { $mailbox }.
     .try = imaps://SERVEUR:993 et smtps://SERVEUR:465, ou les ports qu’indique votre fournisseur
 node-mail-unreachable = { $host } est injoignable pour le moment.
     .try = vérifiez le nom du serveur et votre connexion, ou réessayez plus tard
 node-mail-misbehaved = { $host } ne répond pas comme un serveur de courrier. Allod a coupé la connexion.
     .try = vérifiez le nom et le port du serveur
-node-mail-rejected = { $host } a refusé, en disant : « { $said } »
+node-mail-rejected = { $host } a refusé, en disant : « { $said } »
     .try = vérifiez l’adresse du destinataire, ou réessayez plus tard
 node-mail-outcome-unknown = La connexion à { $host } a été coupée après la remise de la lettre. Elle est peut-être partie.
     .try = regardez dans votre boîte mail avant de la renvoyer
@@ -48,12 +48,12 @@ mailbox-sends-through = Il se connectera aussi à { $smtp }, pour envoyer les le
 mailbox-only-read = Sans --smtp, il ne peut pas envoyer de lettres depuis cette boîte.
 mailbox-promise = Allod ne marque rien comme lu, ne déplace rien, et ne garde rien du courrier des particuliers. Il garde votre mot de passe chiffré, sans jamais l’exporter ni le prêter.
 mailbox-app-password = Ce fournisseur n’accepte pas votre mot de passe habituel. Créez un mot de passe d’application dans les réglages de sécurité de votre compte, et utilisez-le ici.
-mailbox-confirm = Y envoyer votre mot de passe ?
-mailbox-ask-password = Mot de passe de { $mailbox } :
-mailbox-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }. Allod n’en a besoin que cette fois : vous pouvez le retirer ensuite.
+mailbox-confirm = Y envoyer votre mot de passe ?
+mailbox-ask-password = Mot de passe de { $mailbox } :
+mailbox-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }. Allod n’en a besoin que cette fois : vous pouvez le retirer ensuite.
 mailbox-added = Allod lit maintenant { $mailbox } tant qu’il est ouvert. La première lecture peut prendre quelques minutes.
 mailbox-removed = Allod ne lit plus { $mailbox }, et a oublié son mot de passe. Ce qui en est venu reste.
-mailbox-none = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
+mailbox-none = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
 mailbox-column-address = Boîte mail
 mailbox-column-state = État
 mailbox-column-last = Dernière lecture
@@ -73,8 +73,8 @@ mailbox-unreachable-why = Le serveur de { $mailbox } ne répond pas correctement
 ## The page.
 
 page-mailbox-title = Votre boîte mail
-page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite toutes seules.
-page-mailbox-connected = Déjà en place : { $mailboxes }.
+page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite toutes seules.
+page-mailbox-connected = Déjà en place : { $mailboxes }.
 page-mailbox-see = Voir vos boîtes mail
 page-mailbox-add = Relier une boîte mail
 page-mailbox-another = Relier une autre boîte mail
@@ -100,24 +100,24 @@ page-mailbox-read = { $count ->
     [0] Il n’y avait aucun message à lire.
     [one] Un message a été lu.
    *[other] { $count } messages ont été lus.
- } Dernière relève : { $when }.
-page-mailbox-last = Dernière lecture : { $when }.
+ } Dernière relève : { $when }.
+page-mailbox-last = Dernière lecture : { $when }.
 page-mailbox-fails = Allod ne peut pas lire { $mailbox }
 page-mailbox-notice = Allod ne peut pas lire votre boîte mail.
 page-mailbox-notice-line = Aucune facture et aucune réponse n’en arrive pour le moment.
 
 ## Help.
 
-help-mail = Lit votre boîte mail : entreprises, factures et réponses
+help-mail = Lit votre boîte mail : entreprises, factures et réponses
 help-mail-add = Relie une boîte mail, ou change son mot de passe ou ses réglages
 help-mail-add-address = Votre adresse e-mail
-help-mail-add-imap = Le serveur de lecture : imaps://SERVEUR:PORT, ou imap:// pour STARTTLS. Sinon, Allod le cherche
-help-mail-add-smtp = Le serveur d’envoi : smtps://SERVEUR:PORT, ou smtp:// pour STARTTLS
+help-mail-add-imap = Le serveur de lecture : imaps://SERVEUR:PORT, ou imap:// pour STARTTLS. Sinon, Allod le cherche
+help-mail-add-smtp = Le serveur d’envoi : smtps://SERVEUR:PORT, ou smtp:// pour STARTTLS
 help-mail-add-user = L’identifiant, si ce n’est pas l’adresse
 help-mail-add-password-file = Lit le mot de passe de la boîte dans ce fichier
 help-mail-add-ca = Ne se fie qu’à l’autorité de certification de ce fichier PEM, pour cette seule boîte
-help-mail-add-every = La pause entre deux relèves ; 15m par défaut
+help-mail-add-every = La pause entre deux relèves ; 15m par défaut
 help-mail-add-yes = Envoie le mot de passe aux serveurs sans demander d’abord
 help-mail-list = Liste les boîtes mail, avec leur état
-help-mail-remove = Cesse de lire une boîte mail et oublie son mot de passe ; ce qui en est venu reste
+help-mail-remove = Cesse de lire une boîte mail et oublie son mot de passe ; ce qui en est venu reste
 help-mail-remove-address = Une adresse que montre allod mail list

@@ -673,6 +673,23 @@ pub fn refused_rows() -> Vec<Row> {
             "again, or allod passphrase --from-phrase with your 24 words",
         ),
         row(
+            "mail add ana@hotmail.fr --yes",
+            Fresh("POST", "/v1/mail/servers", NodeRefusal::MailNeedsOauth { mailbox: "ana@hotmail.fr".into() }.into()),
+            5,
+            "needs_oauth",
+            "The provider of ana@hotmail.fr takes no password from programs, only its own sign-in (OAuth), which Allod \
+             lacks. Fetch your mail with Thunderbird, and let Allod read Thunderbird's folder.",
+            "allod collect add FOLDER, with Thunderbird's profile folder",
+        ),
+        row(
+            "mail remove ana@post.example",
+            Fresh("POST", "/v1/mail/remove", NodeRefusal::NoMailbox { mailbox: "ana@post.example".into() }.into()),
+            4,
+            "not_found",
+            "Allod does not read the mailbox ana@post.example.",
+            "allod mail list",
+        ),
+        row(
             "status",
             Refused("GET", "/v1/status", NodeRefusal::OtherUser {}.into()),
             5,

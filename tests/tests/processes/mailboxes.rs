@@ -1,0 +1,162 @@
+//! Tests of connecting a mailbox, against Dovecot and Postfix.
+
+use std::fs;
+
+use allod_mail::{Account, Error, Imap, Password, Role, Security, Server};
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+    canary, eventually,
+    mail::{JUNK, MailServer, SENT},
+};
+
+const ANA: &str = "ana@post.example";
+const SHOP: &str = "privacy@shop.example";
+const BILL: &str = "From: a@shop.example\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nHello\r\n--b\r\n\
+    Content-Type: application/pdf\r\nContent-Disposition: attachment; filename*=utf-8''re%C3%A7u.pdf\r\n\
+    Content-Transfer-Encoding: base64\r\n\r\nJVBE\r\nRg==\r\n--b--\r\n";
+
+#[tokio::test]
+async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
+    let Some(server) = MailServer::start(&[ANA, SHOP]) else { return };
+    let nested =
+        (0..90).map(|level| format!("Content-Type: multipart/mixed; boundary=b{level}x\r\n\r\n--b{level}x\r\n"));
+    server.put_many(ANA, "INBOX", &[nested.collect::<String>().into(), BILL.into()]);
+    let at = |port, security| Server { host: "localhost".into(), port, security };
+    let account = Account {
+        address: ANA.into(),
+        user: ANA.into(),
+        password: Password::new(&server.password(ANA)).unwrap(),
+        imap: at(server.imap, Security::StartTls),
+        smtp: Some(at(server.smtps, Security::Tls)),
+        ca: fs::read_to_string(&server.ca).ok(),
+    };
+    let mut imap = Imap::connect(&account).await.unwrap();
+    let folders = imap.folders().await.unwrap();
+    let with = |role| folders.iter().find(|folder| folder.role == role).map(|folder| &*folder.name);
+    assert_eq!([Role::Inbox, Role::Junk, Role::Sent].map(with), ["INBOX", JUNK, SENT].map(Some));
+    assert_eq!(imap.examine("INBOX").await.map(|inbox| (inbox.exists, inbox.uid_next)), Ok((2, Some(3))));
+    assert_eq!((imap.uids_after(0).await, imap.uids_after(2).await), (Ok(vec![1, 2]), Ok(vec![])));
+    let [deep, bill] = &imap.heads(&[1, 2, 3]).await.unwrap()[..] else { panic!("two mails are there") };
+    assert!(deep.parts.is_empty() && bill.arrived.is_some() && bill.header.starts_with(b"From: a@shop.example\r\n"));
+    assert_eq!(bill.parts[1].name.as_deref(), Some("reçu.pdf"));
+    assert_eq!(imap.part(2, &bill.parts[1], 4).await, Ok(Some(b"%PDF".to_vec())));
+    assert_eq!(imap.part(2, &bill.parts[1], 3).await, Ok(None));
+    assert_eq!((imap.mail(2, 999).await, imap.mail(3, 999).await), (Ok(Some(BILL.into())), Ok(None)));
+
+    let letter = b"From: ana@post.example\nMessage-ID: <1@post.example>\n\n.\nEnd\n";
+    let refused = allod_mail::send(&account, "nobody@shop.example", letter).await;
+    assert!(matches!(&refused, Err(Error::Rejected(said)) if said.starts_with("550")), "{refused:?}");
+    allod_mail::send(&account, SHOP, letter).await.unwrap();
+    for _ in 0..2 {
+        assert_eq!(imap.keep_in_sent("<1@post.example>", letter).await, Ok(true));
+    }
+    imap.logout().await;
+    let flags = |folder| Vec::from_iter(server.mails(ANA, folder).into_iter().map(|(_, flags)| flags));
+    assert_eq!([flags("INBOX"), flags(SENT)], [vec!["", ""], vec!["S"]]);
+    assert!(eventually("the letter", 30, || server.mails(SHOP, "INBOX").pop()).0.ends_with(b"\n.\nEnd\n"));
+
+    let wrong = Account { password: Password::new("wrong").unwrap(), ..account.clone() };
+    for (account, expected) in [(wrong, Error::LoginRefused), (Account { ca: None, ..account }, Error::Untrusted)] {
+        assert_eq!(Imap::connect(&account).await.err().as_ref(), Some(&expected));
+        assert_eq!(allod_mail::send(&account, SHOP, letter).await, Err(expected));
+    }
+    assert!(server.log().lines().filter(|line| line.contains(" Login: ")).all(|line| line.contains(", TLS")));
+}
+
+#[test]
+fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() {
+    let Some(server) = MailServer::start(&[ANA, SHOP]) else { return };
+    let world = World::new(Engine::Sled);
+    let mut ana = world.person("Ana");
+    let (add, password) = (server.add_words(ANA).join(" "), server.password(ANA));
+    let (imaps, ca) = (format!("imaps://localhost:{}", server.imaps), server.ca.display().to_string());
+    for (line, code, exit) in [
+        (format!("{add} --user {SHOP}"), "login_refused", 5),
+        (add.replace("imaps://localhost", "imaps://127.0.0.1"), "untrusted", 8),
+        (add.replace("smtp://localhost", "smtp://127.0.0.1"), "untrusted", 8),
+        (add.replace(&imaps, &format!("imaps://localhost:{}", server.imap)), "untrusted", 8),
+        (add.replace(&imaps, "imaps://localhost:1"), "unreachable", 8),
+        (add.replace(&imaps, "imaps://ana:word@localhost"), "usage", 2),
+        (add.replace("ca.pem", "server.key"), "usage", 2),
+        (add.replace(" --yes", ""), "usage", 2),
+        ("mail add ana@hotmail.fr --yes".into(), "needs_oauth", 5),
+    ] {
+        let refused = ana.refused(&line);
+        assert_eq!((&*refused.code, refused.exit), (code, exit), "{line}");
+    }
+    assert!(ana.items("mail").is_empty());
+
+    assert_eq!(ana.does(&add)["imap"], imaps);
+    let other = server.add_words(SHOP).join(" ").replace(&format!("--ca {ca}"), "");
+    assert_eq!(ana.refused(&other).code, "untrusted", "the authority is trusted for one mailbox alone");
+    ana.kill();
+    ana.start();
+    let file = add.split(' ').find(|word| word.contains("password-of")).unwrap();
+    assert_eq!(ana.does(&format!("mail add Ana@Post.example --password-file {file} --yes"))["imap"], imaps);
+    assert_eq!(ana.items("mail").len(), 1);
+    let shown = ["mail --json", "export", "log", "doctor"].map(|line| ana.types(line).said()).concat();
+    assert!(!shown.contains(&password) && !ana.daemon_said().contains(&password));
+    assert_eq!(canary::found(&ana.home, std::slice::from_ref(&password)), [""; 0]);
+    assert!(ana.items(&format!("mail remove {ANA}")).is_empty());
+    assert_eq!(ana.refused(&format!("mail remove {ANA}")).code, "not_found");
+}
+
+#[test]
+fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refused() {
+    let world = World::new(Engine::Sled);
+    let (Some(server), Some(browser)) = (MailServer::start(&[ANA]), Browser::start(world.place(), Habits::of(0)))
+    else {
+        return;
+    };
+    let (ana, password) = (world.person("Ana"), server.password(ANA));
+    let type_address = |address| {
+        browser.fill("#mailbox", address);
+        browser.follow("form.part .actions button");
+    };
+    let type_password = |password: &str| {
+        browser.fill("#password", password);
+        browser.follow("form.part .actions button");
+        assert!(
+            !browser.run("return location.href + document.documentElement.outerHTML").to_string().contains(password)
+        );
+    };
+    browser.go(ana.does("open")["url"].as_str().unwrap());
+    browser.go("/import");
+    browser.follow("main a[href='/mail']");
+    type_address("ana@outlook.com");
+    browser.awaits("#said", "Thunderbird");
+    browser.look("mailbox-oauth");
+    type_address("ana@gmail.com");
+    browser.awaits(".lead", "imap.gmail.com and smtp.gmail.com");
+    browser.look("mailbox-password");
+
+    browser.go("/mail");
+    type_address(ANA);
+    browser.fill("#imap", &format!("localhost:{}", server.imaps));
+    browser.click("summary");
+    browser.fill("#ca", &fs::read_to_string(&server.ca).unwrap());
+    browser.look("mailbox-servers");
+    type_password("zibeline");
+    browser.awaits("#said", "refused the user name or the password");
+    type_password(&password);
+    browser.awaits("#said", "Allod now reads");
+
+    server.change_password(ANA);
+    eventually("the refusal", 30, || {
+        ana.tries("mail sync")
+            .is_err()
+            .then_some(())
+            .or_else(|| (ana.items("mail")[0]["state"] == "login_refused").then_some(()))
+    });
+    browser.go("/");
+    browser.awaits("main", "Allod can’t read ana@post.example");
+    browser.look("mailbox-today");
+    browser.follow("main a[href='/mail']");
+    browser.look("mailbox-fails");
+    browser.follow(".ledger .actions button");
+    type_password(&server.password(ANA));
+    eventually("the reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
+    browser.follow(".ledger form.end button");
+    assert!(ana.items("mail").is_empty());
+}
