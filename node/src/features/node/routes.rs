@@ -254,13 +254,13 @@ pub async fn lock(api: Api) -> Reply<VaultJson> {
     let locked = node.to_its_end(|node| async move {
         node.lock().await?;
         api.shown().clear();
+        crate::features::mailboxes::wake(&api);
         crate::features::records::search::forget(&api).await;
         crate::features::customers::roster::forget(&api).await;
         Page::beside(&api).forget().await;
         Ok(())
     });
     locked.await?;
-    crate::features::mailboxes::wake(&api);
     Ok(Json(VaultJson { vault: "sealed" }))
 }
 
