@@ -36,10 +36,11 @@ use crate::{
 };
 
 /// The sandbox jobs, which are all that parses untrusted files.
-pub(crate) static JOBS: [&Job; 6] = [
+pub(crate) static JOBS: [&Job; 7] = [
     &allod_formats::import::confined::RECORDS,
     &allod_formats::import::mail::HEADS,
     &allod_formats::import::opening::OPEN,
+    &allod_formats::import::paper::PAPER,
     &allod_formats::qr::PICTURE,
     &features::companies::directory::LIST,
     &features::rights::letters::answer::WORDS,

@@ -44,6 +44,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("mt940", files::mt940),
     ("camt", files::camt),
     ("espi", files::espi),
+    ("paper", files::paper),
     ("xlsx", files::xlsx),
     ("exports", files::exports),
     ("archive", files::archive),

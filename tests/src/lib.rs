@@ -4,6 +4,7 @@
 //! - [`real`] injects faults into real nodes: kills, power cuts, full disks, damage, wrong clocks and attacks.
 //! - [`attacker`] decrypts all that it can of a stolen home or of recorded traffic.
 //! - [`fuzz`] has the fuzz targets, which ordinary tests also replay.
+//! - [`papers`] makes small bills and hostile PDFs.
 //! - [`planted`] applies the bugs of `tests/planted`, to check that the suites catch them.
 //! - [`mod@bench`] has the benchmark's workloads.
 //!
@@ -13,6 +14,7 @@
 pub mod attacker;
 pub mod bench;
 pub mod fuzz;
+pub mod papers;
 pub mod planted;
 pub mod process;
 pub mod real;

@@ -31,6 +31,7 @@ mod mt940;
 mod names;
 mod ofx;
 pub mod opening;
+pub mod paper;
 mod power;
 mod qif;
 mod reasons;
@@ -155,6 +156,8 @@ pub struct Notes {
 pub enum ImportError {
     /// The file exceeds [`limits::FILE_MAX_BYTES`].
     TooLarge { bytes: usize },
+    /// A PDF or an invoice exceeds [`limits::PAPER_MAX_BYTES`].
+    PaperTooLarge { bytes: usize },
     /// Too many records for one import.
     TooManyRecords,
     /// Reading was aborted. A reader returns this only for its own budget, and its caller fills in `file`.

@@ -199,10 +199,10 @@ mod tests {
     #[test]
     fn an_archive_is_read_the_same_whole_and_as_it_arrives() {
         for is_zip64 in [false, true] {
-            let bytes = archive(&[b"%PDF", &MAIL.repeat(3), b"a;b\n1;2\n"], is_zip64);
+            let bytes = archive(&[b"GIF8", &MAIL.repeat(3), b"a;b\n1;2\n"], is_zip64);
             for mut upload in [whole(&bytes), streamed(&bytes)] {
                 assert_eq!(upload.mail.take().unwrap().1.senders["shop.example"].mails, 3);
-                assert_eq!(contents(upload), [Err(LooksLike::Pdf), Ok(b"a;b\n1;2\n".to_vec())]);
+                assert_eq!(contents(upload), [Err(LooksLike::Picture), Ok(b"a;b\n1;2\n".to_vec())]);
             }
             assert_eq!(contents(streamed(&bytes[..120])).last(), Some(&Err(LooksLike::Damaged)));
         }

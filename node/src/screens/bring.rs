@@ -441,12 +441,12 @@ async fn done(context: PageContext) -> Shown {
                     }
                     Err(why) => {
                         div.note.bad role="alert" { p { b { (why) } " " (locale.word("page-trouble-safe")) } }
-                        @if is_pdf(&outcome.name) {
-                            p { a href="/import/how/bank" { (locale.word("page-import-pdf")) } }
-                        }
                     }
                     Ok(answer) => {
                         (file(locale, answer))
+                        @if answer.other_papers.is_some() && !outcome.is_packed {
+                            p { a href="/import/how/bank" { (locale.word("page-import-pdf")) } }
+                        }
                         @if let Some(read) = &answer.table {
                             @if !read.rows.is_empty() {
                                 h3 {
@@ -487,10 +487,6 @@ async fn done(context: PageContext) -> Shown {
         }
     };
     Ok(context.screen(Tab::Data, &locale.text("page-import-title", []), &content))
-}
-
-fn is_pdf(name: &str) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("pdf"))
 }
 
 /// Renders the result of a file that was read.

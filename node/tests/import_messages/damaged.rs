@@ -220,7 +220,7 @@ fn what_holds_no_record_is_an_error_that_says_why() {
         refused(b"Dear Ana,\nhello.\n", "x.txt", None),
         ImportError::UnknownFormat { looks_like: LooksLike::PlainText }
     );
-    assert_eq!(refused(b"%PDF-1.7", "x.vcf", None), ImportError::UnknownFormat { looks_like: LooksLike::Pdf });
+    assert_eq!(refused(b"GIF89a", "x.vcf", None), ImportError::UnknownFormat { looks_like: LooksLike::Picture });
     for (bytes, format, looks) in [
         (&b"hello"[..], Format::VCard, LooksLike::NoCards),
         (b"BEGIN:VCARD\nFN:x", Format::VCard, LooksLike::CutCards),
@@ -281,9 +281,8 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
     assert_eq!(english.1, "allod import FILE --format vcard|csv|json, if it is one of these");
     assert_eq!(french.0, "Le fichier semble être du texte simple. Allod ne sait pas le lire.");
     assert_eq!(french.1, "allod import FICHIER --format vcard|csv|json, si c’en est un");
-    for (_, attempt) in two_lines(b"%PDF-1.7", "statement.pdf") {
-        assert!(attempt.ends_with("allod import --how bank"), "{attempt}");
-    }
+    let [english, _] = two_lines(b"<CrossIndustryInvoice><ExchangedDocument>", "bill.xml");
+    assert_eq!(english.0, "No record was found in a file without one whole invoice and its total.");
 
     let [english, french] = two_lines(b"date;amount;note\nTotal;1,50;\n", "x.csv");
     let skipped = "line 2: is a total";

@@ -79,7 +79,18 @@ pub fn csv(bytes: &[u8]) {
 /// Objects, our own export, and whatever the format turns out to be.
 pub fn json(bytes: &[u8]) {
     imported(bytes, Some(Format::Json), "things.json", "document");
-    imported(bytes, None, "something", "consumption");
+    if !bytes.windows(4).any(|four| four == b"%PDF") {
+        imported(bytes, None, "something", "consumption");
+    }
+}
+
+/// Invoices in XML, and the text of a PDF. The PDF parser itself is known to fail, which is why it runs in a sandbox.
+pub fn paper(bytes: &[u8]) {
+    if !bytes.windows(4).any(|four| four == b"%PDF") {
+        imported(bytes, Some(Format::Cii), "bill.xml", "document");
+    }
+    let guess = import::paper::guess(&String::from_utf8_lossy(bytes));
+    assert!(!guess.is_exact, "a guess passes for exact");
 }
 
 /// Makes a target for each of these readers.

@@ -5,13 +5,14 @@ use allod_formats::import::{
     confined::{self, RECORDS},
     mail::{HEADS, Heads},
     opening::{self, Inside, OPEN},
+    paper::{self, PAPER, Paper},
 };
 use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
 
 /// The file of which the child may ask for parts.
 const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";
 
-/// The stream about records, and that about an archive or mail. Whatever the node accepts keeps the limits of records.
+/// The streams about records, a paper, an archive or mail. Whatever the node accepts keeps the limits of records.
 pub fn frames(bytes: &[u8]) {
     match confined::receive(RECORDS.replay(bytes, FILE), FILE.len()) {
         Ok(Ok(read)) => {
@@ -34,6 +35,10 @@ pub fn frames(bytes: &[u8]) {
     }
     if let Ok(heads) = Heads::receive(HEADS.replay(bytes, FILE), 1) {
         assert!(heads.len() == 1 && !heads[0].subject.contains(char::is_control));
+    }
+    if let Ok(Some((format, reading))) = paper::receive(PAPER.replay(bytes, FILE)) {
+        let paper = Paper { original: paper::fingerprint(FILE), bytes: 1, file_name: String::new(), format, reading };
+        assert!(paper.fields().into_iter().all(|(_, value)| value.checked().is_ok()));
     }
     if let Ok(Inside::Archive(members)) = opening::receive(OPEN.replay(bytes, FILE)) {
         let kept: usize = members.flatten().map(|member| member.content.map_or(0, |content| content.len())).sum();

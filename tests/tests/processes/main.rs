@@ -48,6 +48,7 @@ mod notices;
 mod older_home;
 mod one_company;
 mod page;
+mod papers;
 mod reach;
 mod readers;
 mod records;

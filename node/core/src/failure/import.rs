@@ -2,7 +2,7 @@
 
 use allod_formats::import::{
     ImportError, LooksLike, Skipped,
-    limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, RECORDS_MAX},
+    limits::{COLUMNS_MAX, FILE_MAX_BYTES, JSON_ITEM_MAX_BYTES, PAPER_MAX_BYTES, RECORDS_MAX},
 };
 use allod_platform::sandbox::Stopped;
 
@@ -24,6 +24,9 @@ impl From<ImportError> for Failure {
         let refusal = match error {
             ImportError::TooLarge { bytes } => {
                 NodeRefusal::ImportTooLarge { bytes: bytes as u64, most: FILE_MAX_BYTES as u64 }
+            }
+            ImportError::PaperTooLarge { bytes } => {
+                NodeRefusal::ImportPaperTooLarge { bytes: bytes as u64, most: PAPER_MAX_BYTES as u64 }
             }
             ImportError::TooManyRecords => NodeRefusal::ImportTooManyRecords { most: RECORDS_MAX as u64 },
             ImportError::Stopped { file, why } => return Self::stopped(why, &file),

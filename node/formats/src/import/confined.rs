@@ -11,9 +11,10 @@ use allod_platform::{
 };
 
 use super::{
-    Encoded, Hints, ImportError, OwnedHints, Records,
+    Encoded, Format, Hints, ImportError, OwnedHints, Records,
     budget::Budget,
     limits::{FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, WORD_MAX_BYTES, WORDS_MAX},
+    paper,
 };
 
 /// The most bytes of one record's frame. No record is larger than the largest file.
@@ -27,6 +28,10 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
     let size_bytes = bytes.as_ref().len();
     if size_bytes > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: size_bytes });
+    }
+    // A PDF gets the narrower limits of its own job, and is kept even if it kills that child.
+    if hints.about.is_none() && hints.format.is_none_or(Format::is_paper) && paper::is_pdf(bytes.as_ref()) {
+        return paper::import_confined(bytes.as_ref(), &hints);
     }
     let stream = RECORDS.run(&hints, ReadOnce(Some(Cursor::new(bytes))), Some(size_bytes as u64));
     let outcome = stream.and_then(|stream| receive(stream, size_bytes));
@@ -128,7 +133,7 @@ mod tests {
     #[test]
     fn a_child_reads_what_the_reader_itself_reads() {
         const NAME: &str = "import::confined::tests::a_child_reads_what_the_reader_itself_reads";
-        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS]);
+        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS, &paper::PAPER]);
         for bytes in [TABLE, EVENT, b"%PDF", b"[{\"a\":", b"Date;Label;Amount\n03/04/2024;Rent;-1,50\n"] {
             assert_eq!(read(bytes, hints()), import::read_encoded(bytes, hints()));
         }

@@ -4,14 +4,17 @@ use std::{io::Cursor, path::Path};
 
 use zip::ZipArchive;
 
-use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, text, vcard};
+use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, paper, text, vcard};
 
 /// The part that makes a ZIP archive a workbook.
 pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
 /// Returns a file's format, or its apparent type if no reader supports it.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
-    // This comes first, since a mail may contain a vCard or binary data.
+    if paper::is_pdf(bytes) {
+        return Ok(Format::Pdf);
+    }
+    // This comes before the rest, since a mail may contain a vCard or binary data.
     if super::mail::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
         return Err(LooksLike::Mail);
     }
@@ -51,12 +54,13 @@ pub(super) fn empty_handed(bytes: &[u8], format: Format) -> LooksLike {
     }
 }
 
-/// The beginning of the text, up to the end of a line.
+/// The beginning of the text, up to the end of a line. XML may be one long line after its declaration.
 fn sample(bytes: &[u8]) -> String {
     let mut head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
     let (encoding, _) = text::encoding(bytes);
     if head.len() < bytes.len()
         && encoding.is_ascii_compatible()
+        && !head.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(head).starts_with(b"<")
         && let Some(end) = head.iter().rposition(|byte| *byte == b'\n')
     {
         head = &head[..end];
@@ -66,7 +70,7 @@ fn sample(bytes: &[u8]) -> String {
     text.trim_start_matches('\u{feff}').to_owned()
 }
 
-fn signature(bytes: &[u8]) -> Option<LooksLike> {
+pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
     const KNOWN: [(&[u8], LooksLike); 8] = [
         (b"%PDF", LooksLike::Pdf),
         (b"PK\x03\x04", LooksLike::Zip),
@@ -125,7 +129,6 @@ mod tests {
         for (bytes, what) in [
             (&b""[..], LooksLike::Empty),
             (b" \n\n", LooksLike::Empty),
-            (b"%PDF-1.7", LooksLike::Pdf),
             (b"PK\x03\x04\x14", LooksLike::Zip),
             (b"\x00\x01\x02\x03\x00", LooksLike::Binary),
             (b"From a@b Mon\nFrom: a@b\n\nBEGIN:VCARD\n", LooksLike::Mail),

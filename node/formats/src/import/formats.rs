@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, json, mt940,
-    ofx, qif, vcard, xlsx,
+    ofx, paper, qif, vcard, xlsx,
 };
 
 /// Each line is `Variant = name, detector, reader, export instructions;`.
@@ -68,6 +68,12 @@ formats! {
     GoogleContacts = "google-contacts", google_contacts::recognises, google_contacts::read, Some("contacts");
     /// Amazon's history of orders.
     Amazon = "amazon", amazon::recognises, amazon::read, Some("orders");
+    /// Any PDF, with or without an invoice in XML inside. It is detected by its first bytes.
+    Pdf = "pdf", never, paper::import, None;
+    /// An invoice: UN/CEFACT Cross Industry Invoice, or ZUGFeRD 1.
+    Cii = "cii", paper::is_cii, paper::import, None;
+    /// An invoice or a credit note: OASIS UBL 2.
+    Ubl = "ubl", paper::is_ubl, paper::import, None;
     /// A workbook, whose sheets are read as tables. It is detected by its ZIP members.
     Xlsx = "xlsx", never, xlsx::read, Some("bank");
     /// Any other table.
@@ -86,6 +92,12 @@ impl Format {
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         Self::WORDS[self as usize]
+    }
+
+    /// Whether such a file becomes one `document`, whose original is kept.
+    #[must_use]
+    pub const fn is_paper(self) -> bool {
+        matches!(self, Self::Pdf | Self::Cii | Self::Ubl)
     }
 
     /// Returns the format with this name.

@@ -60,6 +60,16 @@ pub(crate) const SENDER_MAX_BYTES: usize = 8 * 1024;
 pub(crate) const UNSUBSCRIBE_MAX_BYTES: usize = 2_000;
 /// The longest name of a file in an archive, including its folders.
 pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
+/// The largest bill or other paper, enough for a long contract from a scanner.
+pub const PAPER_MAX_BYTES: usize = 32 * 1024 * 1024;
+/// The text of a paper that is kept for search, about twenty full pages.
+pub(crate) const PAPER_TEXT_MAX_BYTES: usize = 64 * 1024;
+/// The most pages of a PDF whose text is read. A bill has its total long before.
+pub(crate) const PAGES_MAX: usize = 50;
+/// The most letters of one page. Small print has 20,000.
+pub(crate) const PAGE_LETTERS_MAX: usize = 50_000;
+/// How deep the forms of a PDF and the parents of a page are followed. Either may form a circle.
+pub(crate) const PDF_DEPTH_MAX: usize = 12;
 /// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
 pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 
@@ -90,5 +100,12 @@ pub(crate) const HEADING: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance { base: 10, per_mib: 2, most: 120 },
     output_bytes: Allowance { base: 16 * MIB, per_mib: 8 * MIB, most: 256 * MIB },
+    children: 2,
+};
+/// The limits of the child that reads a paper. Anybody can mail one, so they don't grow with the file.
+pub(crate) const PAPER_READING: Limits = Limits {
+    memory_bytes: Allowance::fixed(512 * MIB),
+    processor_seconds: Allowance::fixed(10),
+    output_bytes: Allowance::fixed(MIB),
     children: 2,
 };

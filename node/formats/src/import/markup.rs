@@ -104,15 +104,16 @@ impl<'d> Tree<'d> {
     }
 
     pub(super) fn child(self, name: &str) -> Self {
+        self.children().find(|child| child.name() == name).unwrap_or_default()
+    }
+
+    pub(super) fn children(self) -> impl Iterator<Item = Self> {
         let mut rest = self.0.get(1..).unwrap_or_default();
-        while let Some(first) = rest.first() {
-            let (one, behind) = rest.split_at(1 + first.inside.unwrap_or_default());
-            if first.name == name {
-                return Self(one);
-            }
+        std::iter::from_fn(move || {
+            let (one, behind) = rest.split_at(1 + rest.first()?.inside.unwrap_or_default());
             rest = behind;
-        }
-        Self::default()
+            Some(Self(one))
+        })
     }
 
     pub(super) fn own_text(self) -> &'d str {

@@ -251,6 +251,8 @@ words! {
         NoObjects = "no-objects",
         /// An export without records.
         NoRecords = "no-records",
+        /// XML that is not one whole invoice with a total.
+        NoInvoice = "no-invoice",
     }
 }
 

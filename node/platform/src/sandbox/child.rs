@@ -103,6 +103,11 @@ impl Parent {
         self.send(&serde_json::to_vec(value)?)
     }
 
+    /// Makes sure that the frames sent so far reach the node, even if the child dies next.
+    pub fn flush(&self) -> io::Result<()> {
+        self.socket.borrow_mut().flush()
+    }
+
     fn receive(&self) -> io::Result<Vec<u8>> {
         let mut socket = self.socket.borrow_mut();
         socket.flush()?;

@@ -113,7 +113,7 @@ impl<'c> Batch<'c> {
                     } else if failure.id() == UNSURE {
                         may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
                     }
-                    let is_known = matches!(file.content, Content::LeftOut(LooksLike::Pdf | LooksLike::Picture));
+                    let is_known = matches!(file.content, Content::LeftOut(LooksLike::Picture));
                     (if is_known { "known" } else { "unknown" }, 0)
                 }
                 Err(ending) => return Err(ending),

@@ -189,6 +189,9 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
             screen.say(id, &Facts::none().number("count", count).number("is_all", is_all))?;
         }
     }
+    if let Some(count) = answer.other_papers.filter(|_| answer.new > 0) {
+        screen.say("import-other-papers", &Facts::none().number("count", count))?;
+    }
     match brought {
         _ if args.dry_run => screen.say("import-dry", &Facts::none())?,
         _ if answer.format == "mail" => screen.say("companies-next-list", &Facts::none())?,

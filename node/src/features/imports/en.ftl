@@ -13,6 +13,8 @@ node-several-own-cards = Several contacts in this file could be you: { $fits }.
     .try = allod import FILE --me, with a file that holds your own card alone
 node-import-too-large = The file has { $bytes } bytes. The limit is { $most }.
     .try = split the file, and bring in the parts one by one
+node-import-paper-too-large = The document has { $bytes } bytes. The limit is { $most }.
+    .try = scan it again at a lower resolution, or save it in several parts
 node-import-too-many-records = The file holds more than { $most } records.
     .try = split the file, and bring in the parts one by one
 node-file-stopped = Allod stopped reading { $has-file ->
@@ -40,7 +42,6 @@ node-import-too-many-columns = The table has { $columns } columns. The limit is 
     .try = remove the columns that you do not need
 node-import-unknown = This is { import-looks-like }, which Allod cannot read.
     .try = { $looks_like ->
-        [pdf] for a statement, get the CSV file from your bank: allod import --how bank
         [old-office] open it in a spreadsheet program, and save it as .xlsx or CSV
        *[other] allod import FILE --format vcard|csv|json, if it is one of these
     }
@@ -369,6 +370,10 @@ import-where = { $place ->
     [sheet] the sheet "{ $field }"
    *[further-on] further on
  }
+import-other-papers = Allod found no bill in { $count } { $count ->
+    [one] PDF
+   *[other] PDFs
+ }. For the payments of a bank statement, get its CSV file: allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] a PDF
     [zip] a ZIP archive or an office document
@@ -389,6 +394,7 @@ import-looks-like = { $looks_like ->
     [no-rows] a table without one whole row below its header
     [no-objects] JSON without an object that holds a value
     [no-records] an export without records
+    [no-invoice] a file without one whole invoice and its total
    *[other] something else
  }
 import-skip-above-header = is above the line that names the columns

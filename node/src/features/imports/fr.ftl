@@ -13,6 +13,8 @@ node-several-own-cards = Plusieurs contacts de ce fichier pourraient être vous 
     .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
 node-import-too-large = Le fichier fait { $bytes } octets. Le maximum est de { $most }.
     .try = découper le fichier, puis ajouter les parties une à une
+node-import-paper-too-large = Le document fait { $bytes } octets. Le maximum est de { $most }.
+    .try = le numériser de nouveau à une résolution plus basse, ou l’enregistrer en plusieurs parties
 node-import-too-many-records = Le fichier contient plus de { $most } fiches.
     .try = découper le fichier, puis ajouter les parties une à une
 node-file-stopped = Allod a renoncé à lire { $has-file ->
@@ -40,7 +42,6 @@ node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum es
     .try = enlever les colonnes inutiles
 node-import-unknown = Le fichier semble être { import-looks-like }. Allod ne sait pas le lire.
     .try = { $looks_like ->
-        [pdf] pour un relevé, prendre le fichier CSV de votre banque : allod import --how bank
         [old-office] l’ouvrir dans un tableur, puis l’enregistrer en .xlsx ou en CSV
        *[other] allod import FICHIER --format vcard|csv|json, si c’en est un
     }
@@ -367,6 +368,7 @@ import-where = { $place ->
     [sheet] la feuille « { $field } »
    *[further-on] plus loin
  }
+import-other-papers = Allod n’a trouvé aucune facture dans { $count } PDF. Pour les paiements d’un relevé, prenez son fichier CSV : allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] un PDF
     [zip] une archive ZIP ou un document de bureautique
@@ -387,6 +389,7 @@ import-looks-like = { $looks_like ->
     [no-rows] un tableau sans une seule ligne entière sous son en-tête
     [no-objects] du JSON sans un seul objet qui contienne une valeur
     [no-records] un export sans fiches
+    [no-invoice] un fichier sans une facture entière avec son total
    *[other] autre chose
  }
 import-skip-above-header = est au-dessus de la ligne qui nomme les colonnes

@@ -28,7 +28,7 @@ use allod_formats::{
 use allod_protocol::{
     model::{
         id::ImportId,
-        path::{Kind, Selector},
+        path::{FieldName, Kind, Selector},
         refusal::Refusal,
         value::Value as Kept,
     },
@@ -88,6 +88,9 @@ pub struct ImportedJson {
     /// With `ask_number`: the columns of a table of contacts. Nothing was written then.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub columns: Vec<number::ListColumnJson>,
+    /// How many PDFs are kept as documents without being read as bills.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub other_papers: Option<u64>,
     /// The command adds how many mails it read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mails: Option<u64>,
@@ -113,6 +116,7 @@ impl ImportedJson {
         self.held_back_more += more.held_back_more;
         self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
         self.numbered = self.numbered.into_iter().chain(more.numbered).reduce(u64::saturating_add);
+        self.other_papers = self.other_papers.into_iter().chain(more.other_papers).reduce(u64::saturating_add);
         self.mails = self.mails.into_iter().chain(more.mails).reduce(u64::saturating_add);
     }
 }
@@ -328,6 +332,9 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
         table => table,
     };
     let kinds = records.kinds();
+    let is_other = |(name, value): (FieldName, Kept)| name.as_str() == "category" && value == Kept::text("other");
+    let other_papers =
+        (format == Format::Pdf && records.iter().flat_map(|item| item.fields).any(is_other)).then_some(1);
     // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
     if from.is_some() && (format == Format::Allod || kinds.iter().any(Kind::is_reserved)) {
         return Err(NodeRefusal::ImportForeignExport {}.into());
@@ -361,7 +368,7 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
         tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
     }
     let skipped = skipped.into_iter().map(SkippedJson::from).chain(imported.skipped).collect();
-    Ok(Json(ImportedJson { table, skipped, numbered, ..imported }))
+    Ok(Json(ImportedJson { table, skipped, numbered, other_papers, ..imported }))
 }
 
 /// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a stranger's renamed

@@ -75,7 +75,7 @@ impl Visit {
         let card = |phone| {
             format!("BEGIN:VCARD\nVERSION:3.0\nUID:urn:uuid:4fbe8971-0bc3\nFN:Chloé Besson\nTEL:{phone}\nEND:VCARD\n")
         };
-        self.bring("photo.pdf", "%PDF-1.4\0\0");
+        self.bring("photo.gif", "GIF89a\0\0");
         browser.look("import-nothing");
         self.bring(
             "contacts.vcf",

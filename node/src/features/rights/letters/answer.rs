@@ -152,6 +152,10 @@ impl Filing<'_> {
     }
 
     async fn read(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
+        // Its record would describe the file, and be taken for what the company holds about the person.
+        if allod_formats::import::paper::is_pdf(&bytes) {
+            return Ok(());
+        }
         let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
         let searched = move || WORDS.run(&(), Cursor::new(&start), Some(start.len() as u64))?.bytes(4 * SEARCHED_BYTES);
         let words = self.wait(searched).await.unwrap_or_default();

@@ -1,0 +1,301 @@
+//! Reads a bill or another paper into a `document` record.
+//!
+//! An invoice in XML is exact, alone or inside a PDF. All that is taken from the text of a PDF is a guess, and the
+//! record lists it as one. A PDF of which nothing can be read is still a paper.
+//!
+//! The child sends a [`Reading`] as JSON each time that it knows more, and the last one counts. So a page that kills
+//! the parser does not cost what was read before it. The node computes the fingerprint itself.
+
+mod guess;
+mod iban;
+mod invoice;
+mod pdf;
+mod rows;
+
+use std::{
+    io::{self, Cursor, Read, Seek},
+    path::Path,
+};
+
+use allod_platform::sandbox::{Job, Parent, Stopped, Stream};
+use allod_protocol::model::{
+    path::{FieldName, RecordPath},
+    value::{Date, Decimal, Scalar, Value},
+};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+pub(super) use self::invoice::{is_cii, is_ubl};
+pub use super::limits::PAPER_MAX_BYTES;
+use super::{
+    Encoded, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
+    budget::label,
+    detect,
+    limits::{PAPER_READING, PAPER_TEXT_MAX_BYTES},
+    words::is_code,
+};
+use crate::text::{plain, plain_lines};
+
+/// The sandbox job that reads one paper.
+pub static PAPER: Job = Job::new("paper", PAPER_READING, work);
+
+/// A reading as JSON, in which each byte of the text may be escaped.
+const READING_MAX_BYTES: usize = 3 * PAPER_TEXT_MAX_BYTES;
+/// With 96 bits in the id, nobody can make a file that takes the place of another person's bill.
+const ID_DIGITS: usize = 24;
+
+/// A file, and what it says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Paper {
+    /// The file's [`fingerprint`].
+    pub original: String,
+    pub bytes: u64,
+    pub file_name: String,
+    pub format: Format,
+    pub reading: Reading,
+}
+
+/// What a paper says.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reading {
+    pub category: Category,
+    /// The seller, as printed.
+    pub author: Option<String>,
+    pub reference: Option<String>,
+    pub date: Option<Date>,
+    pub due: Option<Date>,
+    /// The total with tax. It is negative for credit.
+    pub amount: Option<Decimal>,
+    /// What earlier payments leave of the amount.
+    pub payable: Option<Decimal>,
+    pub currency: Option<String>,
+    /// The seller's account, in capitals and without blanks.
+    pub iban: Option<String>,
+    /// Whether the seller collects the money.
+    pub direct_debit: bool,
+    /// Whether the values come from XML. Otherwise each of them is a guess.
+    pub is_exact: bool,
+    /// Whether exact values leave open who owes whom.
+    pub is_sign_guessed: bool,
+    /// The words by which the paper is found.
+    pub text: String,
+}
+
+/// The sort of a paper.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Category {
+    Bill,
+    CreditNote,
+    #[default]
+    Other,
+}
+
+/// Reads a file in a child of its own, whatever its name says. This blocks.
+///
+/// Returns `None` for a file that is neither a PDF nor an invoice in XML, or that exceeds [`PAPER_MAX_BYTES`].
+///
+/// # Errors
+/// Only [`Stopped::NotStarted`], which is no fault of the file.
+pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
+    if bytes.len() > PAPER_MAX_BYTES {
+        return Ok(None);
+    }
+    let last = match PAPER.run(&(), Cursor::new(bytes), Some(bytes.len() as u64)).and_then(receive) {
+        Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
+        last => last.unwrap_or_default(),
+    };
+    Ok(Paper::of(bytes, name, last))
+}
+
+/// The SHA-256 of a file, in hex.
+#[must_use]
+pub fn fingerprint(bytes: &[u8]) -> String {
+    data_encoding::HEXLOWER.encode(&Sha256::digest(bytes))
+}
+
+/// The record of the file with this [`fingerprint`], by whichever way it came.
+///
+/// # Panics
+/// If that is no fingerprint.
+#[must_use]
+pub fn record_of(fingerprint: &str) -> RecordPath {
+    format!("document/{}", &fingerprint[..ID_DIGITS]).parse().expect("hex digits are an id")
+}
+
+/// Guesses what a text says whose columns are separated by tabs. The rules are tested and fuzzed through this.
+#[must_use]
+pub fn guess(text: &str) -> Reading {
+    guess::reading(&rows::of_text(text)).checked()
+}
+
+impl Paper {
+    fn of(bytes: &[u8], name: &str, last: Option<(Format, Reading)>) -> Option<Self> {
+        let (format, reading) = if is_pdf(bytes) {
+            (Format::Pdf, last.map(|(_, reading)| reading).unwrap_or_default())
+        } else {
+            last.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
+        };
+        let file_name = label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
+        Some(Self { original: fingerprint(bytes), bytes: bytes.len() as u64, file_name, format, reading })
+    }
+
+    #[must_use]
+    pub fn record(&self) -> RecordPath {
+        record_of(&self.original)
+    }
+
+    /// Whether it is a bill or a credit note.
+    #[must_use]
+    pub fn is_bill(&self) -> bool {
+        self.reading.category != Category::Other
+    }
+
+    /// The fields of its record.
+    #[must_use]
+    pub fn fields(&self) -> Vec<(FieldName, Value)> {
+        let reading = &self.reading;
+        let text = |text: &str| Some(Scalar::Text(text.to_owned())).filter(|_| !text.is_empty());
+        let said = [
+            ("category", text(reading.category.as_str())),
+            ("author", reading.author.clone().map(Scalar::Text)),
+            ("reference", reading.reference.clone().map(Scalar::Text)),
+            ("date", reading.date.map(Scalar::Date)),
+            ("due", reading.due.map(Scalar::Date)),
+            ("amount", reading.amount.map(Scalar::Decimal)),
+            ("payable", reading.payable.map(Scalar::Decimal)),
+            ("currency", reading.currency.clone().map(Scalar::Text)),
+            ("iban", reading.iban.clone().map(Scalar::Text)),
+            ("direct_debit", reading.direct_debit.then_some(Scalar::Boolean(true))),
+        ];
+        let is_guessed = |name| !reading.is_exact || (reading.is_sign_guessed && matches!(name, "amount" | "payable"));
+        let guessed = said.iter().filter(|(name, value)| self.is_bill() && value.is_some() && is_guessed(*name));
+        let guessed: Vec<Scalar> = guessed.filter_map(|(name, _)| text(name)).collect();
+        let known = [
+            ("title", text(&self.title())),
+            ("text", text(&reading.text)),
+            ("media_type", text(if self.format == Format::Pdf { "application/pdf" } else { "application/xml" })),
+            ("file_name", text(&self.file_name)),
+            ("bytes", Some(Scalar::Integer(self.bytes.into()))),
+            ("original", text(&self.original)),
+        ];
+        let scalars = said.into_iter().chain(known).filter_map(|(name, value)| Some((name, Value::Scalar(value?))));
+        let all = scalars.chain((!guessed.is_empty()).then_some(("guessed", Value::List(guessed))));
+        all.map(|(name, value)| (FieldName::parse(name).expect("the schema has this name"), value)).collect()
+    }
+
+    /// Its record, as an import brings it.
+    #[must_use]
+    pub fn item(&self) -> ImportItem {
+        let mut item = ImportItem::new(self.record(), self.fields());
+        item.identity.given = Some(format!("sha256:{}", self.original));
+        item
+    }
+
+    fn title(&self) -> String {
+        let named: Vec<_> = [&self.reading.author, &self.reading.reference].into_iter().flatten().cloned().collect();
+        let stem = Path::new(&self.file_name).file_stem().and_then(|stem| stem.to_str());
+        if named.is_empty() { stem.unwrap_or(&self.original[..ID_DIGITS]).to_owned() } else { plain(&named.join(" ")) }
+    }
+}
+
+impl Reading {
+    /// This reading without the values that are out of bounds or malformed.
+    fn checked(self) -> Self {
+        let text = plain_lines(&self.text);
+        let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)].trim().to_owned();
+        if self.category == Category::Other {
+            return Self { text, ..Self::default() };
+        }
+        let short = |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
+        let day = |day: &Date| Value::Scalar(Scalar::Date(*day)).checked().is_ok();
+        // No sum of amounts below 10^15 overflows.
+        let money = |amount: &Decimal| amount.millionths().is_some_and(|size| size.unsigned_abs() < 10_u128.pow(21));
+        Self {
+            author: self.author.and_then(short),
+            reference: self.reference.as_deref().map(plain).and_then(short),
+            date: self.date.filter(day),
+            due: self.due.filter(day),
+            amount: self.amount.filter(money),
+            payable: self.payable.filter(money),
+            currency: self.currency.filter(|currency| is_code(currency)),
+            iban: self.iban.as_deref().and_then(iban::parse),
+            text,
+            ..self
+        }
+    }
+}
+
+impl Category {
+    /// The value of the field `category`.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Bill => "bill",
+            Self::CreditNote => "credit_note",
+            Self::Other => "other",
+        }
+    }
+}
+
+/// Reads and validates the last reading that a child sent before it ended or was stopped.
+pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Option<(Format, Reading)>, Stopped> {
+    let mut last = None;
+    loop {
+        match stream.next_json::<(Format, Reading)>(READING_MAX_BYTES) {
+            Ok(Some((format, reading))) => last = Some((format, reading.checked())),
+            Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
+            Ok(None) | Err(_) => return Ok(last),
+        }
+    }
+}
+
+/// Whether a file begins like a PDF. Some web servers put a byte order mark or an empty line in front.
+#[must_use]
+pub fn is_pdf(bytes: &[u8]) -> bool {
+    bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes).trim_ascii_start().starts_with(b"%PDF")
+}
+
+/// Imports a paper through a child of its own.
+pub(super) fn import_confined(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+    let paper = read(bytes, hints.name).map_err(|why| ImportError::Stopped { file: hints.name.to_owned(), why })?;
+    imported(bytes, paper)
+}
+
+/// Imports a paper in this process.
+pub(super) fn import(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+    let mut last = None;
+    if bytes.len() <= PAPER_MAX_BYTES {
+        parse(bytes, &mut |format, reading| last = Some((format, reading)));
+    }
+    imported(bytes, Paper::of(bytes, hints.name, last))
+}
+
+fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> {
+    if bytes.len() > PAPER_MAX_BYTES {
+        return Err(ImportError::PaperTooLarge { bytes: bytes.len() });
+    }
+    let Some(paper) = paper else {
+        let looks_like = detect::signature(bytes).unwrap_or(LooksLike::NoInvoice);
+        return Err(ImportError::NothingFound { looks_like, skipped: Vec::new() });
+    };
+    let records = [paper.item()].into_iter().collect();
+    Ok(Imported { format: paper.format, records, skipped: Vec::new(), notes: Notes::default(), shape: None })
+}
+
+fn work(parent: &Parent) -> io::Result<()> {
+    let mut sent = Ok(());
+    // The bytes of a frame wait in a buffer, where they would be lost with the child.
+    parse(&parent.whole_file()?, &mut |format, reading| {
+        sent = parent.send_json(&(format, reading)).and_then(|()| parent.flush());
+    });
+    sent
+}
+
+/// Calls `found` each time that more of the file is known.
+fn parse(bytes: &[u8], found: &mut dyn FnMut(Format, Reading)) {
+    if is_pdf(bytes) {
+        pdf::read(bytes, &mut |reading| found(Format::Pdf, reading.checked()));
+    } else if let Some((format, reading)) = invoice::read(bytes) {
+        found(format, reading.checked());
+    }
+}

@@ -1,0 +1,82 @@
+//! Finds the entries of `words.toml` in a text.
+
+use std::{collections::HashMap, ops::Range, sync::LazyLock};
+
+use serde::Deserialize;
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
+
+/// The most words of an entry, when a bill splits them further than the list does.
+const WORDS_MAX: usize = 5;
+
+static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
+    let lists: HashMap<Role, Vec<String>> = toml::from_str(include_str!("words.toml")).expect("a test reads it");
+    lists.iter().flat_map(|(role, entries)| entries.iter().map(|entry| (entry.replace(' ', ""), *role))).collect()
+});
+
+/// The lists of `words.toml`, which explains them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Role {
+    Bill,
+    CreditNote,
+    NoBill,
+    Reference,
+    Issued,
+    Date,
+    Due,
+    OtherDay,
+    Gross,
+    Total,
+    Payable,
+    OtherSum,
+    Collected,
+    Paid,
+    Buyer,
+}
+
+/// The entries in a text with their places, from left to right.
+pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
+    let words = words(text);
+    let (mut found, mut first) = (Vec::new(), 0);
+    while first < words.len() {
+        let (mut joined, mut longest) = (String::new(), None);
+        for (last, (word, _)) in words.iter().enumerate().skip(first).take(WORDS_MAX) {
+            joined.push_str(word);
+            longest = ROLES.get(&joined).map(|role| (*role, last)).or(longest);
+        }
+        found.extend(longest.map(|(role, last)| (role, words[first].1.start..words[last].1.end)));
+        first = longest.map_or(first, |(_, last)| last) + 1;
+    }
+    found
+}
+
+/// The runs of letters and those of digits, in small letters without accents.
+pub(super) fn words(text: &str) -> Vec<(String, Range<usize>)> {
+    let mut words: Vec<(String, Range<usize>)> = Vec::new();
+    for (at, letter) in text.char_indices().filter(|(_, letter)| letter.is_alphanumeric()) {
+        let folded = letter.to_lowercase().nfkd().filter(|part| !is_combining_mark(*part));
+        let end = at + letter.len_utf8();
+        match words.last_mut() {
+            Some((word, place)) if place.end == at && word.ends_with(char::is_numeric) == letter.is_numeric() => {
+                word.extend(folded);
+                place.end = end;
+            }
+            _ => words.push((folded.collect(), at..end)),
+        }
+    }
+    words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_entry_is_found_whole_and_in_one_role() {
+        let lists: HashMap<Role, Vec<String>> = toml::from_str(include_str!("words.toml")).unwrap();
+        for (role, entries) in lists {
+            entries.iter().for_each(|entry| assert_eq!(find(entry), [(role, 0..entry.len())], "{entry}"));
+        }
+        assert_eq!(find("Date d’Échéance : 3"), [(Role::Due, 0..19)]);
+    }
+}

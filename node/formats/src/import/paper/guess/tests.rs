@@ -1,0 +1,83 @@
+use crate::import::paper::{Category, Reading, guess};
+
+fn shown(value: Option<impl ToString>) -> String {
+    value.map_or("-".to_owned(), |value| value.to_string())
+}
+
+/// The author, reference, date, due day, amount and currency of a text.
+fn said(text: &str) -> String {
+    let Reading { author, reference, date, due, amount, currency, is_exact, .. } = guess(text);
+    assert!(!is_exact);
+    [shown(author), shown(reference), shown(date), shown(due), shown(amount), shown(currency)].join("|")
+}
+
+#[test]
+fn a_bill_is_read_in_six_languages() {
+    for (text, expected) in [
+        (
+            "Bill to:\nQuillon Sails Ltd\nFenwick Oars Ltd\nInvoice #A-17\nOrder date:\t1 March 2026\n\
+             Invoice date: March 3rd , 2026\nSubtotal\t£1,000.00\nTotal\t£1,200.00\nPay by 02/04/2026",
+            "Fenwick Oars Ltd|A-17|2026-03-03|2026-04-02|1200|GBP",
+        ),
+        (
+            "Ondelle SAS au capital de 90 000 €\nFacture n° 2026-041 du 1er février 2026\nTotal HT\t1 028,75 €\n\
+             Total TTC\t1 234,50 €\nDate d’échéance : 15/02/26",
+            "Ondelle SAS|2026-041|2026-02-01|2026-02-15|1234.5|EUR",
+        ),
+        (
+            "Gießerei Größl GmbH · Am Fließ 2\nRechnung\nRechnungs-Nr.\tDatum\tLieferdatum\nR/77\t05.03.2026\t01.03.2026\n\
+             Gesamt\t4.200,00 kWh\nSumme\t1.190,00\tEUR\nZahlbar bis 19.03.2026",
+            "Gießerei Größl GmbH|R/77|2026-03-05|2026-03-19|1190|EUR",
+        ),
+        (
+            "Vandekerk B.V.\nFactuur datum\tFactuur\tVervaldatum\n8-9-2026\tVF12\t22-9-2026\nTotaal\t€ 60,-",
+            "Vandekerk B.V.|VF12|2026-09-08|2026-09-22|60|EUR",
+        ),
+        (
+            "Calderas Iker, S.L.\nNº de factura: F26/9\nFecha: 3 de marzo de 2026\nIVA\tTotal\n21,00 %\t121,00 €",
+            "Calderas Iker, S.L.|F26/9|2026-03-03|-|121|EUR",
+        ),
+        (
+            "Fattura n. 12 del 2026-03-04\nTotale\t900.00\nTotale documento\tCHF 810.00\nScadenza\t30-apr-26",
+            "-|12|2026-03-04|2026-04-30|810|CHF",
+        ),
+    ] {
+        assert_eq!(said(text), expected);
+    }
+}
+
+#[test]
+fn the_order_of_day_and_month_comes_from_another_day_or_from_the_currency() {
+    let date = |more: &str| shown(guess(&format!("Invoice\nDate 03/04/2026\n{more}")).date);
+    assert_eq!(date("Total €5.00"), "2026-04-03");
+    assert_eq!(date("Total $5.00"), "2026-03-04");
+    assert_eq!(date("Total $5.00\nAll prices in AUD"), "2026-04-03");
+    assert_eq!(date("Total €5.00\nSent 03/20/2026"), "2026-03-04");
+    assert_eq!(date("Total €5.00\nCall 01.02.30.44.55"), "2026-04-03");
+}
+
+#[test]
+fn credit_is_negative_and_other_papers_have_no_amount() {
+    for text in ["Avoir\nTotal 9,90 €\nsur la facture n° 7", "Invoice\nTotal -€9.90", "Rechnung\nSumme\t€ -9,90"]
+    {
+        let credit = guess(text);
+        assert_eq!((credit.category, shown(credit.amount)), (Category::CreditNote, "-9.9".to_owned()), "{text}");
+    }
+    assert_eq!(guess("Invoice\nTotal - 9.90").category, Category::Bill);
+    for text in ["Relevé de compte\nFACTURE CARTE 12\nTotal\t80,00", "Invoice\nThank you", "Menu\nTotal 3.00", "Devis"]
+    {
+        assert_eq!(guess(text), Reading { text: text.to_owned(), ..Reading::default() });
+    }
+}
+
+#[test]
+fn only_a_statement_makes_a_bill_paid_or_collected() {
+    let with = |more: &str| guess(&format!("Invoice\nTotal 9.90\nID DE98ZZZ09999999999\n{more}"));
+    let open = with("Why not pay by direct debit?\nIBAN: DE02 1203 0000 0000 2020 51 BIC BYLADEM1001");
+    assert_eq!((open.direct_debit, open.payable, open.iban.as_deref()), (false, None, Some("DE02120300000000202051")));
+    assert_eq!(with("IBAN DE03 1203 0000 0000 2020 51").iban, None);
+    let collected = with("It will be debited from DE02120300000000202051.");
+    assert_eq!((collected.direct_debit, collected.iban), (true, None));
+    let paid = with("Amount due\t0.00");
+    assert_eq!([shown(paid.amount), shown(paid.payable)], ["9.9", "0"]);
+}

@@ -1,0 +1,147 @@
+//! Sorts the letters of a page into rows and cells by their places, since a PDF draws them in any order.
+
+use pdf_extract::{MediaBox, OutputDev, OutputError, Transform};
+use unicode_normalization::UnicodeNormalization;
+
+use crate::import::limits::PAGE_LETTERS_MAX;
+
+/// The distances, as shares of a letter's size, from which on two letters are in different rows, words and cells.
+const ROW_GAP: f64 = 0.4;
+const WORD_GAP: f64 = 0.15;
+const CELL_GAP: f64 = 1.0;
+/// A letter that is drawn again within this distance makes bold type.
+const OVERPRINT_GAP: f64 = 0.1;
+
+/// Words that stand together.
+pub(super) struct Cell {
+    pub(super) text: String,
+    pub(super) left: f64,
+    pub(super) right: f64,
+    /// The size of its first letter.
+    pub(super) size: f64,
+}
+
+/// The cells of one line, from left to right.
+pub(super) type Row = Vec<Cell>;
+
+/// The letters of one page.
+#[derive(Default)]
+pub(super) struct Page(Vec<Letter>);
+
+struct Letter {
+    cell: Cell,
+    /// The height of its baseline on the page.
+    height: f64,
+    /// The quarter turns by which it is rotated. Its place is that on a page turned so that it stands upright.
+    turns: u8,
+}
+
+impl Page {
+    /// The rows from top to bottom. Text that runs another way, as in a margin, comes last.
+    pub(super) fn rows(mut self) -> Vec<Row> {
+        let mut counts = [0_usize; 4];
+        self.0.iter().for_each(|letter| counts[usize::from(letter.turns)] += 1);
+        let way = |letter: &Letter| (usize::MAX - counts[usize::from(letter.turns)], letter.turns);
+        self.0.sort_by(|one, other| way(one).cmp(&way(other)).then(other.height.total_cmp(&one.height)));
+        let mut lines: Vec<Vec<Letter>> = Vec::new();
+        for letter in self.0 {
+            let is_level = |first: &Letter| {
+                let gap = ROW_GAP * first.cell.size.min(letter.cell.size);
+                first.turns == letter.turns && first.height - letter.height <= gap
+            };
+            match lines.last_mut() {
+                Some(line) if is_level(&line[0]) => line.push(letter),
+                _ => lines.push(vec![letter]),
+            }
+        }
+        lines.into_iter().map(cells).filter(|row| !row.is_empty()).collect()
+    }
+}
+
+impl OutputDev for Page {
+    fn output_character(
+        &mut self,
+        at: &Transform,
+        width: f64,
+        _: f64,
+        size: f64,
+        text: &str,
+    ) -> Result<(), OutputError> {
+        let (along, across) = (at.m11 * size.signum(), at.m12 * size.signum());
+        let (turns, left, height) = match (along.abs() >= across.abs(), along >= 0.0, across >= 0.0) {
+            (true, true, _) => (0, at.m31, at.m32),
+            (false, _, true) => (1, at.m32, -at.m31),
+            (true, false, _) => (2, -at.m31, -at.m32),
+            (false, _, false) => (3, -at.m32, at.m31),
+        };
+        let right = left + width * size.abs() * along.hypot(across);
+        // This splits ligatures, and turns the blanks within French numbers into plain ones.
+        let text = text.nfkc().filter(|letter| !letter.is_control()).collect();
+        let cell = Cell { text, left, right, size: size.abs() * at.m21.hypot(at.m22) };
+        if self.0.len() < PAGE_LETTERS_MAX && !cell.text.is_empty() {
+            self.0.push(Letter { cell, height, turns });
+        }
+        Ok(())
+    }
+
+    fn begin_page(&mut self, _: u32, _: &MediaBox, _: Option<(f64, f64, f64, f64)>) -> Result<(), OutputError> {
+        Ok(())
+    }
+
+    fn end_page(&mut self) -> Result<(), OutputError> {
+        Ok(())
+    }
+
+    fn begin_word(&mut self) -> Result<(), OutputError> {
+        Ok(())
+    }
+
+    fn end_word(&mut self) -> Result<(), OutputError> {
+        Ok(())
+    }
+
+    fn end_line(&mut self) -> Result<(), OutputError> {
+        Ok(())
+    }
+}
+
+fn cells(mut line: Vec<Letter>) -> Row {
+    line.sort_by(|one, other| one.cell.left.total_cmp(&other.cell.left));
+    let (mut row, mut last_left, mut after_blank) = (Row::new(), f64::NEG_INFINITY, false);
+    for Letter { cell: letter, .. } in line {
+        if letter.text.trim().is_empty() {
+            after_blank = true;
+            continue;
+        }
+        let is_overprinted = letter.left - last_left < OVERPRINT_GAP * letter.size && letter.right > letter.left;
+        last_left = letter.left;
+        match row.last_mut() {
+            Some(cell) if is_overprinted && cell.text.ends_with(&letter.text) => {}
+            Some(cell) if letter.left - cell.right < CELL_GAP * letter.size => {
+                if after_blank || letter.left - cell.right > WORD_GAP * letter.size {
+                    cell.text.push(' ');
+                }
+                cell.text.push_str(&letter.text);
+                cell.right = cell.right.max(letter.right);
+            }
+            _ => row.push(letter),
+        }
+        after_blank = false;
+    }
+    row
+}
+
+/// The rows of a text whose columns are separated by tabs.
+pub(super) fn of_text(text: &str) -> Vec<Row> {
+    let cell = |(column, text): (u32, &str)| {
+        let left = f64::from(column);
+        (!text.is_empty()).then(|| Cell { text: text.to_owned(), left, right: left + 0.5, size: 1.0 })
+    };
+    text.lines().map(|line| (0..).zip(line.split('\t')).filter_map(cell).collect()).collect()
+}
+
+/// A line for each row, with tabs between its cells.
+pub(super) fn text(rows: &[Row]) -> String {
+    let line = |row: &Row| row.iter().map(|cell| cell.text.as_str()).collect::<Vec<_>>().join("\t");
+    rows.iter().map(line).collect::<Vec<_>>().join("\n")
+}
