@@ -16,6 +16,7 @@ pub mod companies;
 pub mod corrections;
 pub mod customer_list;
 pub mod customers;
+pub mod documents;
 pub mod domain;
 pub mod events;
 pub mod files;
@@ -115,6 +116,7 @@ features! {
     records,
     insights + page,
     payments + page,
+    documents + page,
     answers + page,
     imports,
     collect + page,

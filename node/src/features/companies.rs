@@ -11,7 +11,7 @@ mod paid;
 pub mod recipient;
 pub mod register;
 pub mod routes;
-mod stored;
+pub mod stored;
 pub mod things;
 mod unknown;
 pub mod who;

@@ -30,6 +30,7 @@ pub enum Rank {
     Due,
     /// Something waits for the person's decision.
     Waits,
+    NewBill,
     Renews,
     Dearer,
     NewCompany,

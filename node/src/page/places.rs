@@ -43,6 +43,7 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
             "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
             ..,
         ]
+        | ["documents", ..]
         | ["first", "details"] => "/",
         _ => return None,
     })
@@ -54,8 +55,9 @@ pub fn customer_path(id: &str) -> String {
     Url::new("/customers").part(id).as_str().to_owned()
 }
 
-const DATA_PLACES: [(&str, &str); 4] = [
+const DATA_PLACES: [(&str, &str); 5] = [
     ("/data", "page-data-records"),
+    ("/documents", "documents-place"),
     ("/answers", "answers-place"),
     ("/insights", "insights-place"),
     ("/import", "page-data-import"),

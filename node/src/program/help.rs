@@ -27,7 +27,7 @@ use crate::{
 /// The headings of `allod --help`, each with the commands that stand under it.
 const HEADINGS: [(&str, &str); 10] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
-    ("help-group-data", "me set get list history remove search query insights payments answers"),
+    ("help-group-data", "me set get list history remove search query insights payments documents answers"),
     ("help-group-files", "import imports collect mail customer-list export"),
     ("help-group-connect", "invite accept invitations code peers customers sync forget domain market markets"),
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),

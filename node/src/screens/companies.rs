@@ -14,6 +14,7 @@ use crate::{
         agents::page as assistants,
         asks::page::needs,
         companies::page as register,
+        documents::page as documents,
         grants::page::values,
         peers::{page::views, untold},
         rights::page::open_requests,
@@ -172,13 +173,15 @@ async fn one(context: PageContext, name: String) -> Shown {
         return Ok(go(&crate::features::agents::shown::path(&name, "")));
     }
     let Some(peer) = context.get_or_none::<PeerJson>(&Url::new("/v1/peers").part(&name)).await? else {
-        return register::one(&context, &name, open_requests(&context).await?).await;
+        let bills = documents::of_company(&context, &name).await?;
+        return register::one(&context, &name, open_requests(&context).await?, bills).await;
     };
     if peer.peer != name {
         return Ok(go(&company_path(&peer.peer)));
     }
     let entry = register::read(&context, &peer.id).await?;
     let (besides, is_company) = (register::besides_loans(&context, &entry).await?, peer.kind.as_text() == "vendor");
+    let bills = documents::of_company(&context, &peer.id).await?;
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
@@ -250,6 +253,7 @@ async fn one(context: PageContext, name: String) -> Shown {
             div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.word("page-lend-link")) } }
         }
         (besides)
+        (bills)
         (crate::features::codes::page::six_words(locale, &peer))
         (uses(locale, &name, &used))
         (crate::features::watching::page::why_form(&context, &name, &used))

@@ -311,11 +311,13 @@ async fn record(context: PageContext, path: String) -> Shown {
         (format!("/data/{kind}"), kind_label(locale, &kind))
     };
     let guess = register::correct::payment(&context, &path).await?;
+    let bill = crate::features::documents::page::of_record(&context, &path).await?;
     let content = html! {
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (locale.word("page-record-marked")) } }
         (link)
         (guess)
+        (bill)
         dl.record {
             @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
                 (one_field(&context, [&lent, &following], register::holders(&others, field), place, field, versions))

@@ -26,6 +26,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::peers::untold::news(reader).boxed(),
         features::domain::page::news(reader).boxed(),
         features::gifts::page::news(reader).boxed(),
+        features::documents::news::news(reader).boxed(),
         features::insights::news::news(reader).boxed(),
         crate::features::rights::letters::news(reader).boxed(),
         features::wishes::page::news::news(reader).boxed(),

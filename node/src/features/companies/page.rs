@@ -243,7 +243,7 @@ pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Trou
 }
 
 /// The page of a company without Allod.
-pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenRequest>) -> Shown {
+pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenRequest>, bills: Markup) -> Shown {
     let one: CompanyJson = match context.try_get(&Url::new("/v1/companies").part(name)).await {
         Ok(one) => one,
         Err(error) => return choices::which(context, &error, company_path).await,
@@ -275,6 +275,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
             (same::namesakes(context, &one))
         }
         (held)
+        (bills)
         section.part {
             h2 { (locale.say("page-register-write", [("name", name.into())])) }
             ul.ledger {

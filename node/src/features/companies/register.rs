@@ -281,6 +281,11 @@ impl Register {
         place.map(|place| &self.entries[place])
     }
 
+    /// The entry under which this sender's mail is counted.
+    pub fn sender(&self, sender: &str) -> Option<&Entry> {
+        self.domains.get(sender).map(|place| &self.entries[*place])
+    }
+
     /// The company with this id, name or domain. A part of a name is not enough, since a letter must not go to a
     /// similar company.
     ///

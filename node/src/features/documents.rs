@@ -1,0 +1,30 @@
+//! Bills and other papers, each with its company, its due day and the payment that settled it.
+//!
+//! A `document` record holds what its file says and what the person corrected. Payments and warnings are worked out on
+//! each read, so they follow every import and every undo.
+
+pub mod commands;
+mod correcting;
+mod document;
+mod keeping;
+pub mod news;
+pub mod page;
+pub mod routes;
+mod settling;
+mod shelf;
+#[cfg(test)]
+mod tests;
+mod trust;
+mod wording;
+
+pub use self::keeping::{Attachment, Kept, keep};
+use self::routes::DocumentJson;
+use crate::cli::notes::Notes;
+
+super::commands! {
+    Documents(commands::DocumentsArgs) => commands::documents,
+        Notes::items::<DocumentJson>()
+            .or::<commands::SavedFileJson>("save")
+            .or::<routes::AcceptedDocumentsJson>("accept")
+            .example("allod documents --due");
+}

@@ -1,0 +1,169 @@
+//! One document as its record describes it, and what the person said about documents.
+
+use std::collections::BTreeSet;
+
+use allod_core::finance::row::Row as Record;
+use allod_protocol::model::codec::Coded;
+use jiff::{civil::Date, tz::TimeZone};
+use rust_decimal::Decimal;
+use serde::{Deserialize, Serialize};
+
+use crate::api::rows::Row;
+
+pub const KIND: &str = "document";
+/// The kind under which a mail's document waits while documents are lent. A loan of documents does not cover it.
+pub const WAITING_KIND: &str = "waiting_document";
+pub const BILL: &str = "bill";
+pub const OTHER: &str = "other";
+/// The value of `paid_by` if the person marked a bill as paid and named no payment.
+pub const BY_HAND: &str = "me";
+
+/// Where a document came from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// The person typed it, or it came as a row of a table.
+    #[default]
+    Typed,
+    /// A file that was imported or collected, or a gift.
+    File,
+    /// A mail whose sender the provider did not confirm.
+    Unconfirmed,
+    /// A mail from this confirmed sender.
+    Mail(String),
+}
+
+#[derive(Clone, Default)]
+pub struct Document {
+    pub id: String,
+    pub is_waiting: bool,
+    pub origin: Origin,
+    pub received: Option<jiff::Timestamp>,
+    pub title: String,
+    pub category: String,
+    /// The company's name, and whether the person typed it.
+    pub company: String,
+    pub is_company_typed: bool,
+    /// The register's id of the company. Names alone join a company, so this proves nothing about a sender.
+    pub company_id: String,
+    pub author: String,
+    pub date: Option<Date>,
+    pub due: Option<Date>,
+    pub amount: Option<Decimal>,
+    pub payable: Option<Decimal>,
+    pub currency: String,
+    pub reference: String,
+    pub account: String,
+    pub is_debited: bool,
+    pub guessed: Vec<String>,
+    /// A `transaction` record or [`BY_HAND`], if the person said that it is paid.
+    pub paid_by: String,
+    pub bytes: u64,
+    pub original: String,
+}
+
+impl Document {
+    pub fn of(record: &Record, is_waiting: bool) -> Self {
+        let text = |name: &str| record.label(name).to_owned();
+        let is_typed = |name: &str| record.cells.iter().any(|cell| cell.field == name && cell.is_typed);
+        let mut guessed: Vec<String> = serde_json::from_str(record.text("guessed")).unwrap_or_default();
+        guessed.retain(|name| !is_typed(name) && !record.text(name).is_empty());
+        // A giver writes each field of its gift, so these say nothing about a mail or about the person's word.
+        let own = |name: &str| if record.is_given() { String::new() } else { text(name) };
+        let (received, sender, original) = (own("received_at").parse().ok(), own("sender"), own("original"));
+        let origin = match received {
+            Some(_) if sender.is_empty() => Origin::Unconfirmed,
+            Some(_) => Origin::Mail(sender),
+            None if original.is_empty() && !record.is_given() => Origin::Typed,
+            None => Origin::File,
+        };
+        let or = |name: &str, other: &str| Some(text(name)).filter(|text| !text.is_empty()).unwrap_or(other.to_owned());
+        Self {
+            id: record.id.clone(),
+            is_waiting,
+            origin,
+            received,
+            title: or("title", &record.id),
+            category: or("category", OTHER),
+            company: text("company"),
+            is_company_typed: is_typed("company"),
+            company_id: String::new(),
+            author: text("author"),
+            date: text("date").parse().ok(),
+            due: text("due").parse().ok(),
+            amount: text("amount").parse().ok(),
+            payable: text("payable").parse().ok(),
+            currency: text("currency"),
+            reference: text("reference"),
+            account: compact(record.label("iban")),
+            is_debited: record.text("direct_debit") == "true",
+            guessed,
+            paid_by: own("paid_by"),
+            bytes: text("bytes").parse().unwrap_or(0),
+            original,
+        }
+    }
+
+    pub fn record(&self) -> String {
+        format!("{}/{}", if self.is_waiting { WAITING_KIND } else { KIND }, self.id)
+    }
+
+    /// What a bill asks the person to pay, if anything.
+    pub fn owed(&self) -> Option<Decimal> {
+        self.payable.or(self.amount).filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
+    }
+
+    pub fn received_on(&self) -> Option<Date> {
+        self.received.map(|at| TimeZone::system().to_datetime(at).date())
+    }
+
+    /// Its own date, or else the day on which it came.
+    pub fn day(&self) -> Option<Date> {
+        self.date.or_else(|| self.received_on())
+    }
+
+    /// Whom the person vouches for by confirming this document. Nobody else can send a mail that has the same issuer.
+    pub fn issuer(&self) -> String {
+        match &self.origin {
+            Origin::Mail(sender) if !is_shared(sender) => format!("mail {sender}"),
+            Origin::Mail(sender) if !self.account.is_empty() => format!("mail {sender} {}", self.account),
+            Origin::File if !self.company_id.is_empty() => format!("file {}", self.company_id),
+            _ => format!("document {}", self.id),
+        }
+    }
+}
+
+/// Whether a sender writes through a mailing service, at which anybody can choose the same name.
+pub fn is_shared(sender: &str) -> bool {
+    sender.contains(" via @")
+}
+
+/// An account number or a reference in capitals, without blanks and signs.
+pub fn compact(text: &str) -> String {
+    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
+}
+
+/// What the person confirmed and denied. It is no record, so no file and no gift can add to it.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Said {
+    /// Each [`Document::issuer`] with an account of it. The account is empty where the document named none.
+    pub confirmed: BTreeSet<(String, String)>,
+    /// Ids of documents, each with a `transaction` record that did not pay it.
+    pub not_paid_by: BTreeSet<(String, String)>,
+}
+
+impl Coded for Said {}
+
+impl Row for Said {
+    const NAME: &'static str = "documents.said";
+}
+
+impl Said {
+    pub fn knows(&self, issuer: &str) -> bool {
+        self.accounts(issuer).next().is_some()
+    }
+
+    pub fn accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
+        let from = self.confirmed.range((issuer.to_owned(), String::new())..);
+        from.take_while(move |(known, _)| known == issuer).map(|(_, account)| account.as_str())
+    }
+}

@@ -1,0 +1,197 @@
+## Help.
+
+help-documents = Liste vos factures et papiers, avec ce qui est dû et ce qui est payé
+help-documents-more = Les factures viennent de votre boîte mail (allod mail add) et de fichiers (allod import). Ce qu’Allod lit dans un simple PDF est deviné, et marqué d’un point d’interrogation. Une facture ne compte jamais comme dépense : c’est le paiement de votre relevé qui compte.
+help-documents-company = Seulement ceux de cette entreprise
+help-documents-due = Seulement les factures à payer
+help-documents-search = Seulement ceux qui contiennent tous ces mots
+help-any-document = L’identifiant d’un document, ou ses premières lettres
+help-documents-show = Montre un document et ses avertissements
+help-documents-save = Écrit le fichier d’origine
+help-documents-save-to = Le nouveau fichier
+help-documents-correct = Corrige ce qui a été lu ; sans option, dit que ce qui est deviné est juste
+help-documents-correct-amount = Le total TTC ; négatif pour un avoir
+help-documents-correct-payable = Ce qui reste à payer après un acompte
+help-documents-correct-currency = La devise, comme EUR
+help-documents-correct-date = La date du document
+help-documents-correct-due = Le dernier jour pour payer ; un texte vide le retire
+help-documents-correct-company = L’entreprise, par son nom dans allod companies
+help-documents-correct-reference = Le numéro de la facture
+help-documents-correct-iban = Le compte à créditer
+help-documents-correct-category = Ce que c’est : bill, credit_note ou other
+help-documents-paid = Note qu’une facture est payée
+help-documents-paid-by = Le paiement, par sa fiche dans allod payments --json
+help-documents-paid-undo = Elle n’est pas payée, et le paiement affiché n’est pas le sien
+help-documents-confirm = Confirme l’expéditeur et le compte bancaire d’une facture que vous avez vérifiée
+help-documents-confirm-undo = Annuler ce que vous avez confirmé sur cet expéditeur
+help-documents-accept = Ajoute les documents arrivés pendant que vous prêtiez tous vos documents
+
+## Labels.
+
+documents-label-id = Id
+documents-label-what = Document
+documents-label-category = Type
+documents-label-company = Entreprise
+documents-label-author = Vendeur indiqué
+documents-label-sender = Envoyé par
+documents-label-received = Reçu le
+documents-label-amount = Montant
+documents-label-payable = Reste à payer
+documents-label-currency = Devise
+documents-label-date = Date
+documents-label-due = Échéance
+documents-label-reference = Numéro
+documents-label-iban = Compte bancaire
+documents-label-warning = Attention
+documents-label-state = État
+documents-label-paid = Payé
+documents-label-payment = Paiement
+documents-category-bill = Facture
+documents-category-credit_note = Avoir
+documents-category-other = Autre papier
+documents-guessed = { $value } (deviné)
+documents-from = { $category ->
+        [credit_note] Avoir de { $name }
+       *[other] Facture de { $name }
+    }
+page-kind-waiting_document = Documents en attente
+page-label-document-received_at = Reçu le
+
+## Where a bill stands.
+
+documents-due = À payer pour le { $due }.
+documents-was-due = Elle était à payer pour le { $due }, et Allod ne sait pas si elle l’a été.
+documents-debited = Elle annonce un prélèvement, à l’échéance du { $due }.
+documents-open-debited = Elle annonce un prélèvement.
+documents-open = Allod ne sait pas si elle est payée.
+documents-left = Reste à payer : { $payable }.
+documents-paid-on = Payée le { $paid }.
+documents-paid-marked = Vous l’avez notée comme payée.
+documents-paid-itself = Elle se dit réglée. Reste à payer : { $payable }.
+documents-maybe-paid = { $payees ->
+        [0] Un paiement du même montant, le { $paid }, l’a peut-être réglée.
+       *[other] Un paiement du même montant à { $payee }, le { $paid }, l’a peut-être réglée.
+    }
+documents-noted-paid = La facture de { $name } est notée comme payée.
+documents-noted-unpaid = C’est noté : la facture de { $name } n’a pas été payée ainsi.
+documents-mark-paid = Je l’ai payée
+documents-mark-unpaid = Elle n’est pas payée
+documents-is-payment = C’est bien son paiement
+documents-is-not-payment = C’est un autre paiement
+documents-see-payment = Voir le paiement
+
+## Warnings.
+
+documents-warning-unconfirmed = Votre messagerie n’a pas confirmé qui l’a envoyé.
+documents-warning-never-paid = Allod ne connaît aucun paiement à { $sender }, et vous ne l’avez jamais confirmé.
+documents-warning-unknown-sender = Vous avez déjà payé { $name }, mais jamais confirmé que { $sender } lui appartient.
+documents-warning-account = Le compte bancaire n’est pas celui qu’Allod connaît pour { $name }.
+documents-warning-advice = Avant de payer, demandez à l’entreprise par un moyen que vous connaissez déjà. N’utilisez ni numéro ni lien de cette facture.
+documents-short-unconfirmed = expéditeur non confirmé
+documents-short-never-paid = jamais payé
+documents-short-unknown-sender = expéditeur inconnu
+documents-short-account = autre compte bancaire
+documents-short-paid = oui
+documents-confirm-open = J’ai vérifié cette facture
+documents-confirm-sender = { $accounts ->
+        [0] Vous confirmez que { $sender } appartient à une entreprise que vous connaissez. Ses factures n’auront plus d’avertissement, sauf avec un nouveau compte bancaire.
+       *[other] Vous confirmez que { $sender } appartient à une entreprise que vous connaissez, et que { $account } est son compte bancaire. Ses factures n’auront plus d’avertissement, sauf avec un autre compte.
+    }
+documents-confirm-bill = { $accounts ->
+        [0] Vous confirmez que cette facture vient de { $name }.
+       *[other] Vous confirmez que cette facture vient de { $name }, et que { $account } est son compte bancaire.
+    }
+documents-confirm-do = Confirmer
+documents-confirm-ask = L’avez-vous vérifié ?
+documents-confirm-undo = Annuler ma confirmation
+documents-confirmed = Vous avez confirmé cette facture de { $sender }.
+documents-unconfirmed = Votre confirmation pour { $sender } est annulée.
+
+## Documents that wait.
+
+documents-waiting-why = Ce qui arrive par mail pendant que vous prêtez tous vos documents ne va à personne tant que vous ne l’ajoutez pas.
+documents-waiting-who = { $count ->
+        [one] { $peers } en recevra alors ce que vous lui prêtez.
+       *[other] { $peers } en recevront alors ce que vous leur prêtez.
+    }
+documents-accept = Les ajouter à mes documents
+documents-accept-not = Les laisser en attente
+documents-accept-ask = Les ajouter à vos documents, pour que ceux à qui vous prêtez tous vos documents les reçoivent aussi ?
+documents-accepted = { $count ->
+        [0] Aucun document n’attend.
+        [one] Un document a été ajouté.
+       *[other] { $count } documents ont été ajoutés.
+    }
+
+## The command.
+
+documents-none = Vous n’avez pas encore de document. Reliez une boîte mail avec allod mail add, ou ajoutez un PDF avec allod import.
+documents-none-found = Aucun document ne correspond.
+documents-none-due = Allod ne connaît aucune facture à payer.
+documents-guess-sign = Un point d’interrogation marque ce qui est deviné. Pour corriger : allod documents correct ID --amount 12,50
+documents-warning-next = Vérifiez une facture signalée avant de la payer : allod documents show { $id }
+documents-waiting-next = Certains sont arrivés pendant que vous prêtiez tous vos documents, et ne vont à personne avant votre accord : allod documents accept
+documents-next = Pour en voir un : allod documents show { $id }
+documents-confirm-next = Une fois vérifiée : allod documents confirm { $id }
+documents-correct-next = Pour corriger ce qui est deviné : allod documents correct { $id } --amount 12,50
+documents-saved = L’original est dans { $file }.
+documents-no-file = { $path } n’a pas de fichier d’origine.
+    .try = allod get { $path }
+
+## The page.
+
+documents-place = Factures
+documents-title = { $count ->
+        [0] Pas encore de facture
+        [one] Une facture ou un papier
+       *[other] { $count } factures et papiers
+    }
+documents-title-due = { $count ->
+        [0] Allod ne connaît aucune facture à payer
+        [one] Une facture à payer
+       *[other] { $count } factures à payer
+    }
+documents-title-found = { $count ->
+        [0] Aucun document avec « { $words } »
+        [one] Un document avec « { $words } »
+       *[other] { $count } documents avec « { $words } »
+    }
+documents-empty = Reliez votre boîte mail, et les factures que les entreprises vous envoient arrivent ici toutes seules.
+documents-connect = Relier une boîte mail
+documents-search = Chercher dans vos factures et papiers
+documents-search-example = Une entreprise, un numéro, un mot
+documents-see-all = Toutes les factures et tous les papiers
+documents-of-company = Factures et papiers
+documents-all-of-company = Voir les { $count }
+documents-download = Télécharger l’original
+documents-record = Toutes ses valeurs, et qui les a
+documents-look = Voir le document
+documents-correct = Corriger ce qui a été lu
+documents-correct-guessed = Allod a deviné ces valeurs d’après le texte. Comparez-les à l’original, et changez ce qui est faux.
+documents-correct-do = Ces valeurs sont justes
+documents-corrected = Vos valeurs sont enregistrées.
+
+## Today.
+
+documents-news-new = { $category ->
+        [credit_note] Nouvel avoir de { $name }
+       *[other] Nouvelle facture de { $name }
+    }
+documents-news-due = Une facture de { $name } est à payer
+documents-news-check = Une facture de { $sender } est à vérifier
+documents-news-more-due = { $count ->
+        [one] Une autre facture est à payer
+       *[other] { $count } autres factures sont à payer
+    }
+documents-news-more-new = { $count ->
+        [one] Une autre facture est arrivée
+       *[other] { $count } autres factures sont arrivées
+    }
+documents-news-see = La liste montre chaque montant, et les avertissements.
+documents-news-waiting = { $count ->
+        [one] Un document attend votre accord
+       *[other] { $count } documents attendent votre accord
+    }
+documents-notice-new = Une nouvelle facture est arrivée.
+documents-notice-due = Une facture est à payer.
+documents-notice-line = Allod en montre le montant et la date.

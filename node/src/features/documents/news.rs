@@ -1,0 +1,90 @@
+//! What Today says about bills: those that are due soon, those that just came, and those that wait.
+
+use allod_core::finance::days_between;
+use maud::html;
+
+use super::routes::{DocumentJson, NEW_FOR_DAYS, State};
+use crate::{
+    client::{ClientError, Url},
+    page::{Item, Locale, Rank, Reader, time},
+};
+
+/// A bill is on Today from a week before its due day, so that one visit a week misses none, until two weeks after.
+const DUE_DAYS: std::ops::RangeInclusive<i64> = -14..=7;
+/// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
+const NEW_AGE_MAX_DAYS: i64 = 45;
+/// How many bills of each sort get a line of their own.
+const NAMED_MAX: usize = 3;
+
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let all: Vec<DocumentJson> = reader.items(&Url::new("/v1/documents").with("current", "true")).await?;
+    let locale = &reader.locale;
+    let (mut due, mut new): (Vec<_>, Vec<_>) = all.iter().partition(|bill| is_pressing(locale, bill));
+    new.retain(|bill| is_new(locale, bill));
+    // A stranger must not push a real bill out of sight.
+    due.sort_by_key(|bill| (!bill.warnings.is_empty(), bill.due_day()));
+    new.sort_by_key(|bill| !bill.warnings.is_empty());
+
+    let mut items: Vec<Item> = due.iter().take(NAMED_MAX).map(|bill| due_item(reader, bill)).collect();
+    items.extend(new.iter().take(NAMED_MAX).map(|bill| {
+        let item = with_amount(locale, bill, Rank::NewBill, "documents-news-new");
+        with_notice(locale, bill, item, "documents-notice-new")
+    }));
+    let waiting = all.iter().filter(|one| one.waiting).count();
+    for (count, rank, [title, line], link) in [
+        (due.len().saturating_sub(NAMED_MAX), Rank::Waits, MORE_DUE, "/documents?due=true"),
+        (new.len().saturating_sub(NAMED_MAX), Rank::NewBill, MORE_NEW, "/documents"),
+        (waiting, Rank::Waits, WAITING, "/documents?waiting=true"),
+    ] {
+        let title = locale.say(title, [("count", count.into())]);
+        items.extend((count > 0).then(|| Item::new(rank, title, link.to_owned(), locale.word(line))));
+    }
+    Ok(items)
+}
+
+const MORE_DUE: [&str; 2] = ["documents-news-more-due", "documents-news-see"];
+const MORE_NEW: [&str; 2] = ["documents-news-more-new", "documents-news-see"];
+const WAITING: [&str; 2] = ["documents-news-waiting", "documents-waiting-why"];
+
+fn is_pressing(locale: &Locale, bill: &DocumentJson) -> bool {
+    let is_near = |due| DUE_DAYS.contains(&days_between(locale.day_ahead(0), due));
+    bill.state == State::Due && !bill.direct_debit && bill.due_day().is_some_and(is_near)
+}
+
+fn is_new(locale: &Locale, bill: &DocumentJson) -> bool {
+    let age = |day| days_between(day, locale.day_ahead(0));
+    let came = time(&bill.received).and_then(|at| locale.local_date(at));
+    let written = bill.date.as_ref().or(bill.due.as_ref()).and_then(|date| date.parse().ok());
+    bill.is_bill_or_credit()
+        && came.is_some_and(|day| age(day) <= NEW_FOR_DAYS)
+        && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
+}
+
+fn with_amount(locale: &Locale, bill: &DocumentJson, rank: Rank, title: &str) -> Item {
+    let item = Item::new(rank, bill.say(locale, title), bill.path(), bill.line(locale));
+    bill.shown(locale, "amount").into_iter().fold(item, |item, amount| item.end(html! { (amount) }))
+}
+
+/// A notification has no room for a warning, so a bill with one gets none.
+fn with_notice(locale: &Locale, bill: &DocumentJson, item: Item, id: &str) -> Item {
+    match bill.warnings.is_empty() {
+        true => item.notice(locale.text(id, []), locale.text("documents-notice-line", [])),
+        false => item,
+    }
+}
+
+fn due_item(reader: &Reader, bill: &DocumentJson) -> Item {
+    let locale = &reader.locale;
+    if !bill.warnings.is_empty() {
+        let look = html! { a.button.second href=(bill.path()) { (locale.word("documents-look")) } };
+        return with_amount(locale, bill, Rank::Waits, "documents-news-check").actions(look);
+    }
+    let paid = html! {
+        form method="post" action=(reader.to(&format!("{}/paid", bill.path()))) {
+            input type="hidden" name="then" value="/";
+            button.second { (locale.word("documents-mark-paid")) }
+        }
+    };
+    let item = with_amount(locale, bill, Rank::Due, "documents-news-due").actions(paid);
+    with_notice(locale, bill, item, "documents-notice-due")
+}

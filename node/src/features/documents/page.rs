@@ -1,0 +1,337 @@
+//! The screens of all documents and of one, and the parts that other screens show about them.
+
+use axum::Router;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{
+    commands::as_taken,
+    correcting::{CATEGORIES, FIELDS},
+    document::{KIND, WAITING_KIND},
+    routes::{AcceptedDocumentsJson, DocumentCorrection, DocumentJson, State},
+    wording::url,
+};
+use crate::{
+    api::Items,
+    client::Url,
+    features::files,
+    page::{
+        Field, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, data_places, get,
+        get_post, indexed, late, post, record_path, search_form, things::parts,
+    },
+};
+
+/// How many of a company's documents its screen shows.
+const OF_COMPANY_SHOWN: usize = 5;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/documents", get_post(list, accept))
+        .route("/documents/{id}", get(one))
+        .route("/documents/{id}/correct", post(correct))
+        .route("/documents/{id}/paid", post(paid))
+        .route("/documents/{id}/confirm", post(confirm))
+}
+
+async fn list(context: PageContext, wanted: Sent) -> Shown {
+    let (locale, is_due) = (&context.locale, wanted.some("due").is_some());
+    let url = Url::new("/v1/documents").with_some("q", wanted.some("q")).with_some("company", wanted.some("company"));
+    let mut all = indexed::<Items<DocumentJson>>(&context, &url).await?.items;
+    let due = all.iter().filter(|one| one.state == State::Due).count();
+    let waiting = all.iter().filter(|one| one.waiting).count();
+    let is_waiting = wanted.some("waiting").is_some() && waiting > 0;
+    all.retain(|one| (!is_due || one.state == State::Due) && (!is_waiting || one.waiting));
+    if is_due {
+        all.sort_by_key(DocumentJson::due_day);
+    }
+    let is_narrowed = is_due || is_waiting || ["q", "company"].iter().any(|name| wanted.some(name).is_some());
+    let count = ("count", all.len().into());
+    let title = match wanted.some("q") {
+        Some(words) => locale.say("documents-title-found", [count, ("words", words.into())]),
+        None if is_waiting => locale.say("documents-news-waiting", [count]),
+        None if is_due => locale.say("documents-title-due", [count]),
+        None => locale.say("documents-title", [count]),
+    };
+    let consent = if is_waiting { consent(&context, context.paged(&all)).await? } else { Markup::default() };
+    let content = html! {
+        div.top {
+            h1 { (title) }
+            (data_places(locale, "/documents"))
+            @if all.is_empty() && !is_narrowed {
+                p.lead { (locale.word("documents-empty")) }
+                div.actions {
+                    a.button href="/mail" { (locale.word("documents-connect")) }
+                    a href="/import" { (locale.word("page-data-import")) }
+                }
+            } @else {
+                (search_form(locale, "/documents", ["documents-search", "documents-search-example"], wanted.exact("q")))
+                p.actions {
+                    @if is_narrowed {
+                        a href="/documents" { (locale.word("documents-see-all")) }
+                    } @else {
+                        @if due > 0 {
+                            a href="/documents?due=true" { (locale.say("documents-title-due", [("count", due.into())])) }
+                        }
+                        @if waiting > 0 {
+                            a href="/documents?waiting=true" {
+                                (locale.say("documents-news-waiting", [("count", waiting.into())]))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+        (ledger(locale, context.paged(&all)))
+        (context.pager(all.len()))
+        (consent)
+    };
+    Ok(context.screen(Tab::Data, &locale.text("documents-place", []), &content))
+}
+
+fn ledger(locale: &Locale, documents: &[DocumentJson]) -> Markup {
+    html! {
+        ul.ledger {
+            @for one in documents {
+                li {
+                    div.row {
+                        span.name { a href=(one.path()) { (one.heading(locale)) } }
+                        @if let Some(amount) = one.shown(locale, "amount") { span.end.yours { (bdi(&amount)) } }
+                    }
+                    @if one.state != State::None || !one.warnings.is_empty() { p { (one.line(locale)) } }
+                    p.small.soft {
+                        @let day = one.shown(locale, "date").or_else(|| Some(locale.day(one.received.as_ref()?)));
+                        @let from = one.sender.clone().or(one.company.clone().filter(|_| !one.is_bill_or_credit()));
+                        @for (place, fact) in [day, one.reference.clone(), from].iter().flatten().enumerate() {
+                            @if place > 0 { " · " }
+                            (bdi(fact))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Renders who would get these waiting documents, and the button that accepts them.
+async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Markup, Trouble> {
+    let (locale, lent) = (&context.locale, Lent::all(context).await?);
+    let holders = lent.having(|selector| matches!(parts(selector), (KIND, "*", _)));
+    let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
+    let ids: Vec<(&str, &str)> = waiting.iter().map(|one| ("document", one.id())).collect();
+    Ok(html! {
+        section.part {
+            p {
+                (locale.word("documents-waiting-why")) " "
+                @if !holders.is_empty() { (locale.about_all("documents-waiting-who", &holders)) }
+            }
+            (context.confirm("/documents", &ids, locale.word("documents-accept"), "/documents", "documents-accept-not"))
+        }
+    })
+}
+
+async fn accept(context: PageContext, sent: Sent) -> Shown {
+    let (url, body) = (Url::new("/v1/waiting-documents/accept"), json!({ "documents": sent.all("document") }));
+    let AcceptedDocumentsJson { accepted } = context.post_for(&url, body).await?;
+    Ok(context.done("/documents", context.locale.say("documents-accepted", [("count", accepted.into())])))
+}
+
+async fn one(context: PageContext, id: String) -> Shown {
+    let document: DocumentJson = indexed(&context, &url(&id)).await?;
+    Ok(screen(&context, &document, None))
+}
+
+/// `refused` is a correction that was sent, with the reason why it was not taken.
+fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent, String)>) -> axum::response::Response {
+    let locale = &context.locale;
+    let is_shown = |name: &&str| *name != "payable" || one.payable != one.amount;
+    let content = html! {
+        (back("/documents", locale.word("documents-place")))
+        div.top {
+            h1 { (one.heading(locale)) }
+            @if let Some(amount) = one.shown(locale, "amount") { p.lead { b.yours { (bdi(&amount)) } } }
+            (warnings(context, one))
+            (payment(context, one))
+            @if one.waiting {
+                p { a href="/documents?waiting=true" { (locale.say("documents-news-waiting", [("count", 1_u64.into())])) } }
+            }
+        }
+        section.part {
+            dl.record {
+                @for name in ["payable", "date", "due", "author", "reference", "iban"].into_iter().filter(is_shown) {
+                    @if let Some(value) = one.shown(locale, name) { (row(locale, name, bdi(&value))) }
+                }
+                @if let Some(company) = &one.company {
+                    (row(locale, "company", html! {
+                        @if let Some(id) = &one.company_id { a href=(company_path(id)) { (bdi(company)) } }
+                        @else { (bdi(company)) }
+                    }))
+                }
+                @if let Some(sender) = &one.sender { (row(locale, "sender", bdi(sender))) }
+                @if let Some(at) = &one.received { (row(locale, "received", html! { (locale.day(at)) })) }
+            }
+            @if let Some(original) = &one.original {
+                div.actions { a.button.second href=(files::link(original)) { (locale.word("documents-download")) } }
+            }
+        }
+        (correction(context, one, refused))
+        div.actions {
+            a href=(record_path(&one.document)) { (locale.word("documents-record")) }
+            a href=(Url::new("/remove").with("path", &one.document).as_str()) { (locale.word("page-remove-do")) }
+        }
+        @if one.confirmed {
+            form.actions method="post" action=(context.to(&format!("{}/confirm", one.path()))) {
+                button.second name="undo" value="true" { (locale.word("documents-confirm-undo")) }
+            }
+        }
+    };
+    context.screen(Tab::Data, &crate::messages::plain(&one.title), &content)
+}
+
+fn row(locale: &Locale, name: &str, value: Markup) -> Markup {
+    html! { div { dt { (label(locale, name)) } dd.value { (value) } } }
+}
+
+fn label(locale: &Locale, name: &str) -> Markup {
+    locale.word(&format!("documents-label-{name}"))
+}
+
+fn warnings(context: &PageContext, one: &DocumentJson) -> Markup {
+    let (locale, action) = (&context.locale, format!("{}/confirm", one.path()));
+    html! {
+        @if !one.warnings.is_empty() {
+            div.note.bad #warnings {
+                @for id in one.warning_ids() { p { b { (one.say(locale, id)) } } }
+                p { (locale.word("documents-warning-advice")) }
+                (context.drawer(
+                    locale.word("documents-confirm-open"),
+                    &action,
+                    "documents-confirm-do",
+                    html! { p { (one.say(locale, one.confirming_id())) } },
+                ))
+            }
+        }
+    }
+}
+
+fn payment(context: &PageContext, one: &DocumentJson) -> Markup {
+    let (locale, is_guess) = (&context.locale, one.is_guessed("paid_by"));
+    html! {
+        @if one.state != State::None {
+            p {
+                @for id in one.standing_ids(locale) { (one.say(locale, id)) " " }
+                @if let Some(by) = &one.paid_by { a href=(record_path(by)) { (locale.word("documents-see-payment")) } }
+            }
+            form.actions #paid method="post" action=(context.to(&format!("{}/paid", one.path()))) {
+                @if is_guess {
+                    button.second name="payment" value=[&one.paid_by] { (locale.word("documents-is-payment")) }
+                    button.second name="undo" value="true" { (locale.word("documents-is-not-payment")) }
+                } @else if one.state == State::Paid {
+                    button.second name="undo" value="true" { (locale.word("documents-mark-unpaid")) }
+                } @else {
+                    button.second { (locale.word("documents-mark-paid")) }
+                }
+            }
+        }
+    }
+}
+
+/// Renders the form with all that was read. It is open while any of that is a guess.
+fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent, String)>) -> Markup {
+    let (locale, has_guesses) = (&context.locale, one.guessed.iter().any(|name| name != "paid_by"));
+    let is_offered = |name: &&str| match *name {
+        "category" => false,
+        "payable" => one.payable.is_some(),
+        "due" => one.received.is_none() || one.sender.is_some(),
+        _ => true,
+    };
+    let value = |name| refused.as_ref().map_or(one.value(name).unwrap_or_default(), |(sent, _)| sent.one(name));
+    html! {
+        details #correct open[has_guesses || refused.is_some()] {
+            summary { (locale.word("documents-correct")) }
+            form.opened method="post" action=(context.to(&format!("{}/correct", one.path()))) {
+                @if let Some((_, why)) = &refused { p role="alert" { (late(why)) } }
+                @if has_guesses { p { (locale.word("documents-correct-guessed")) } }
+                div.filters {
+                    @for name in FIELDS.map(|(name, _)| name).into_iter().filter(is_offered) {
+                        @let kind = if matches!(name, "date" | "due") { "date" } else { "text" };
+                        (Field { kind, ..Field::text(name, label(locale, name), value(name)) })
+                    }
+                    @if CATEGORIES.contains(&one.category.as_str()) {
+                        div.field {
+                            label for="category" { (label(locale, "category")) }
+                            select #category name="category" {
+                                @for category in CATEGORIES {
+                                    option value=(category) selected[value("category") == category] {
+                                        (locale.word(&format!("documents-category-{category}")))
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+                div.actions { button { (locale.word("documents-correct-do")) } }
+            }
+        }
+    }
+}
+
+async fn correct(context: PageContext, id: String, sent: Sent) -> Shown {
+    let one: DocumentJson = context.get(&url(&id)).await?;
+    let is_changed = |name: &&str| !sent.all(name).is_empty() && sent.one(name) != one.value(name).unwrap_or_default();
+    let changed = FIELDS.map(|(name, _)| name).into_iter().filter(is_changed);
+    let values = changed.map(|name| as_taken(name, sent.one(name), context.locale.lang())).collect();
+    let correction = DocumentCorrection { values, rest_is_right: true };
+    match context.try_post(&url(&id).word("correct"), json!(correction)).await {
+        Ok(()) => Ok(context.done(&one.path(), context.locale.word("documents-corrected"))),
+        Err(error) => Ok(screen(&context, &one, Some((&sent, context.refusal(&error)?)))),
+    }
+}
+
+async fn paid(context: PageContext, id: String, sent: Sent) -> Shown {
+    let undo = sent.some("undo").is_some();
+    let body = json!({ "payment": sent.some("payment"), "undo": undo });
+    let one: DocumentJson = context.post_for(&url(&id).word("paid"), body).await?;
+    let said = one.say(&context.locale, if undo { "documents-noted-unpaid" } else { "documents-noted-paid" });
+    Ok(context.done(&sent.some("then").map_or_else(|| one.path(), |_| sent.then()), said))
+}
+
+async fn confirm(context: PageContext, id: String, sent: Sent) -> Shown {
+    let undo = sent.some("undo").is_some();
+    let one: DocumentJson = context.post_for(&url(&id).word("confirm"), json!({ "undo": undo })).await?;
+    let said = one.say(&context.locale, if undo { "documents-unconfirmed" } else { "documents-confirmed" });
+    Ok(context.done(&one.path(), said))
+}
+
+/// Renders the newest documents of the company with this id, if it has any.
+pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, Trouble> {
+    let all: Vec<DocumentJson> = context.items_if_any(&Url::new("/v1/documents").with("company", id)).await?;
+    let locale = &context.locale;
+    Ok(html! {
+        @if !all.is_empty() {
+            section.part #documents {
+                h2 { (locale.word("documents-of-company")) }
+                (ledger(locale, &all[..all.len().min(OF_COMPANY_SHOWN)]))
+                @if all.len() > OF_COMPANY_SHOWN {
+                    p {
+                        a href=(Url::new("/documents").with("company", id).as_str()) {
+                            (locale.say("documents-all-of-company", [("count", all.len().into())]))
+                        }
+                    }
+                }
+            }
+        }
+    })
+}
+
+/// Renders a document's warnings and the link to its screen, for the screen of its record.
+pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, Trouble> {
+    if context.is_company() || ![KIND, WAITING_KIND].contains(&parts(record).0) {
+        return Ok(Markup::default());
+    }
+    let one: Option<DocumentJson> = context.get_if_any(&url(record)).await?;
+    Ok(html! {
+        @if let Some(one) = one.filter(|one| one.original.is_some() || !one.warnings.is_empty()) {
+            p { (one.line(&context.locale)) a href=(one.path()) { (context.locale.word("documents-look")) } }
+        }
+    })
+}
