@@ -2,6 +2,7 @@
 
 mod answers;
 mod assistant;
+mod bills;
 mod buying;
 mod computed;
 mod corrections;

@@ -16,6 +16,7 @@ mod agents;
 mod answering;
 mod arriving;
 mod backup;
+mod bills;
 mod browser;
 mod buying;
 mod computed;

@@ -1,0 +1,175 @@
+//! Tests of bills that come by mail: their warnings, their payments, their corrections, and what Today says of them.
+
+use std::{fs, time::SystemTime};
+
+use allod_tests::{
+    papers::{self, Invoice},
+    process::{Engine, Node, World, eventually, has_tool, mail::MailServer, pair},
+};
+use data_encoding::BASE64_MIME;
+use jiff::{
+    Span, Timestamp,
+    civil::{Date, Weekday},
+    tz::TimeZone,
+};
+use serde_json::{Value, json};
+
+use crate::insights::{bring_statement, clock_at, enter};
+
+const ANA: &str = "ana@post.example";
+pub const ACCOUNT: &str = "FR7630006000011234567890189";
+pub const OTHER_ACCOUNT: &str = "DE89370400440532013000";
+
+/// The day that is so many days from today.
+pub fn day(days: i64) -> Date {
+    TimeZone::UTC.to_datetime(Timestamp::now()).date().saturating_add(Span::new().days(days))
+}
+
+pub fn invoice(seller: &str, reference: &str, total: &str, [date, due]: [Date; 2], iban: &str) -> Invoice {
+    Invoice { due: due.to_string(), iban: iban.to_owned(), ..Invoice::new(seller, reference, &date.to_string(), total) }
+}
+
+/// A mail with one file. `dmarc` is what the provider found.
+fn mail(name: &str, domain: &str, dmarc: &str, file: &[u8]) -> Vec<u8> {
+    static SENT: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
+    let (number, file) = (SENT.fetch_add(1, std::sync::atomic::Ordering::Relaxed), BASE64_MIME.encode(file));
+    let mail = format!(
+        "Authentication-Results: mx.post.example; dmarc={dmarc} header.from={domain}\r\n\
+         From: {name} <facture@{domain}>\r\nTo: {ANA}\r\nSubject: Votre facture\r\nMessage-ID: <{number}@{domain}>\r\n\
+         MIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nBonjour.\r\n--b\r\n\
+         Content-Type: application/pdf; name=facture.pdf\r\nContent-Transfer-Encoding: base64\r\n\r\n{file}--b--\r\n"
+    );
+    mail.into_bytes()
+}
+
+fn find(node: &Node, reference: &str) -> Value {
+    let mut found = node.items("documents").into_iter().filter(|one| one["reference"] == reference);
+    found.next().unwrap_or_else(|| panic!("no bill has the number {reference}"))
+}
+
+fn id(node: &Node, reference: &str) -> String {
+    find(node, reference)["document"].as_str().unwrap().to_owned()
+}
+
+/// The text of each item of Today that links to documents.
+fn today(node: &Node) -> Vec<String> {
+    let mut page = enter(node);
+    let whole = eventually("all the news", || Some(page.get("/").body).filter(|body| !body.contains("Look again")));
+    let text = |item: &str| String::from_iter(item.split('<').map(|part| part.split_once('>').map_or("", |it| it.1)));
+    let items = whole.split("<li>").filter_map(|item| item.split("</li>").next());
+    items.filter(|item| item.contains("href=\"/documents") && item.contains("<h2")).map(text).collect()
+}
+
+#[test]
+fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
+    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let world = World::new(Engine::Sled);
+    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let bill = |reference, total, iban| invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x();
+    let files = [bill("A-1", "30.00", ACCOUNT), invoice("Belvoir", "B-77", "64.20", [day(-2), day(20)], "").plain_pdf()];
+    let mails = [
+        mail("OVHcloud", "ovhcloud.com", "pass", &files[0]),
+        mail("OVHcloud", "ovhcloud.example", "pass", &bill("A-2", "31.00", "")),
+        mail("OVHcloud", "ovhcloud.com", "pass", &bill("A-3", "32.00", OTHER_ACCOUNT)),
+        mail("OVHcloud", "ovhcloud.com", "pass", &bill("A-4", "33.00", OTHER_ACCOUNT)),
+        mail("OVHcloud", "ovhcloud.com", "none", &bill("A-5", "34.00", ACCOUNT)),
+        mail("Belvoir", "belvoir.example", "pass", &files[1]),
+        mail("Belvoir", "belvoir.example", "pass", &papers::hostile()[0].1),
+    ];
+    server.put_many(ANA, "INBOX", &mails);
+    bring_statement(&world, &ana, &format!("{};PRLV SEPA OVH;-30,00;EUR\n{};CB DARTY;-31,00;EUR\n", day(-7), day(-6)));
+    server.connect(&ana, ANA);
+    ana.does("mail sync");
+
+    let said = |reference| {
+        let bill = find(&ana, reference);
+        json!([bill["state"], bill["warnings"], bill["paid_by"].is_string(), bill["guessed"]])
+    };
+    assert_eq!(said("A-1"), json!(["paid", [], true, []]));
+    assert_eq!(said("A-2"), json!(["due", ["unknown_sender"], true, ["paid_by"]]));
+    assert_eq!([said("A-3"), said("A-4")], [(); 2].map(|()| json!(["due", ["account_changed"], false, []])));
+    assert_eq!(said("A-5"), json!(["open", ["unconfirmed_sender"], false, []]));
+    assert_eq!([ana.items("documents").len(), ana.items("documents --due").len()], [7, 4]);
+    assert_eq!(ana.items("documents --company Belvoir").len(), 2);
+    assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
+    assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");
+    let (table, news) = (ana.types("documents").good().said(), today(&ana).concat());
+    assert!(table.lines().any(|line| line.contains("€32.00") && line.contains("other bank account")), "{table}");
+    assert!(news.contains("€31.00You have paid OVHcloud, but never confirmed that ovhcloud.example belongs"), "{news}");
+
+    assert_eq!(ana.refused(&format!("documents confirm {}", id(&ana, "A-3"))).exit, 2);
+    ana.does(&format!("documents confirm {} --yes", id(&ana, "A-3")));
+    ana.does(&format!("documents paid {} --undo", id(&ana, "A-2")));
+    ana.does(&format!("documents paid {}", id(&ana, "A-4")));
+    assert_eq!([said("A-2"), said("A-4")], [json!(["due", ["unknown_sender"], false, []]), json!(["paid", [], false, []])]);
+    let (plain, saved) = (id(&ana, "B-77"), world.place().join("saved.pdf"));
+    assert_eq!(ana.refused(&format!("documents correct {plain} --amount much")).code, "invalid");
+    let guessed = ana.does(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
+    assert!(guessed.contains("date") && !guessed.contains("amount"), "{guessed}");
+    ana.does(&format!("remove {} --yes", id(&ana, "A-1")));
+
+    // The same files come again in new mails, and one more comes while all amounts are lent.
+    pair(&shop, &ana);
+    ana.does("grant shop 'document/*/amount' --purpose payment --yes");
+    let late = bill("A-6", "35.00", ACCOUNT);
+    let again = [&files[0], &files[1], &late].map(|file| mail("OVHcloud", "ovhcloud.com", "pass", file));
+    server.put_many(ANA, "INBOX", &again);
+    ana.does("mail sync");
+    assert_eq!((ana.items("documents").len(), &find(&ana, "B-77")["amount"]), (7, &json!("46.20")));
+    let waiting = id(&ana, "A-6");
+    let amount = format!("{}/amount", waiting.trim_start_matches("waiting_"));
+    assert!(ana.tries(&format!("get {amount}")).is_err() && today(&ana).concat().contains("waits for your yes"));
+    assert_eq!(ana.does("documents accept --yes")["accepted"], 1);
+    shop.awaits(&amount, "ana", "35.00");
+    ana.does(&format!("documents save {} --to {}", id(&ana, "A-6"), saved.display()));
+    assert_eq!(fs::read(saved).unwrap(), late);
+}
+
+#[test]
+fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
+    let Some(server) = MailServer::start(&[ANA]).filter(|_| has_tool("faketime")) else { return };
+    let first = day(0).nth_weekday(1, Weekday::Monday).unwrap();
+    let on = |days: i64| first.saturating_add(Span::new().days(days));
+    let named = |days: i64| on(days).strftime("%-d %B").to_string();
+    let arrives = |days: i64, name: &str, domain: &str, bill: Invoice| {
+        let at = SystemTime::from(on(days).at(12, 0, 0, 0).to_zoned_datetime(TimeZone::UTC).unwrap().timestamp());
+        server.put_at(ANA, &mail(name, domain, "pass", &bill.factur_x()), at);
+    };
+    let ondelle = |reference: &str, total, days, iban| invoice("Ondelle", reference, total, [on(days), on(days + 14)], iban);
+    let world = World::new(Engine::Sled);
+    let mut ana = world.home("ana", "person");
+    let mut monday = |week: i64, then: &dyn Fn(&Node)| {
+        ana.environment = clock_at(&on(7 * week).to_string());
+        ana.start();
+        if week == 0 {
+            server.connect(&ana, ANA);
+        }
+        ana.does("mail sync");
+        let news = today(&ana);
+        then(&ana);
+        ana.stop();
+        news
+    };
+
+    // Years of bills lie in the mailbox, and one of them was copied into it only yesterday.
+    for (came, written) in [(-800, -800), (-400, -400), (-90, -90), (-1, -700), (-3, -3)] {
+        arrives(came, "Ondelle", "ondelle.example", ondelle(&format!("F{written}"), "29.90", written, ACCOUNT));
+    }
+    let news = monday(0, &|ana| drop(ana.does(&format!("documents confirm {} --yes", id(ana, "F-3")))));
+    let never = |sender| format!("Allod knows of no payment to {sender}, and you never confirmed it.");
+    assert_eq!(news, [format!("New bill from Ondelle€29.90{} Due on {}. ", never("ondelle.example"), named(11))]);
+
+    let water = invoice("Belvoir", "W-1", "64.20", [on(3), on(18)], "");
+    arrives(3, "Belvoir", "belvoir.example", Invoice { direct_debit: true, ..water });
+    let news = monday(1, &|ana| drop(enter(ana).submit("/", &format!("/documents/{}/paid", &id(ana, "F-3")[9..]), "")));
+    assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. I paid it", named(11)));
+    assert!(news.len() == 2 && news[1].starts_with("New bill from Belvoir€64.20") && news[1].contains("direct debit"));
+
+    arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));
+    let news = monday(2, &|ana| drop(ana.does(&format!("remove {} --yes", id(ana, "F12")))));
+    let warning = "Check a bill from ondelle.example€290.00The bank account is not the one that Allod knows for Ondelle.";
+    assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");
+
+    arrives(19, "Ondelle", "ondelle.example", ondelle("F19", "34.90", 19, ACCOUNT));
+    assert_eq!(monday(3, &|_| ()), [format!("New bill from Ondelle€34.90Due on {}. ", named(33))]);
+}

@@ -1,0 +1,54 @@
+//! A browser test of bills, from the warning on Today to a corrected guess.
+
+use allod_tests::process::{
+    Engine, World,
+    browser::{Browser, Habits},
+};
+
+use crate::{
+    bills::{ACCOUNT, day, invoice},
+    insights::bring_statement,
+};
+
+#[test]
+fn a_bill_is_checked_corrected_paid_and_found() {
+    let world = World::new(Engine::Sled);
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    browser.audits = true;
+    let ana = world.person("ana");
+    bring_statement(&world, &ana, &format!("{};PRLV SEPA ONDELLE;-29,90;EUR\n{0};CB QUINEL;-46,20;EUR\n", day(-4)));
+    for (name, bytes) in [
+        ("ondelle.pdf", invoice("Ondelle", "F-204", "29.90", [day(-9), day(5)], "").factur_x()),
+        ("belvoir.pdf", invoice("Belvoir", "B-77", "64.20", [day(-8), day(4)], ACCOUNT).plain_pdf()),
+    ] {
+        std::fs::write(world.place().join(name), bytes).unwrap();
+        ana.does(&format!("import {}", world.place().join(name).display()));
+    }
+    let step = |selector: &str, text: &str| {
+        browser.follow(selector);
+        browser.awaits("main", text);
+    };
+    browser.go(ana.does("open --print")["url"].as_str().unwrap());
+    browser.awaits(".needs", "€64.20 (guessed)");
+    browser.look("bills-today");
+    step(".needs .button[href^='/documents/']", "Allod knows of no payment");
+    browser.look("bill-guessed");
+    browser.fill("#amount", "much");
+    step("#correct button", "must be a number");
+    browser.fill("#amount", "46.20");
+    step("#correct button", "may have settled it");
+    assert!(!browser.texts("main").concat().contains("(guessed)"));
+    step("#paid button[name=payment]", "is marked as paid");
+    browser.click("#warnings summary");
+    step("#warnings button", "You confirmed this bill");
+    browser.look("bill-paid");
+
+    browser.go("/data");
+    step("nav.local a[href='/documents']", "2 bills and papers");
+    browser.look("bills");
+    browser.fill("input[type=search]", "f-204");
+    step("form.search button", "One document with");
+    browser.go("/companies/Ondelle");
+    browser.awaits("#documents", "Paid on");
+    browser.look("bills-of-company");
+}
