@@ -66,7 +66,8 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
     let bill = |reference, total, iban| invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x();
-    let files = [bill("A-1", "30.00", ACCOUNT), invoice("Belvoir", "B-77", "64.20", [day(-2), day(20)], "").plain_pdf()];
+    let files =
+        [bill("A-1", "30.00", ACCOUNT), invoice("Belvoir", "B-77", "64.20", [day(-2), day(20)], "").plain_pdf()];
     let mails = [
         mail("OVHcloud", "ovhcloud.com", "pass", &files[0]),
         mail("OVHcloud", "ovhcloud.example", "pass", &bill("A-2", "31.00", "")),
@@ -101,7 +102,10 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     ana.does(&format!("documents confirm {} --yes", id(&ana, "A-3")));
     ana.does(&format!("documents paid {} --undo", id(&ana, "A-2")));
     ana.does(&format!("documents paid {}", id(&ana, "A-4")));
-    assert_eq!([said("A-2"), said("A-4")], [json!(["due", ["unknown_sender"], false, []]), json!(["paid", [], false, []])]);
+    assert_eq!(
+        [said("A-2"), said("A-4")],
+        [json!(["due", ["unknown_sender"], false, []]), json!(["paid", [], false, []])]
+    );
     let (plain, saved) = (id(&ana, "B-77"), world.place().join("saved.pdf"));
     assert_eq!(ana.refused(&format!("documents correct {plain} --amount much")).code, "invalid");
     let guessed = ana.does(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
@@ -135,7 +139,8 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         let at = SystemTime::from(on(days).at(12, 0, 0, 0).to_zoned_datetime(TimeZone::UTC).unwrap().timestamp());
         server.put_at(ANA, &mail(name, domain, "pass", &bill.factur_x()), at);
     };
-    let ondelle = |reference: &str, total, days, iban| invoice("Ondelle", reference, total, [on(days), on(days + 14)], iban);
+    let ondelle =
+        |reference: &str, total, days, iban| invoice("Ondelle", reference, total, [on(days), on(days + 14)], iban);
     let world = World::new(Engine::Sled);
     let mut ana = world.home("ana", "person");
     let mut monday = |week: i64, then: &dyn Fn(&Node)| {
@@ -167,7 +172,8 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
 
     arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));
     let news = monday(2, &|ana| drop(ana.does(&format!("remove {} --yes", id(ana, "F12")))));
-    let warning = "Check a bill from ondelle.example€290.00The bank account is not the one that Allod knows for Ondelle.";
+    let warning =
+        "Check a bill from ondelle.example€290.00The bank account is not the one that Allod knows for Ondelle.";
     assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");
 
     arrives(19, "Ondelle", "ondelle.example", ondelle("F19", "34.90", 19, ACCOUNT));

@@ -28,6 +28,8 @@ pub struct Debit {
     pub company_id: String,
     /// The bank's texts and the payee's account, made [`compact`].
     pub label: String,
+    /// The person ordered it, and so chose its text and its account.
+    pub is_transfer: bool,
 }
 
 /// What a payment has in common with a bill besides the amount, the best first.

@@ -12,7 +12,7 @@ use allod_core::{
 };
 use allod_formats::{
     import::mail::{key, short_key},
-    payee::{self, brands},
+    payee::{self, brands, means::Means},
     time_text,
 };
 use allod_protocol::model::refusal::Refusal;
@@ -181,6 +181,7 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
         Debit {
             label: texts.map(|name| compact(&index.text(&record, name).unwrap_or_default())).join(" "),
             record,
+            is_transfer: payment.means == Some(Means::Transfer),
             day: payment.day,
             amount: payment.amount,
             currency: payment.currency.to_string(),

@@ -37,7 +37,7 @@ fn bill(sender: &str, on: i64, account: &str) -> Document {
 
 fn debit(on: i64, company: &str, label: &str) -> Debit {
     let (record, company_id, label) = (format!("transaction/{on}"), company.to_owned(), label.to_owned());
-    Debit { record, day: day(on), amount: 20.into(), company_id, label, ..Debit::default() }
+    Debit { record, day: day(on), amount: 20.into(), company_id, label, is_transfer: true, ..Debit::default() }
 }
 
 fn paying(debits: Vec<Debit>) -> Paid {
@@ -77,6 +77,9 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
     paid.accounts.insert(OURS.to_owned(), day(5));
     let alone = Document { reference: "Kunde 123456".to_owned(), ..bill("ondelle.xyz", 30, OURS) };
     assert_eq!(warnings(&[alone], &paid, &Said::default()), [[UnknownSender]]);
+    let foreseen = Document { reference: "ECH/050227".to_owned(), ..bill("ondelle.xyz", 30, "") };
+    let debited = Debit { is_transfer: false, ..debit(35, COMPANY, "PRLVONDELLEECH050227") };
+    assert_eq!(warnings(&[foreseen], &paying(vec![debited]), &Said::default()), [[UnknownSender]]);
     let late_copy = Document { received: bills[2].received, ..bill("ondelle.xyz", 0, "") };
     assert_eq!(
         warnings(&[late_copy], &paying(vec![debit(5, COMPANY, "F2027000")]), &Said::default()),

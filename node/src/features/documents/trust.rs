@@ -116,9 +116,9 @@ impl<'h> History<'h> {
     }
 
     /// Notes a payment that the person can only have made because of this bill. Anybody can copy a bill that was paid
-    /// already, or foresee the price of a subscription, so neither counts.
+    /// already, or foresee the price of a direct debit and the date in its label, so neither counts.
     fn learn(&mut self, bill: &'h Document, settlement: &Settlement<'_>) {
-        if settlement.is_guess || Some(settlement.debit.day) < bill.received_on() {
+        if settlement.is_guess || !settlement.debit.is_transfer || Some(settlement.debit.day) < bill.received_on() {
             return;
         }
         let met = self.first.get(&bill.issuer()).and_then(|first| first.received_on());
