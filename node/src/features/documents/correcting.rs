@@ -87,7 +87,7 @@ pub async fn mark_paid(api: &Api, bill: &Shelved, by: Option<String>) -> Result<
 pub async fn mark_unpaid(api: &Api, bill: &Shelved) -> Result<(), Failure> {
     if let Some(payment) = bill.json.paid_by.clone() {
         let id = bill.document.id.clone();
-        api.change_row(move |said: &mut Said| drop(said.not_paid_by.insert((id, payment)))).await?;
+        api.change_row(move |said: &mut Said| said.not_paid_by.extend([(id, payment)])).await?;
     }
     // A bill may say by itself that nothing is left to pay.
     let is_prepaid = bill.document.payable.is_some_and(|payable| payable.is_zero());
@@ -102,7 +102,7 @@ pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Result<(), F
     let (issuer, account) = (document.issuer(), document.account.clone());
     let change = move |said: &mut Said| match undo {
         true => said.confirmed.retain(|(known, _)| *known != issuer),
-        false => drop(said.confirmed.insert((issuer, account))),
+        false => said.confirmed.extend([(issuer, account)]),
     };
     api.change_row(change).await.map(drop)
 }
