@@ -109,6 +109,15 @@ impl MailServer {
     }
 
     pub fn put_many(&self, address: &str, folder: &str, mails: &[Vec<u8>]) {
+        self.store(address, folder, mails, None);
+    }
+
+    /// Stores a mail in the inbox as if it had arrived at this time.
+    pub fn put_at(&self, address: &str, mail: &[u8], arrived: std::time::SystemTime) {
+        self.store(address, "INBOX", &[mail.to_vec()], Some(arrived));
+    }
+
+    fn store(&self, address: &str, folder: &str, mails: &[Vec<u8>], arrived: Option<std::time::SystemTime>) {
         let folder = self.folder(address, folder);
         for part in ["tmp", "new", "cur"] {
             fs::create_dir_all(folder.join(part)).expect("ours");
@@ -122,6 +131,9 @@ impl MailServer {
             let name = format!("{seconds}.M{}.test", self.stored.fetch_add(1, Ordering::Relaxed));
             let draft = folder.join("tmp").join(&name);
             fs::write(&draft, mail).expect("ours");
+            if let Some(arrived) = arrived {
+                fs::File::open(&draft).and_then(|file| file.set_modified(arrived)).expect("ours");
+            }
             chown(&draft, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
             fs::rename(draft, folder.join("new").join(name)).expect("ours");
         }
