@@ -280,6 +280,8 @@ mod contract {
             "post /v1/gifts/{name}/accept",
             "post /v1/gifts/{name}/refuse",
             "post /v1/letters",
+            "post /v1/letters/{id}/aside",
+            "post /v1/letters/{id}/send",
             "post /v1/letters/{id}/steps",
             "get /v1/cancelling/{who}",
             "get /v1/customer-list",

@@ -1,9 +1,8 @@
-//! Renders a letter in the person's name as plain text, PDF, mail draft or HTML.
-//!
-//! Allod never sends one. The person does, from their own address.
+//! Renders a letter in the person's name as plain text, PDF, mail or HTML.
 
 mod pdf;
 
+use allod_protocol::model::time::Timestamp;
 use axum::{
     http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
     response::{IntoResponse, Response},
@@ -100,10 +99,20 @@ impl Letter {
 
     /// `X-Unsent` makes a mail program open the file as a draft.
     fn draft(&self, enclosed: &[&Self]) -> Vec<u8> {
-        let mut mail = MessageBuilder::new()
-            .header("X-Unsent", Raw::new("1"))
-            .subject(plain(&self.subject))
-            .text_body(self.text());
+        self.message(MessageBuilder::new().header("X-Unsent", Raw::new("1")), enclosed)
+    }
+
+    /// The mail that Allod sends. Its Message-ID is given with its angle brackets.
+    pub fn mail(&self, enclosed: &[Self], from: &str, message_id: &str, at: Timestamp) -> Vec<u8> {
+        let head = MessageBuilder::new()
+            .from((plain(&self.name), from.to_owned()))
+            .message_id(message_id.trim_matches(['<', '>']))
+            .date(at.as_millis() / 1_000);
+        self.message(head, &Vec::from_iter(enclosed))
+    }
+
+    fn message(&self, head: MessageBuilder<'_>, enclosed: &[&Self]) -> Vec<u8> {
+        let mut mail = head.subject(plain(&self.subject)).text_body(self.text());
         if !self.email.is_empty() {
             mail = mail.to(plain(&self.email).replace([' ', ',', ';', '<', '>'], ""));
         }

@@ -42,6 +42,7 @@ pub(crate) static JOBS: [&Job; 7] = [
     &allod_formats::import::opening::OPEN,
     &allod_formats::import::paper::PAPER,
     &allod_formats::qr::PICTURE,
+    &allod_formats::reply::REPLY,
     &features::companies::directory::LIST,
     &features::rights::letters::answer::WORDS,
 ];

@@ -50,6 +50,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("archive", files::archive),
     ("mail", files::mail),
     ("provider", provider::provider),
+    ("reply", files::reply),
     ("mcp", files::mcp),
     ("engines", engines::engines),
 ];

@@ -28,5 +28,6 @@ pub mod lang;
 pub mod offer;
 pub mod payee;
 pub mod qr;
+pub mod reply;
 pub mod text;
 pub mod time_text;

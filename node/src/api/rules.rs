@@ -68,7 +68,7 @@ fn rule(owner: &str, name: &str) -> Value {
         ("/v1/insights", "group") => json!({ "enum": ["category", "payee", "none"] }),
         ("/v1/proposals", "state") => json!({ "enum": ["proposed", "countered"] }),
         ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
-        ("LetterStepRequest", "what") => json!({ "not": { "enum": ["request", "escalation"] } }),
+        ("LetterStepRequest", "what") => json!({ "not": { "enum": ["request", "escalation", "bounced"] } }),
 
         ("GrantRequest" | "PreviewRequest" | "AskRequest", "selectors" | "optional") => {
             let mut rule = list(usize::from(owner != "AskRequest"), text(&selector));

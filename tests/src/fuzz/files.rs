@@ -8,7 +8,7 @@ use allod_formats::{
         self, Archive, Format, Hints,
         mail::{Head, Provider, Survey},
     },
-    json, offer, payee,
+    json, offer, payee, reply,
 };
 use allod_node::{
     client::Client,
@@ -126,6 +126,16 @@ pub fn mail(mut bytes: &[u8]) {
     assert!(Head::parse(bytes, &Provider::of("ana@post.example", "imap.post.example")).is_sound());
     let survey = Survey::read(&mut bytes).expect("memory can be read");
     assert!(survey.senders.values().map(|sender| u64::from(sender.mails)).sum::<u64>() <= survey.mails);
+}
+
+/// A whole mail that may answer a letter. What is shown of it is short, and has no control characters.
+pub fn reply(bytes: &[u8]) {
+    let read = reply::Contents::of(bytes, &["r-12345678".to_owned()]);
+    for read in std::iter::once(read).chain(reply::receive(reply::REPLY.replay(bytes, b""))) {
+        assert!(read.text.chars().count() <= reply::TEXT_MAX && read.files.len() <= reply::FILES_MAX);
+        assert!(!read.text.contains(|letter: char| letter.is_control() && !"\n\t".contains(letter)));
+        assert!(read.files.iter().all(|file| !file.name.contains(|letter: char| letter.is_control() || letter == '/')));
+    }
 }
 
 /// What an assistant's program writes to `allod mcp`. The server ends with its input, and writes only JSON-RPC lines.

@@ -42,6 +42,7 @@ mod lending;
 mod letters;
 mod linking;
 mod mailboxes;
+mod mailed_letters;
 mod market;
 mod mirror;
 mod moving;

@@ -103,7 +103,7 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
                 by_hand: company.by_hand,
                 include: company.include,
             };
-            if letters::file_answer(session, &request, &answer, &filing).await? {
+            if letters::file_answer(session, &request, &answer, &filing, yes).await? {
                 return Ok(());
             }
             if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {

@@ -9,7 +9,14 @@ use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{letters::proceeding::LetterJson, probable::UnlinkedJson, right::RightWord};
+use super::{
+    letters::{
+        mail::{Mailing, Reply},
+        proceeding::LetterJson,
+    },
+    probable::UnlinkedJson,
+    right::RightWord,
+};
 use crate::{
     api::reply::{ToldJson, known_time},
     shards::Listed,
@@ -90,6 +97,12 @@ pub struct RequestJson {
     /// Only for a request by letter. Its state can also be `draft`, `paused` or `complained`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub letter: Option<LetterJson>,
+    /// The last letter that Allod sent, and that did not come back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sent: Option<Mailing>,
+    /// Only for a request by letter: the mails that came about it, in order of arrival. Listings leave out their texts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replies: Option<Vec<Reply>>,
     /// `waiting`, `extended`, `overdue`, `answered`, `partly`, `refused` or `withdrawn`.
     pub state: String,
     pub asked: String,
@@ -187,6 +200,8 @@ impl From<View> for RequestJson {
             answer: request.end.map(explained),
             in_doubt,
             letter: None,
+            sent: None,
+            replies: None,
         }
     }
 }

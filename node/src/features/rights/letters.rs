@@ -10,10 +10,13 @@ mod compose;
 pub mod contracts;
 mod deadlines;
 pub mod law;
+pub mod mail;
 pub mod moving;
 pub mod page;
 pub mod proceeding;
+pub mod replies;
 pub mod routes;
+pub mod sending;
 pub mod store;
 
 pub use self::deadlines::news;
@@ -46,6 +49,15 @@ allod_protocol::refusals! {
     NotPaused { id: Text } = "letter-not-paused", Conflict;
     NoExtension { id: Text } = "letter-no-extension", Conflict;
     OverAllod { id: Text } = "letter-over-allod", Usage;
+    NothingToSend { id: Text } = "letter-nothing-to-send", Conflict;
+    NoEmail { id: Text } = "letter-no-email", Usage;
+    /// `on` is the day of the earlier attempt.
+    MaybeSent { id: Text, on: Text } = "letter-maybe-sent", Conflict;
+    Changed { id: Text } = "letter-changed", Conflict;
+    TooManyMails { id: Text } = "letter-too-many-mails", Conflict;
+    NoReply { id: Text } = "letter-no-reply", NotFound;
+    NoAnswer { id: Text } = "letter-no-answer", Usage;
+    FiledAlready { id: Text } = "letter-filed-already", Conflict;
 }
 
 impl From<LetterRefusal> for allod_core::failure::Failure {

@@ -9,7 +9,7 @@ use axum::Json;
 
 use super::{
     json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
-    letters::routes as letters,
+    letters::{replies, routes as letters, sending},
     outcome, parts,
     probable::{self, GuessesJson, Sought},
 };
@@ -24,6 +24,8 @@ pub fn routes() -> Routes {
         .merge(outcome::routes())
         .merge(parts::routes())
         .merge(letters::routes())
+        .merge(sending::routes())
+        .merge(replies::routes())
 }
 
 fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> Json<SentRequestJson> {
@@ -62,7 +64,7 @@ async fn list_rights(api: Api, others: Others, parameters: Parameters) -> Reply<
 /// One request.
 #[utoipa::path(get, path = "/v1/rights/{id}", responses((status = 200, body = RequestJson)))]
 async fn show_right(api: Api, PathPart(id): PathPart) -> Reply<RequestJson> {
-    Ok(letters::find(&api, &id).await.map(Json)?)
+    Ok(Json(sending::with_outgoing(&api, letters::find(&api, &id).await?).await?))
 }
 
 /// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records about

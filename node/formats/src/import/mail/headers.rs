@@ -94,6 +94,12 @@ pub fn label(sender: &str) -> &str {
     sender.split_once('.').filter(|_| !sender.contains('@')).map_or(sender, |(label, _)| label)
 }
 
+/// Whether anybody can have a mailbox at this registered domain.
+#[must_use]
+pub fn is_provider(domain: &str) -> bool {
+    PROVIDERS.contains(label(domain)) || PROVIDERS.contains(domain)
+}
+
 /// Whether a word like "SAS" or "Newsletter" can be left out of a company's name.
 #[must_use]
 pub fn is_filler(word: &str) -> bool {
@@ -142,7 +148,7 @@ pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Prov
     let is_robot = ROBOTS.contains(local.as_str())
         || ["noreply", "donotreply", "nepasrepondre"].iter().any(|word| local.contains(word));
     let is_personal = !is_desk && !is_robot && (!is_bulk || is_discussion);
-    let at_provider = host == domain && (PROVIDERS.contains(label(domain)) || PROVIDERS.contains(domain));
+    let at_provider = host == domain && is_provider(domain);
     let own_name = name_within(&shown, domain).filter(|name| !is_personal || key(name) == key(label(domain)));
     let is_the_provider = (is_desk || is_robot) && (own_name.is_some() || shown.is_empty());
     let shown = if key(&shown).is_empty() { from.clone() } else { shown };

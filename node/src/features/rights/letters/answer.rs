@@ -44,6 +44,8 @@ use crate::{
 pub const KEPT: &str = files::ANSWER;
 /// How much of a file is searched for answers to the questions.
 const SEARCHED_BYTES: usize = 1024 * 1024;
+/// A shorter line that also stands in the request may be a heading of the answer.
+const QUOTED_MIN_BYTES: usize = 40;
 /// The most field names that are noted for one answer.
 const THINGS_MAX: usize = 100;
 /// Limits of the child process that extracts a file's text. An invalid byte grows to three bytes of output.
@@ -67,8 +69,11 @@ static PHRASES: LazyLock<Phrases> =
 /// The questions and paths of a request that a text mentions. This is a guess, and the person can correct it.
 pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
     let mut text = text.to_lowercase().replace('_', " ");
-    // A reply often quotes the request, whose own words prove nothing.
-    text = text.lines().filter(|line| !line.starts_with('>')).collect::<Vec<_>>().join(" ");
+    // A reply often quotes the request, whose own words prove nothing. Not every mail program marks a quotation.
+    let letters = proceeding.steps.iter().filter_map(|step| step.letter.as_ref());
+    let own = letters.map(|letter| letter.body.join(" ").to_lowercase()).collect::<Vec<_>>().join(" ");
+    let is_quoted = |line: &str| line.starts_with('>') || (line.len() >= QUOTED_MIN_BYTES && own.contains(line));
+    text = text.lines().filter(|line| !is_quoted(line.trim_end())).collect::<Vec<_>>().join(" ");
     let mut asked = proceeding.asked();
     asked.retain(|asked| match PHRASES.questions.get(asked) {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
@@ -81,16 +86,19 @@ pub fn steps_url(id: &str) -> Url {
     Url::new("/v1/letters").part(id).word("steps")
 }
 
-/// Notes an answer with its files. Nothing is imported unless the step itself is allowed.
+/// Notes an answer with its files, and those of its reply. Nothing is imported unless the step itself is allowed.
 pub async fn file(
     client: &Client,
     proceeding: &Proceeding,
     mut step: LetterStepRequest,
-    files: Vec<(String, Bytes)>,
+    mut files: Vec<(String, Bytes)>,
 ) -> Result<Value, ClientError> {
     let url = steps_url(&proceeding.request);
     (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
     client.post(&url, json!(step)).await?;
+    for (name, record) in proceeding.reply(&step.reply).iter().flat_map(|reply| reply.files.iter().zip(&reply.kept)) {
+        files.push((name.clone(), kept(client, record).await?.1.into()));
+    }
     let mut filing =
         Filing { client, proceeding, import: None, found: Found::default(), would_leave: false, stopped: None };
     for (name, bytes) in files {

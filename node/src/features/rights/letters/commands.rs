@@ -1,5 +1,6 @@
 //! The parts of the `rights` command that handle letters.
 
+mod mail;
 mod notices;
 
 use std::path::{Path, PathBuf};
@@ -37,6 +38,7 @@ use crate::{
 /// The actions of `rights` that exist for letters.
 #[derive(Subcommand, Debug)]
 pub enum Action {
+    Send(mail::SendArgs),
     Sent {
         #[command(flatten)]
         step: Dated,
@@ -126,6 +128,8 @@ impl LetterOptions {
 pub struct FilingOptions {
     #[arg(long)]
     file: Vec<PathBuf>,
+    #[arg(long, value_name = "ID")]
+    reply: Option<String>,
     #[arg(long, value_name = "DATE")]
     on: Option<String>,
 }
@@ -133,6 +137,7 @@ pub struct FilingOptions {
 pub async fn run(session: &Session, action: Action) -> Done {
     let lang = session.screen.lang().as_str();
     let (what, Dated { request, on }, received, by) = match action {
+        Action::Send(args) => return mail::send(session, args).await,
         Action::Remind(letter) => return follow_up(session, What::Reminder, letter, false).await,
         Action::Complain { letter, named } => return follow_up(session, What::Complaint, letter, named).await,
         Action::Moving => return notices::moving(session).await,
@@ -230,7 +235,13 @@ fn letter_of(answer: &Value) -> Done<LetterJson> {
 }
 
 fn how_to_send(view: &LetterJson) -> &'static str {
-    if view.proceeding.paper_ways(view.proceeding.newest()).is_some() { "post" } else { "send" }
+    let (proceeding, place) = (&view.proceeding, view.proceeding.newest());
+    match &proceeding.steps[place].letter {
+        _ if proceeding.paper_ways(place).is_some() => "post",
+        _ if proceeding.is_in_doubt() => "doubt",
+        Some(letter) if !letter.email.is_empty() => "mail",
+        _ => "send",
+    }
 }
 
 /// Where the newest letter is saved, and under which name. One that must be on paper is saved only as a PDF.
@@ -274,13 +285,18 @@ pub async fn file_answer(
     id: &str,
     answer: &RightAnswerRequest,
     options: &FilingOptions,
+    yes: bool,
 ) -> Done<bool> {
     let Some(view) = by_letter(session, id).await? else {
         if !options.file.is_empty() {
             return Err(CliError::usage("rights-takes-no-file", Facts::none()));
         }
-        return if options.on.is_none() { Ok(false) } else { Err(over_allod(id)) };
+        return if options.on.is_none() && options.reply.is_none() { Ok(false) } else { Err(over_allod(id)) };
     };
+    if let Some(reply) = options.reply.as_ref().and_then(|id| view.proceeding.reply(id)).filter(|one| one.may_answer())
+    {
+        mail::confirm_reply(session, &view, reply, yes).await?;
+    }
     let mut files = Vec::new();
     for path in &options.file {
         let bytes = std::fs::read(path).map_err(|error| CliError::file(path, &error))?;
@@ -297,6 +313,7 @@ pub async fn file_answer(
         ground: answer.ground.clone(),
         text: answer.text.clone(),
         told: answer.told.clone(),
+        reply: options.reply.clone().unwrap_or_default(),
         lang: session.screen.lang().as_str().to_owned(),
         ..LetterStepRequest::default()
     };
@@ -330,7 +347,18 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         }
         lines.extend(more.iter().filter(|line| !line.is_empty()).map(|line| format!("{:21}{line}", "")));
     }
+    for reply in proceeding.arrived() {
+        lines.push(String::new());
+        lines.extend(mail::lines(screen, view, reply));
+        if proceeding.is_open(reply) {
+            let facts = view.facts(lang, standing.today).text("reply", &reply.reply);
+            lines.push(format!("  {}", screen.text("letter-how-reply", &facts)));
+        }
+    }
+    lines.extend(view.is_full().then(|| screen.word("letter-replies-full")));
+    lines.extend(proceeding.replies.first().map(|_| String::new()));
     lines.push(format!("{}.", view.title(lang)));
+    lines.extend(view.mishap_note(lang));
     lines.extend(view.ending(lang));
     lines.extend(view.clock_notes(lang));
     lines.extend(view.advice(lang));
@@ -350,6 +378,8 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         _ => hows.extend(["calendar", "answer"]),
     }
     hows.extend(view.ending(lang).filter(|_| standing.state != "draft").map(|_| "ends"));
-    lines.extend(hows.iter().map(|how| view.say(lang, &format!("letter-how-{how}"), standing.today)));
+    let tried_on = proceeding.mishap().map_or(standing.today, |mailing| mailing.day());
+    let facts = view.facts(lang, standing.today).text("on", String::from(tried_on));
+    lines.extend(hows.iter().map(|how| screen.text(&format!("letter-how-{how}"), &facts)));
     screen.print(&lines.join("\n"))
 }

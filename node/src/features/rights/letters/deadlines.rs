@@ -9,6 +9,7 @@ use super::{
     compose::label,
     contracts::Medium,
     law::{LAWS, Law},
+    mail::{Kind, Match, Outcome, Reply},
     proceeding::{LetterJson, Step, What},
 };
 use crate::{
@@ -19,10 +20,13 @@ use crate::{
     },
     messages::{Facts, Lang, Messages},
     page::{
-        bdi,
+        Locale, bdi,
         news::{Item, NEAR, Rank, Reader},
     },
 };
+
+/// For how long an automatic reply is news.
+const AUTOMATIC_NEWS_DAYS: i64 = 7;
 
 impl LetterJson {
     /// A sentence about this request and a day. The terminal and the page use the same ones.
@@ -44,6 +48,8 @@ impl LetterJson {
     /// The state in one line.
     pub fn title(&self, lang: Lang) -> String {
         let id = match self.standing.state.as_str() {
+            _ if self.proceeding.is_in_doubt() => "letter-is-in-doubt".to_owned(),
+            _ if self.proceeding.mishap().is_some() => "letter-is-bounced".to_owned(),
             "waiting" | "overdue" if !self.standing.by_law => "letter-is-asked".to_owned(),
             state @ ("draft" | "paused" | "complained" | "answered" | "partly" | "withdrawn" | "cancelled") => {
                 format!("letter-is-{state}")
@@ -115,7 +121,7 @@ impl LetterJson {
                     sent.by.filter(|by| by.needs_no_letter()).map_or(id, |by| format!("letter-step-by-{}", by.word()));
                 lines.push((sent.on, Messages::of(lang).text(&id, &facts), Some(place)));
                 lines.extend(sent.received.map(|day| (day, self.say(lang, "letter-step-arrived", day), None)));
-            } else if !step.what.is_letter() && !matches!(step.what, What::Sent | What::Checked) {
+            } else if !step.what.is_letter() && !matches!(step.what, What::Sent | What::Checked | What::Bounced) {
                 lines.push((step.on, self.say(lang, &id, step.on), Some(place)));
             }
         }
@@ -157,6 +163,43 @@ impl LetterJson {
             .collect()
     }
 
+    /// Why a letter that Allod tried to send still waits.
+    pub fn mishap_note(&self, lang: Lang) -> Option<String> {
+        let mailing = self.proceeding.mishap()?;
+        let id = if mailing.outcome == Outcome::Unknown { "letter-mail-unknown" } else { "letter-mail-bounced" };
+        Some(Messages::of(lang).text(id, &self.facts(lang, mailing.day()).text("address", &mailing.to)))
+    }
+
+    /// What a reply is, and the address that it gives as its sender.
+    pub fn reply_title(&self, lang: Lang, reply: &Reply) -> String {
+        let id = match reply.kind {
+            Kind::Bounce => "letter-reply-is-bounce",
+            _ if reply.delayed => "letter-reply-is-delay",
+            Kind::Automatic => "letter-reply-is-automatic",
+            Kind::Reply => "letter-reply-is-reply",
+        };
+        Messages::of(lang).text(id, &Facts::none().text("from", &reply.from))
+    }
+
+    /// How far a reply can be trusted, and what became of it.
+    pub fn reply_notes(&self, lang: Lang, reply: &Reply) -> Vec<String> {
+        let (is_filed, is_unsure) = (self.proceeding.has_filed(reply), !reply.sure && reply.may_answer());
+        let notes = [
+            (reply.sure && reply.may_answer(), "letter-reply-sure"),
+            (is_unsure && reply.matched_by == Match::Thread, "letter-reply-unsure-thread"),
+            (is_unsure && reply.matched_by == Match::Reference, "letter-reply-unsure-reference"),
+            (reply.cut, "letter-reply-cut"),
+            (is_filed, "letter-reply-filed"),
+            (reply.aside && !is_filed, "letter-reply-aside"),
+        ];
+        notes.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| self.say(lang, id, reply.day())).collect()
+    }
+
+    /// Whether some further replies would not be kept.
+    pub fn is_full(&self) -> bool {
+        self.proceeding.replies.iter().any(|reply| !self.proceeding.has_room_for(reply))
+    }
+
     /// Which law the letters follow, and how old Allod's knowledge of it is.
     pub fn law_note(&self, lang: Lang) -> String {
         if let Some(notice) = &self.proceeding.notice {
@@ -195,12 +238,37 @@ pub fn question(lang: Lang, asked: &str) -> String {
     if messages.has(&id) { messages.word(&id) } else { label(asked, lang) }
 }
 
-/// Returns news items for the answers that companies owe and the letters that wait, the nearest first.
+/// The news of the most telling reply that the person has not dealt with.
+fn reply_news(locale: &Locale, view: &LetterJson) -> Option<Item> {
+    let (proceeding, lang) = (&view.proceeding, locale.lang());
+    // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
+    let is_news = |reply: &&Reply| {
+        let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
+        proceeding.is_open(reply) && (reply.kind == Kind::Reply || is_fresh)
+    };
+    let open = proceeding.arrived().into_iter().filter(is_news);
+    let reply = open.max_by_key(|reply| (reply.kind == Kind::Reply, reply.sure))?;
+    let id = match reply.kind {
+        _ if !reply.sure => "letter-news-unsure",
+        Kind::Reply => "letter-news-reply",
+        _ => "letter-news-automatic",
+    };
+    let line = if view.standing.next == "remind" { "letter-news-running" } else { "letter-news-read" };
+    let (title, line) = (view.say(lang, id, reply.day()), view.say(lang, line, reply.day()));
+    let rank = if reply.kind == Kind::Reply { Rank::Waits } else { Rank::NewCompany };
+    let link = format!("{}#replies", path(&proceeding.request));
+    let item = Item::new(rank, maud::html! { (title) }, link, maud::html! { (line) });
+    Some(if reply.kind == Kind::Reply { item.notice(title, line) } else { item })
+}
+
+/// Returns news items for replies, for the answers that companies owe and for the letters that wait.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut requests: Vec<RequestJson> = reader.all(&Url::new("/v1/rights").with("direction", "out")).await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on.clone()));
     let (locale, now) = (&reader.locale, now());
-    let is_unsent = |request: &RequestJson| request.next.as_ref().is_some_and(|next| next.what == "send");
+    let is_unsent = |request: &RequestJson| {
+        request.letter.as_ref().is_some_and(|view| view.standing.next == "send" && view.proceeding.mishap().is_none())
+    };
     let unsent: Vec<&RequestJson> = requests.iter().filter(|request| is_unsent(request)).collect();
     // Several drafts share one line, so that they do not bury the news.
     let drafts = (unsent.len() > 1).then(|| {
@@ -221,6 +289,11 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ => Rank::Due,
         };
         let title = crate::features::rights::shown::standing(locale, request);
+        if let Some(note) = letter.and_then(|letter| letter.mishap_note(locale.lang())) {
+            let item =
+                Item::new(Rank::Overdue, maud::html! { (title) }, path(&request.request), maud::html! { (note) });
+            return Some(item.notice(title, locale.text("letter-next-send", [])));
+        }
         let line = letter.filter(|_| is_late || next.what != "remind").and_then(|letter| letter.advice(locale.lang()));
         let line = line.unwrap_or_else(|| locale.text("page-notice-no-answer", []));
         let item = Item::new(rank, maud::html! { (title) }, path(&request.request), maud::html! { (line) });
@@ -232,10 +305,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ => item,
         })
     };
-    Ok(requests
-        .iter()
-        .filter(|request| unsent.len() < 2 || !is_unsent(request))
-        .filter_map(item)
-        .chain(drafts)
-        .collect())
+    let news = |request: &RequestJson| {
+        let own = item(request).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        match request.letter.as_ref().and_then(|view| reply_news(locale, view)) {
+            // "No answer yet" would be untrue beside a reply. A late answer stays in sight whatever mail comes.
+            Some(reply) if reply.rank == Rank::Waits => [Some(reply), own.filter(|own| own.rank != Rank::Due)],
+            reply => [own, reply],
+        }
+    };
+    Ok(requests.iter().flat_map(news).flatten().chain(drafts).collect())
 }

@@ -437,3 +437,84 @@ letter-move-title = { $count ->
     [1] Your new address is saved, and in a letter to one company
    *[other] Your new address is saved, and in letters to { $count } companies
  }
+
+## Errors of sending and of replies.
+
+letter-nothing-to-send = No letter of this request waits to be sent.
+    .try = allod rights show { $id }
+letter-no-email = This letter can't go by email: it must be on paper, or it has no email address that Allod can use.
+    .try = save it and send it yourself: allod rights show { $id } --to letter.pdf
+letter-maybe-sent = Allod tried to send this letter before, and can't tell whether it left. Nothing was sent now.
+    .try = allod rights send { $id } --again (or, if it arrived: allod rights sent { $id } --by email --on { $on })
+letter-changed = Since you were shown the letter, it or its recipient changed, or Allod tried to send it. Nothing was sent now.
+    .try = allod rights send { $id }
+letter-too-many-mails = Allod has sent as many emails for this request as it keeps track of.
+    .try = save the letter and send it yourself: allod rights show { $id } --to letter.eml
+letter-no-reply = This request has no such reply.
+    .try = allod rights show { $id }
+letter-no-answer = That mail is a mail server's report, so it can't be noted as an answer.
+    .try = allod rights show { $id }
+letter-filed-already = You have noted this reply already.
+    .try = allod rights show { $id }
+
+## Sending through the mailbox.
+
+help-rights-send = Shows the letter that waits, and sends it from your mailbox
+help-rights-send-from = The mailbox that sends, if you have several
+help-rights-send-again = Sends it even though it may have left before
+help-rights-answer-reply = The reply that is the answer, as rights show names it; its files are brought in
+letter-how-mail = Nothing is sent yet. To send it from your mailbox: allod rights send { $id }
+    If you send it yourself: allod rights sent { $id } --by email (or post, or form)
+letter-how-doubt = To send it again: allod rights send { $id } --again
+    If it arrived: allod rights sent { $id } --by email --on { $on }
+letter-how-replies = Allod looks for the reply in your mailbox. To see what came: allod rights show { $id }
+letter-how-reply = If this is the answer: allod rights answer { $id } done --reply { $reply }
+letter-mail-encloses = This copy goes with it, in a PDF:
+letter-mail-goes = This email goes to { $to }, from { $from }.
+letter-mail-which = This email goes to { $to }. From which mailbox?
+letter-mail-ask = Send it to { $to } now?
+letter-mail-ask-again = Send it to { $to } again? It may then arrive twice.
+letter-mail-do = Send this letter
+letter-mail-do-again = Send it again, even if it arrives twice
+letter-mail-yourself = Change it, or send it yourself
+letter-mail-connect = Connect your mailbox, and Allod can send it and find the reply
+letter-mail-sent = Your letter went to { $to }. A copy is in your Sent folder.
+letter-mail-sent-no-copy = Your letter went to { $to }. Allod keeps it, but could not put a copy in your Sent folder.
+letter-is-in-doubt = Your letter to { $peer } may not have left
+letter-is-bounced = Your letter to { $peer } came back
+letter-mail-unknown = On { $day }, Allod began to send it to { $address }, and got no confirmation. It counts as not sent, and goes again only if you say so.
+letter-mail-bounced = Your email of { $day } could not be delivered to { $address }, so it counts as not sent. Check the address, or send it another way.
+letter-mail-it-left = I know that it arrived
+letter-mail-correct = Correct the address of { $peer }
+
+## Replies.
+
+letter-replies = What came to your mailbox
+letter-replies-full = Allod keeps only a few replies to one request. Look in your mailbox for later ones.
+letter-reply-is-reply = A reply{ $has-from ->
+    [yes] { " " }from { $from }
+   *[no] { "" }
+ }
+letter-reply-is-automatic = An automatic reply{ $has-from ->
+    [yes] { " " }from { $from }
+   *[no] { "" }
+ }
+letter-reply-is-bounce = A mail server says that it could not deliver your letter
+letter-reply-is-delay = A mail server says that it is still trying to deliver your letter
+letter-reply-sure = Your mail provider confirms that it comes from where your letter went.
+letter-reply-unsure-thread = It replies to your email, but nothing confirms that { $peer } wrote it.
+letter-reply-unsure-reference = It quotes your reference, but nothing confirms that { $peer } wrote it. Check before you send papers or open its files.
+letter-reply-cut = Allod could not keep all of it. The whole mail is in your mailbox.
+letter-reply-filed = You noted it as an answer.
+letter-reply-aside = You said that it is no answer.
+letter-reply-files = Its files: { $files }
+letter-reply-read = What it says
+letter-reply-ask = Note this mail as the answer, and bring in its files?
+letter-reply-what = Is this the answer? Nothing changes until you say so.
+letter-reply-what-files = Is this the answer? If you note it as one, Allod brings its files into your data.
+letter-reply-do-aside = This is no answer
+letter-news-reply = { $peer } replied to your letter
+letter-news-automatic = { $peer } sent an automatic reply
+letter-news-unsure = A mail came about your letter to { $peer }
+letter-news-running = It came on { $day }. The deadline stands until you say that it is the answer.
+letter-news-read = It came on { $day }. Read it, and say whether it is an answer.

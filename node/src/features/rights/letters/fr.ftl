@@ -437,3 +437,84 @@ letter-move-title = { $count ->
     [1] Votre nouvelle adresse est enregistrée, et une lettre l’annonce
    *[other] Votre nouvelle adresse est enregistrée, et { $count } lettres l’annoncent
  }
+
+## Errors of sending and of replies.
+
+letter-nothing-to-send = Aucune lettre de cette demande n’attend d’être envoyée.
+    .try = allod rights show { $id }
+letter-no-email = Cette lettre ne peut pas partir par e-mail : elle doit être sur papier, ou n’a pas d’adresse e-mail qu’Allod puisse utiliser.
+    .try = enregistrez-la et envoyez-la vous-même : allod rights show { $id } --to lettre.pdf
+letter-maybe-sent = Allod a déjà essayé d’envoyer cette lettre, et ne sait pas si elle est partie. Rien n’a été envoyé cette fois.
+    .try = allod rights send { $id } --again (ou, si elle est arrivée : allod rights sent { $id } --by email --on { $on })
+letter-changed = Depuis que vous avez vu la lettre, elle ou son destinataire a changé, ou Allod a essayé de l’envoyer. Rien n’a été envoyé cette fois.
+    .try = allod rights send { $id }
+letter-too-many-mails = Allod a envoyé pour cette demande autant d’e-mails qu’il peut en suivre.
+    .try = enregistrez la lettre et envoyez-la vous-même : allod rights show { $id } --to lettre.eml
+letter-no-reply = Cette demande n’a pas reçu cette réponse.
+    .try = allod rights show { $id }
+letter-no-answer = Ce message est un avis d’un serveur de messagerie, et ne peut donc pas être noté comme réponse.
+    .try = allod rights show { $id }
+letter-filed-already = Vous avez déjà noté cette réponse.
+    .try = allod rights show { $id }
+
+## Sending through the mailbox.
+
+help-rights-send = Montre la lettre en attente, et l’envoie depuis votre boîte mail
+help-rights-send-from = La boîte mail qui envoie, si vous en avez plusieurs
+help-rights-send-again = L’envoie même si elle est peut-être déjà partie
+help-rights-answer-reply = Le message qui est la réponse, tel que rights show le nomme ; ses fichiers sont ajoutés
+letter-how-mail = Rien n’est encore parti. Pour l’envoyer depuis votre boîte mail : allod rights send { $id }
+    Si vous l’envoyez vous-même : allod rights sent { $id } --by email (ou post, ou form)
+letter-how-doubt = Pour l’envoyer de nouveau : allod rights send { $id } --again
+    Si elle est arrivée : allod rights sent { $id } --by email --on { $on }
+letter-how-replies = Allod guette la réponse dans votre boîte mail. Pour voir ce qui est arrivé : allod rights show { $id }
+letter-how-reply = Si c’est la réponse : allod rights answer { $id } done --reply { $reply }
+letter-mail-encloses = Cette copie l’accompagne, dans un PDF :
+letter-mail-goes = Cet e-mail part à { $to }, depuis { $from }.
+letter-mail-which = Cet e-mail part à { $to }. Depuis quelle boîte mail ?
+letter-mail-ask = L’envoyer à { $to } maintenant ?
+letter-mail-ask-again = L’envoyer de nouveau à { $to } ? Elle arrivera peut-être deux fois.
+letter-mail-do = Envoyer cette lettre
+letter-mail-do-again = La renvoyer, même si elle arrive deux fois
+letter-mail-yourself = La modifier, ou l’envoyer vous-même
+letter-mail-connect = Reliez votre boîte mail, et Allod pourra l’envoyer et trouver la réponse
+letter-mail-sent = Votre lettre est partie à { $to }. Une copie est dans vos messages envoyés.
+letter-mail-sent-no-copy = Votre lettre est partie à { $to }. Allod la garde, mais n’a pas pu en mettre une copie dans vos messages envoyés.
+letter-is-in-doubt = Votre lettre à { $peer } n’est peut-être pas partie
+letter-is-bounced = Votre lettre à { $peer } est revenue
+letter-mail-unknown = Le { $day }, Allod a commencé à l’envoyer à { $address }, sans recevoir de confirmation. Elle compte comme non envoyée, et ne repart que si vous le demandez.
+letter-mail-bounced = Votre e-mail du { $day } n’a pas pu être remis à { $address }, et compte donc comme non envoyé. Vérifiez l’adresse, ou envoyez la lettre autrement.
+letter-mail-it-left = Je sais qu’elle est arrivée
+letter-mail-correct = Corriger l’adresse de { $peer }
+
+## Replies.
+
+letter-replies = Ce qui est arrivé dans votre boîte mail
+letter-replies-full = Allod ne garde que quelques réponses par demande. Cherchez les suivantes dans votre boîte mail.
+letter-reply-is-reply = Une réponse{ $has-from ->
+    [yes] { " " }de { $from }
+   *[no] { "" }
+ }
+letter-reply-is-automatic = Une réponse automatique{ $has-from ->
+    [yes] { " " }de { $from }
+   *[no] { "" }
+ }
+letter-reply-is-bounce = Un serveur de messagerie dit n’avoir pas pu remettre votre lettre
+letter-reply-is-delay = Un serveur de messagerie dit qu’il essaie encore de remettre votre lettre
+letter-reply-sure = Votre messagerie confirme qu’elle vient de là où votre lettre est partie.
+letter-reply-unsure-thread = Elle répond à votre e-mail, mais rien ne confirme qu’elle vient de { $peer }.
+letter-reply-unsure-reference = Elle cite votre référence, mais rien ne confirme qu’elle vient de { $peer }. Vérifiez avant d’envoyer des papiers ou d’ouvrir ses fichiers.
+letter-reply-cut = Allod n’a pas pu tout garder. Le message entier est dans votre boîte mail.
+letter-reply-filed = Vous l’avez notée comme réponse.
+letter-reply-aside = Vous avez dit que ce n’est pas la réponse.
+letter-reply-files = Ses fichiers : { $files }
+letter-reply-read = Ce que dit le message
+letter-reply-ask = Noter ce message comme la réponse, et ajouter ses fichiers ?
+letter-reply-what = Est-ce la réponse ? Rien ne change tant que vous ne le dites pas.
+letter-reply-what-files = Est-ce la réponse ? Si vous la notez comme telle, Allod ajoute ses fichiers à vos données.
+letter-reply-do-aside = Ce n’est pas la réponse
+letter-news-reply = { $peer } a répondu à votre lettre
+letter-news-automatic = { $peer } a envoyé une réponse automatique
+letter-news-unsure = Un message est arrivé au sujet de votre lettre à { $peer }
+letter-news-running = Le message date du { $day }. Le délai court tant que vous ne dites pas que c’est la réponse.
+letter-news-read = Le message date du { $day }. Lisez-le, et dites si c’est une réponse.

@@ -1,6 +1,7 @@
 //! Screen that shows the progress of a request by letter, and files its answer.
 
 pub mod choosing;
+mod mail;
 pub mod moving;
 mod notice;
 mod writing;
@@ -34,6 +35,7 @@ const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 
 pub fn routes() -> Router<Page> {
     writing::routes()
+        .merge(mail::routes())
         .route(notice::PATH, post(notice::send))
         .route("/requests/{id}/step", post(step))
         .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
@@ -70,7 +72,13 @@ async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
     let before = if step.what == What::Sent { sending.as_str() } else { &home };
     context.try_post(&steps_url(&id), json!(step)).await.map_err(|error| context.refused(before, &error))?;
-    Ok(go(if step.what.is_letter() { sending.as_str() } else { &home }))
+    if !step.what.is_letter() {
+        return Ok(go(&home));
+    }
+    let view = load(&context, &id).await?;
+    let is_mailed = sent.one("by") == "email" && view.outgoing.is_some_and(|outgoing| !outgoing.from.is_empty());
+    let letter = format!("{home}/letter/{}", view.proceeding.newest());
+    Ok(go(if is_mailed { &letter } else { sending.as_str() }))
 }
 
 async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipart) -> Shown {
@@ -130,6 +138,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let content = html! {
         (back("/requests", locale.word("page-requests")))
         div.top { h1 { (title) } p.lead { (view.subject(lang)) } }
+        (mail::mishap(context, view))
         (ending(context, view))
         @if is_compared { (compared(context, view)) }
         ol.way {
@@ -163,6 +172,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
                 a href={ (home) "/sent" } { (say("letter-do-dates")) }
             }
         }
+        (mail::replies(context, view))
         @if !standing.next.is_empty() {
             section.part { h2 { (say("letter-did-it-answer")) } (answer_form(context, view)) }
             @if state == "paused" {
@@ -290,9 +300,13 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     }
 }
 
+/// What an answer can be.
+fn outcomes(view: &LetterJson) -> impl Iterator<Item = &'static str> {
+    ["answered", "partly", "refused"].into_iter().chain(view.standing.extendable_to.map(|_| "extended"))
+}
+
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
     let (locale, today) = (&context.locale, String::from(view.standing.today));
-    let outcomes = ["answered", "partly", "refused"].into_iter().chain(view.standing.extendable_to.map(|_| "extended"));
     html! {
         form.part method="post" enctype="multipart/form-data"
             action=(context.to(&format!("{}/answer", path(&view.proceeding.request))))
@@ -304,7 +318,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
             (Field { name: "on", label: locale.word("letter-answer-on"), kind: "date", complete: "off", value: &today })
             (Field::text("ground", hinted(context, "letter-answer-ground"), ""))
             div.actions {
-                @for what in outcomes {
+                @for what in outcomes(view) {
                     button.second name="what" value=(what) { (locale.word(&format!("letter-it-{what}"))) }
                 }
             }

@@ -13,6 +13,7 @@ use super::{
     calendar::{Day, Period},
     contracts::{Medium, Notice},
     law::{Clock, LAWS, Law, family},
+    mail::{Mailing, Reply},
     moving::{Move, Role},
 };
 use crate::{
@@ -48,6 +49,12 @@ pub struct Proceeding {
     #[serde(default)]
     pub moving: Option<Move>,
     pub steps: Vec<Step>,
+    /// The attempts to send its letters through the person's mailbox.
+    #[serde(default)]
+    pub mailings: Vec<Mailing>,
+    /// The mails that came about it, in the order in which Allod found them.
+    #[serde(default)]
+    pub replies: Vec<Reply>,
 }
 
 /// What happened. The first four are letters that were written; an `escalation` is a complaint to the company itself.
@@ -70,6 +77,8 @@ pub enum What {
     /// The person said which questions the answers cover, or when a cancelled contract ends.
     Checked,
     Withdrawn,
+    /// The mail with the newest letter came back, so that letter is not sent after all.
+    Bounced,
 }
 
 impl What {
@@ -109,6 +118,8 @@ pub struct Step {
     pub text: String,
     pub told: Vec<String>,
     pub found: Found,
+    /// The reply that the person filed as this answer.
+    pub reply: String,
 }
 
 /// What an answer brought.
@@ -260,11 +271,14 @@ impl Proceeding {
     /// The letters that went out. A second `Sent` for the same letter corrects the first.
     pub fn posted(&self) -> Vec<Posted<'_>> {
         let letters = self.steps.iter().enumerate().filter(|(_, step)| step.what.is_letter());
-        let posted = letters.filter_map(|(place, written)| {
-            let after = self.steps[place + 1..].iter().take_while(|step| !step.what.is_letter());
-            Some(Posted { place, written, sent: after.filter(|step| step.what == What::Sent).last()? })
-        });
-        posted.collect()
+        letters.filter_map(|(place, written)| Some(Posted { place, written, sent: self.sent(place)? })).collect()
+    }
+
+    /// The step that says how the letter at this index went out, unless it came back since.
+    pub fn sent(&self, place: usize) -> Option<&Step> {
+        let after = self.steps[place + 1..].iter().take_while(|step| !step.what.is_letter());
+        let last = after.filter(|step| matches!(step.what, What::Sent | What::Bounced)).last();
+        last.filter(|step| step.what == What::Sent)
     }
 
     pub fn last_posted(&self, what: What) -> Option<Posted<'_>> {
@@ -373,7 +387,7 @@ impl Proceeding {
         match self.steps.last().map(|step| step.what) {
             Some(What::Withdrawn) => (state, next) = ("withdrawn".to_owned(), None),
             Some(What::Complaint) => next = Some(("send", &self.authority, today)),
-            Some(what) if what.is_letter() => next = Some(("send", &self.who, today)),
+            _ if self.is_unsent() => next = Some(("send", &self.who, today)),
             _ => {}
         }
         let checked = &self.steps[self.steps.iter().rposition(|step| step.what == What::Checked).unwrap_or(0)..];
@@ -414,8 +428,8 @@ impl Proceeding {
             What::Resumed => paused_since,
             _ => self.posted().first().map(|first| first.sent.on),
         };
-        let is_explained =
-            !(step.ground.trim().is_empty() && step.text.trim().is_empty() && step.found.files.is_empty());
+        let is_explained = !step.found.files.is_empty()
+            || [&step.ground, &step.text, &step.reply].iter().any(|words| !words.trim().is_empty());
         let refusal = match (step.what, standing.state.as_str()) {
             (_, "withdrawn") => return Err(Refusal::CaseIsOver { id, verb: "rights".to_owned() }.into()),
             _ if step.on > today || step.received > Some(today) => LetterRefusal::Future {},
@@ -463,6 +477,8 @@ pub struct LetterStepRequest {
     pub text: String,
     pub told: Vec<String>,
     pub found: Found,
+    /// The reply that this answer is. Its day is the default for `on`.
+    pub reply: String,
     /// The authority may tell the company who complains.
     pub named: bool,
     /// The language in which the days are typed.
@@ -477,4 +493,18 @@ pub struct LetterJson {
     pub standing: Standing,
     /// The request itself went over Allod. A reminder or a complaint about it is written, but not stored.
     pub over_allod: bool,
+    /// Where one request is shown: the mail that Allod can send, if a letter waits and has an email address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outgoing: Option<Outgoing>,
+}
+
+/// A mail that waits for the person's yes.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[schema(as = LetterOutgoing)]
+pub struct Outgoing {
+    /// The mailboxes that can send it.
+    pub from: Vec<String>,
+    pub to: String,
+    /// A hash of its text, its recipient and the earlier attempts.
+    pub fingerprint: String,
 }

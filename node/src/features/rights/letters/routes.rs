@@ -20,9 +20,10 @@ use super::{
     compose::{Composer, Correction},
     contracts::{Medium, Notice},
     law::Law,
+    mail::{self, Outcome},
     moving::{Move, Role},
     proceeding::{Found, LetterJson, LetterStepRequest, Proceeding, Step, What},
-    store,
+    store::{self, Writing},
 };
 use crate::{
     api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, internal, known_time, routes},
@@ -81,15 +82,11 @@ pub struct NewLetterRequest {
     request: Option<String>,
 }
 
-/// Lock held from reading a request to storing its next step, so that two steps can't get the same index.
-#[derive(Default)]
-struct Writing(tokio::sync::Mutex<()>);
-
-fn today(api: &Api) -> Day {
+pub(super) fn today(api: &Api) -> Day {
     Day::of(api.node().clock().now().wall)
 }
 
-fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
+pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
     unaddress_draft(&mut proceeding);
     let (standing, sent) = (proceeding.standing(today), proceeding.last_posted(What::Request).map(|first| first.sent));
     let explained = |step: &Step| ExplanationJson {
@@ -120,7 +117,9 @@ fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> Reques
             records: proceeding.answer().map(|answer| answer.found.records),
             ..Default::default()
         },
-        letter: Some(LetterJson { proceeding, standing, over_allod }),
+        sent: proceeding.mailings.iter().rfind(|mailing| mailing.outcome == Outcome::Sent).cloned(),
+        replies: Some(proceeding.arrived().into_iter().cloned().collect()),
+        letter: Some(LetterJson { proceeding, standing, over_allod, outgoing: None }),
     }
 }
 
@@ -157,6 +156,7 @@ pub async fn list(api: &Api, ours: Option<bool>, page: Page) -> Result<Items<Req
     let mut all = Items::<RequestJson>::of(others).items;
     for mut proceeding in letters {
         proceeding.steps.iter_mut().for_each(|step| step.letter = None);
+        proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
         all.push(described(proceeding, today(api), false));
     }
     all.sort_by(|one, other| one.asked.cmp(&other.asked));
@@ -194,7 +194,7 @@ async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), F
 }
 
 /// The company with the addresses that serve for the letter at this index.
-fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
+pub(super) fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
     match (proceeding.family(), proceeding.paper_ways(place)) {
         ("data", _) => company,
         (_, None) => company.for_a_contract(),
@@ -250,6 +250,8 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
         notice,
         moving,
         steps: Vec::new(),
+        mailings: Vec::new(),
+        replies: Vec::new(),
     };
     let company = recipient(company.who, &proceeding, 0);
     if by.is_none() && (proceeding.has_values() || return_address) {
@@ -348,9 +350,23 @@ async fn add_letter_step(
     PathPart(id): PathPart,
     Body(new): Body<LetterStepRequest>,
 ) -> Reply<SentRequestJson> {
-    let LetterStepRequest { what, on, received, ends, by, ground, text, told, mut found, named, lang, dry_run } = new;
+    let LetterStepRequest {
+        what,
+        on,
+        received,
+        ends,
+        by,
+        ground,
+        text,
+        told,
+        mut found,
+        reply: filed,
+        named,
+        lang,
+        dry_run,
+    } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
-    if matches!(what, What::Request | What::Escalation) {
+    if matches!(what, What::Request | What::Escalation | What::Bounced) {
         return Err(bad_parameter("what", "is not a step that can be added").into());
     }
     let (lang, today, writing) = (Lang::of_locale(&lang), today(&api), api.kept::<Writing>());
@@ -363,16 +379,23 @@ async fn add_letter_step(
     };
     // A proof of delivery arrives days later, and is merged with the details noted before.
     if let Some(Step { on: sent_on, received: came, by: way, .. }) =
-        proceeding.steps[proceeding.newest()..].iter().rfind(|step| what == What::Sent && step.what == What::Sent)
+        proceeding.sent(proceeding.newest()).filter(|_| what == What::Sent)
     {
         (on, received, by) = (on.or(Some(*sent_on)), received.or(*came), by.or(*way));
+    }
+    if !filed.is_empty() {
+        let reply = reply_to_file(&proceeding, &filed, what)?;
+        // The provider's clock and the day that the person noted may both be a little off.
+        let sent_on = proceeding.posted().first().map(|first| first.sent.on);
+        on = on.or(Some(reply.day().min(today)).max(sent_on));
+        found.covers.extend(answer::covered(&proceeding, &reply.text).into_iter().filter(|_| what.is_answer()));
     }
     if what.is_answer() {
         found.covers.extend(answer::covered(&proceeding, &text));
     }
     let on = on.or(received).unwrap_or(today);
     let ends = typed_day(&ends, lang)?;
-    let mut step = Step { what, on, received, ends, by, ground, text, told, found, ..Step::default() };
+    let mut step = Step { what, on, received, ends, by, ground, text, told, found, reply: filed, ..Step::default() };
     match proceeding.allows(&step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
         Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
@@ -400,6 +423,20 @@ async fn add_letter_step(
         store::append(&api, &proceeding).await?;
     }
     reply(described(proceeding, today, over_allod))
+}
+
+fn reply_to_file<'p>(proceeding: &'p Proceeding, reply: &str, what: What) -> Result<&'p mail::Reply, LetterRefusal> {
+    let id = proceeding.reference();
+    match proceeding.reply(reply) {
+        None => Err(LetterRefusal::NoReply { id }),
+        Some(reply) if !reply.may_answer() || !(what.is_answer() || what == What::Extended) => {
+            Err(LetterRefusal::NoAnswer { id })
+        }
+        Some(_) if proceeding.steps.last().is_some_and(|last| last.reply == reply && last.what == what) => {
+            Err(LetterRefusal::FiledAlready { id })
+        }
+        Some(reply) => Ok(reply),
+    }
 }
 
 fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
@@ -442,6 +479,8 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceedi
         notice: None,
         moving: None,
         steps,
+        mailings: Vec::new(),
+        replies: Vec::new(),
     };
     proceeding.authority = Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
     Ok(proceeding)

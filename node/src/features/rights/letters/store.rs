@@ -23,6 +23,10 @@ use crate::{
     features::records::sender::{fields, name, written},
 };
 
+/// Lock held from reading a request to storing what is new, so that two steps or replies can't get the same index.
+#[derive(Default)]
+pub struct Writing(pub tokio::sync::Mutex<()>);
+
 /// The address before the street last changed, as one line.
 pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
     let (mut parts, mut halfway) = (Vec::new(), None);
@@ -76,19 +80,27 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Fai
 
 /// Stores a new request durably.
 pub async fn add(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
-    write(api, proceeding, "", &serde_json::json!(proceeding)).await
+    let mut leaves = Vec::new();
+    flatten("", &serde_json::json!(proceeding), &mut leaves);
+    set(api, proceeding, leaves).await
 }
 
 /// Stores the newest step durably.
 pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
-    let last = proceeding.steps.len() - 1;
-    write(api, proceeding, &format!("steps.{last}."), &serde_json::json!(proceeding.steps[last])).await
+    write(api, proceeding, &[("steps", proceeding.steps.len() - 1)]).await
 }
 
-async fn write(api: &Api, proceeding: &Proceeding, prefix: &str, part: &Json) -> Result<(), Failure> {
-    let (record, mut leaves) = (format!("request/{}", proceeding.request), Vec::new());
-    flatten(prefix, part, &mut leaves);
-    let mut items = Vec::new();
+/// Stores items of a request's lists durably, all or none. Each is named by its list and its index.
+pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Result<(), Failure> {
+    let (whole, mut leaves) = (serde_json::json!(proceeding), Vec::new());
+    for (list, place) in items {
+        flatten(&format!("{list}.{place}."), &whole[list][place], &mut leaves);
+    }
+    set(api, proceeding, leaves).await
+}
+
+async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Result<(), Failure> {
+    let (record, mut items) = (format!("request/{}", proceeding.request), Vec::new());
     for (name, leaf) in leaves {
         let at = format!("{record}/{name}");
         let value = json::untyped_scalar(&leaf)

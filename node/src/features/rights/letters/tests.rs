@@ -228,6 +228,23 @@ fn day(text: &str) -> Day {
     Day::parse(text).unwrap()
 }
 
+#[test]
+fn a_bounce_undoes_only_a_fresh_email_that_nothing_else_bears_out() {
+    use super::{contracts::Medium, mail::Mailing};
+
+    let mailing = Mailing { at: "2027-03-01T12:00:00.000Z".to_owned(), ..Mailing::default() };
+    let mailed = Proceeding { mailings: vec![mailing.clone()], ..sent(Law::Eu, RightWord::Access, "2027-03-01") };
+    let after = |next: Step| Proceeding { steps: [mailed.steps.clone(), vec![next]].concat(), ..mailed.clone() };
+    assert!(mailed.is_undone_by(&mailing, day("2027-03-06")));
+    assert!(!mailed.is_undone_by(&mailing, day("2027-03-29")), "the company could reset its deadline");
+    let posted = Step { by: Some(Medium::Post), ..step(What::Sent, "2027-03-02") };
+    for next in [posted, step(What::Partly, "2027-03-02")] {
+        assert!(!after(next).is_undone_by(&mailing, day("2027-03-03")));
+    }
+    let standing = after(step(What::Bounced, "2027-03-02")).standing(day("2027-05-01"));
+    assert_eq!([standing.state, standing.next], ["draft", "send"]);
+}
+
 fn step(what: What, on: &str) -> Step {
     Step { what, on: day(on), ground: "a reason".to_owned(), ..Step::default() }
 }
@@ -249,5 +266,7 @@ fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
         notice: None,
         moving: None,
         steps,
+        mailings: Vec::new(),
+        replies: Vec::new(),
     }
 }

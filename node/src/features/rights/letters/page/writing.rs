@@ -4,7 +4,7 @@ use axum::{Router, response::Response};
 use maud::{Markup, Render, html};
 use serde_json::json;
 
-use super::{hinted, load, step_of};
+use super::{hinted, load, mail, step_of};
 use crate::{
     features::rights::{
         json::RequestJson,
@@ -46,21 +46,34 @@ async fn read(context: PageContext, named: String, wanted: Sent) -> Shown {
 pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
     let (proceeding, locale) = (&view.proceeding, &context.locale);
     let (home, step) = (path(&proceeding.request), &proceeding.steps[place]);
+    let sendable = view.outgoing.as_ref().filter(|outgoing| !outgoing.from.is_empty());
+    let by_hand = html! {
+        form.stack.unprinted action={ (home) "/sent" } {
+            @if sendable.is_none() { (cautions(context, view, step)) }
+            (ways(context, view, step))
+            div.actions {
+                button { (locale.word("letter-get-ready")) }
+                @match step.what {
+                    What::Request => {
+                        a href={ "/requests/new?draft=" (proceeding.request) } { (locale.word("letter-change")) }
+                    }
+                    What::Reminder => {
+                        a href={ (home) "/write?what=reminder" } { (locale.word("letter-change")) }
+                    }
+                    _ => { a href={ (home) "/write?what=complaint" } { (locale.word("letter-change")) } }
+                }
+            }
+        }
+    };
     let below = html! {
         @if view.standing.next == "send" && place == proceeding.newest() {
-            form.stack.unprinted action={ (home) "/sent" } {
-                (ways(context, view, step))
-                div.actions {
-                    button { (locale.word("letter-get-ready")) }
-                    @match step.what {
-                        What::Request => {
-                            a href={ "/requests/new?draft=" (proceeding.request) } { (locale.word("letter-change")) }
-                        }
-                        What::Reminder => {
-                            a href={ (home) "/write?what=reminder" } { (locale.word("letter-change")) }
-                        }
-                        _ => { a href={ (home) "/write?what=complaint" } { (locale.word("letter-change")) } }
-                    }
+            @if let Some(outgoing) = sendable {
+                (mail::send_form(context, view, outgoing, &cautions(context, view, step)))
+                details.unprinted { summary { (locale.word("letter-mail-yourself")) } div.opened { (by_hand) } }
+            } @else {
+                (by_hand)
+                @if view.outgoing.is_some() {
+                    p.unprinted { a href="/mail" { (locale.word("letter-mail-connect")) } }
                 }
             }
             @if place == 0 {
@@ -110,6 +123,7 @@ async fn preview(context: PageContext, id: String, sent: Sent) -> Shown {
             action=(if view.over_allod { again.clone() } else { context.to(&format!("{home}/step")) })
         {
             @for name in ["what", "text", "named"] { input type="hidden" name=(name) value=(sent.one(name)); }
+            (cautions(&context, &view, step))
             (ways(&context, &view, step))
             div.actions {
                 @if view.over_allod {
@@ -145,6 +159,8 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
                 ))
             }
         }
+        @if place == proceeding.newest() { (mail::mishap(context, view)) }
+        @if view.standing.state == "draft" { (mail::replies(context, view)) }
         (letter.markup())
         p.soft.unprinted { (view.law_note(lang)) }
         @if !missing.is_empty() {
@@ -153,7 +169,9 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
         @if !enclosed.is_empty() {
             section.part.unprinted {
                 h2 { (locale.say("letter-enclosed", [("count", enclosed.len().into())])) }
-                @for copy in &enclosed { details { summary { (copy.subject) } (copy.markup()) } }
+                @for copy in &enclosed {
+                    details open[view.outgoing.is_some()] { summary { (copy.subject) } (copy.markup()) }
+                }
             }
         }
         (below)
@@ -161,7 +179,17 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
     context.question(Tab::Companies, &title, &content)
 }
 
-/// Renders the letter's warnings, and a choice for each known way to send it.
+/// Renders what the person must know before the letter goes out.
+fn cautions(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
+    let (lang, notice) =
+        (context.locale.lang(), view.proceeding.notice.as_ref().filter(|_| step.what == What::Request));
+    html! {
+        @if let Some(notice) = notice { p { (notice.rule_note(lang)) } }
+        @for warning in view.warnings(lang, step) { p.note { (warning) } }
+    }
+}
+
+/// Renders a choice for each known way to send the letter.
 fn ways(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
     let (locale, email) = (&context.locale, step.letter.as_ref().map_or("", |letter| &letter.email));
     let mut ways = vec![("email", email), ("post", &step.address), ("form", &step.web)];
@@ -173,10 +201,7 @@ fn ways(context: &PageContext, view: &LetterJson, step: &Step) -> Markup {
     if let Some(paper) = paper {
         ways = paper.iter().map(|by| (by.word(), step.address.as_str())).collect();
     }
-    let notice = view.proceeding.notice.as_ref().filter(|_| step.what == What::Request);
     html! {
-        @if let Some(notice) = notice { p { (notice.rule_note(locale.lang())) } }
-        @for warning in view.warnings(locale.lang(), step) { p.note { (warning) } }
         fieldset.part {
             legend { (locale.word("letter-how-out")) }
             div.choices {
@@ -247,8 +272,7 @@ async fn sending(context: PageContext, id: String, sent: Sent) -> Shown {
     let view = load(&context, &id).await?;
     let (proceeding, locale, home) = (&view.proceeding, &context.locale, path(&id));
     let place = proceeding.newest();
-    let (step, before) =
-        (&proceeding.steps[place], proceeding.steps[place..].iter().rfind(|step| step.what == What::Sent));
+    let (step, before) = (&proceeding.steps[place], proceeding.sent(place));
     let by = step_of(&context, &sent).by.or(before.and_then(|step| step.by)).unwrap_or(Medium::Email);
     let (paper, letter) = (proceeding.paper_ways(place), step.letter.clone().unwrap_or_default());
     let by = paper.filter(|ways| !ways.contains(&by)).map_or(by, |ways| ways[0]);

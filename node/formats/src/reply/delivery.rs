@@ -1,0 +1,77 @@
+//! Tells whether a mail is a mail server's report about another mail, and what it reports.
+//!
+//! A standard report (RFC 3464) says so in its `Action` lines. Many servers write only prose, which counts if its
+//! sender or its subject is that of a report.
+
+use mailparse::{MailHeaderMap, ParsedMail};
+use serde::{Deserialize, Serialize};
+
+/// What happened to a mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Delivery {
+    /// The server has given up.
+    Failed,
+    /// The server keeps trying.
+    Delayed,
+    /// The mail was delivered, passed on or opened.
+    Other,
+}
+
+/// How much of a report's prose is searched. The returned mail follows it.
+const PROSE_BYTES: usize = 2_000;
+const DAEMONS: &str = "mailer-daemon|mailer_daemon|mailerdaemon|postmaster|post_master|mail delivery|<>";
+const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|delivery fail|mail failure|\
+    delivery status notification|could not be delivered|non remis|non distribu|unzustellbar";
+const DELAY_SUBJECTS: &str = "delay|warning|still being retried|retardé|différé|verzögert";
+const DELAYS: &str = "warning only|warning message only|only a warning|not need to resend|not yet been delivered|\
+    has been delayed|is delayed|will keep trying|will continue to try|will be retried|will retry|attempts will continue";
+const FAILURES: &str = "permanent|given up|giving up|not be delivered|n't be delivered|not delivered|undeliver|\
+    able to deliver|invalid|failed|failure|unknown|not found|not exist|rejected|quota|is full|\
+    550 |552 |553 |554 ";
+
+fn has(text: &str, phrases: &str) -> bool {
+    phrases.split('|').any(|phrase| text.contains(phrase))
+}
+
+/// What a mail reports. `mail` is missing if its parts can't be told apart, and `text` is what a person would read.
+pub(super) fn reported(bytes: &[u8], mail: Option<&ParsedMail<'_>>, text: &str) -> Option<Delivery> {
+    let (headers, body) = mailparse::parse_headers(bytes).ok()?;
+    let header = |name: &str| headers.get_first_value(name).unwrap_or_default().to_lowercase();
+    let (media, subject) = (header("content-type"), header("subject"));
+    let is_report = media.starts_with("multipart/report");
+    if is_report && has(&media, "disposition-notification|feedback-report") {
+        return Some(Delivery::Other);
+    }
+    let names_failed = !header("x-failed-recipients").is_empty();
+    let (is_daemon, has_subject) = (has(&header("from"), DAEMONS), has(&subject, FAILURE_SUBJECTS));
+    // A clerk may forward a bounce, or write about one. A notice of absence has no return path either.
+    let says_so = has_subject || text.contains("Could not be delivered to");
+    if !(is_report || names_failed || is_daemon || (says_so && header("return-path").trim() == "<>")) {
+        return None;
+    }
+    let raw = String::from_utf8_lossy(bytes.get(body..).unwrap_or_default());
+    let status = mail.and_then(|mail| mail.parts().find(|part| part.ctype.mimetype.ends_with("delivery-status")));
+    if let Some(delivery) = status.and_then(|part| action(&part.get_body().ok()?)).or_else(|| action(&raw)) {
+        return Some(delivery);
+    }
+    let prose = if text.trim().is_empty() { &raw } else { text };
+    let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)].split_whitespace().collect::<Vec<_>>().join(" ");
+    let prose = prose.to_lowercase();
+    if has(&subject, DELAY_SUBJECTS) || has(&prose, DELAYS) {
+        Some(Delivery::Delayed)
+    } else {
+        // A postmaster also answers in person, or is on holiday.
+        (names_failed || has_subject || has(&prose, FAILURES)).then_some(Delivery::Failed)
+    }
+}
+
+/// The worst of a report's `Action` lines.
+fn action(status: &str) -> Option<Delivery> {
+    let lower = status.to_ascii_lowercase();
+    let actions: Vec<&str> = lower.lines().filter_map(|line| Some(line.strip_prefix("action:")?.trim())).collect();
+    let outcomes =
+        [("fail", Delivery::Failed), ("delayed", Delivery::Delayed), ("deliver|relayed|expanded", Delivery::Other)];
+    let worst = outcomes.into_iter().find(|(words, _)| actions.iter().any(|action| has(action, words)));
+    worst.map(|(_, delivery)| delivery)
+}

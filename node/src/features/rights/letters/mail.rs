@@ -1,0 +1,212 @@
+//! The mails of a request: those that Allod sent, and those that came back.
+//!
+//! A mailing is `Unknown -> Sent | Refused`, and a bounce ends it as `Bounced`. It is stored as `Unknown` before the
+//! server gets the letter, so that is what a crash leaves behind.
+
+use allod_formats::time_text::parse_rfc3339;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    calendar::Day,
+    contracts::Medium,
+    proceeding::{Proceeding, Step, What},
+};
+
+/// A bounce that comes later changes nothing. Mail servers give up within five days, and a company that got the letter
+/// must not be able to reset its deadline with a bounce of its own making.
+const BOUNCE_WITHIN_DAYS: i64 = 7;
+
+/// One attempt to send a letter through the person's mailbox.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+#[schema(as = LetterMailing)]
+pub struct Mailing {
+    /// With its angle brackets.
+    pub message_id: String,
+    pub from: String,
+    pub to: String,
+    pub at: String,
+    /// The index of the letter among the steps.
+    #[serde(deserialize_with = "allod_formats::json::integer")]
+    pub letter: u64,
+    pub outcome: Outcome,
+}
+
+/// What became of a mailing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = LetterMailingOutcome)]
+pub enum Outcome {
+    #[default]
+    Unknown,
+    Sent,
+    /// It surely did not leave.
+    Refused,
+    Bounced,
+}
+
+/// A mail about a request. Its sender chose `from`, `subject`, `text` and `files`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+#[schema(as = LetterReply)]
+pub struct Reply {
+    pub reply: String,
+    /// When it arrived in the mailbox.
+    pub at: String,
+    pub from: String,
+    pub kind: Kind,
+    pub matched_by: Match,
+    /// The person's provider confirmed that it comes from the recipient's domain.
+    pub sure: bool,
+    /// It is a mail server's notice that the letter is still on its way.
+    pub delayed: bool,
+    pub subject: String,
+    pub text: String,
+    /// The names of the files that are kept.
+    pub files: Vec<String>,
+    /// The record of each of these files.
+    pub kept: Vec<String>,
+    /// Some of it is only in the mailbox.
+    pub cut: bool,
+    /// The person said that it is no answer.
+    pub aside: bool,
+}
+
+/// Who wrote a reply: a person, a program, or a mail server that gave up.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = LetterReplyKind)]
+pub enum Kind {
+    #[default]
+    Reply,
+    Automatic,
+    Bounce,
+}
+
+/// What a reply names: the Message-ID of a letter, or the reference of its request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = LetterReplyMatch)]
+pub enum Match {
+    Thread,
+    #[default]
+    Reference,
+}
+
+/// Replies that share a limit, so that one sort can't crowd out another.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Share {
+    Replies,
+    Automatic,
+    Doubtful,
+    Bounces,
+}
+
+impl Share {
+    /// Together with [`MAILINGS_MAX`], these leave a third of a record's fields to the person's own steps.
+    const fn most(self) -> usize {
+        match self {
+            Self::Replies => 8,
+            Self::Automatic | Self::Doubtful => 4,
+            Self::Bounces => MAILINGS_MAX,
+        }
+    }
+}
+
+/// The most mails that Allod sends for one request: its three letters, and a few that came back.
+pub const MAILINGS_MAX: usize = 10;
+
+fn day(at: &str) -> Day {
+    parse_rfc3339(at).map(Day::of).unwrap_or_default()
+}
+
+impl Mailing {
+    pub fn day(&self) -> Day {
+        day(&self.at)
+    }
+}
+
+impl Reply {
+    pub fn day(&self) -> Day {
+        day(&self.at)
+    }
+
+    /// Whether anybody who saw the letter's subject could have written it.
+    pub fn is_doubtful(&self) -> bool {
+        !self.sure && self.matched_by == Match::Reference
+    }
+
+    /// Whether the company may have written it. A mail server's report is no answer.
+    pub fn may_answer(&self) -> bool {
+        self.kind != Kind::Bounce && !self.delayed
+    }
+
+    fn share(&self) -> Share {
+        match self.kind {
+            Kind::Bounce => Share::Bounces,
+            _ if self.is_doubtful() => Share::Doubtful,
+            Kind::Automatic => Share::Automatic,
+            Kind::Reply => Share::Replies,
+        }
+    }
+}
+
+impl Proceeding {
+    /// Whether the newest letter waits to be sent.
+    pub fn is_unsent(&self) -> bool {
+        self.steps.last().is_some_and(|step| step.what.is_letter() || step.what == What::Bounced)
+    }
+
+    /// The last attempt to send the newest letter, of those that may have left.
+    pub fn mailing(&self) -> Option<&Mailing> {
+        let newest = self.newest() as u64;
+        self.mailings.iter().rfind(|mailing| mailing.letter == newest && mailing.outcome != Outcome::Refused)
+    }
+
+    /// That attempt, if the letter still waits because it bounced or its outcome is unknown.
+    pub fn mishap(&self) -> Option<&Mailing> {
+        self.mailing().filter(|_| self.is_unsent())
+    }
+
+    /// Whether the newest letter may have left, although it does not count as sent.
+    pub fn is_in_doubt(&self) -> bool {
+        self.mishap().is_some_and(|mailing| mailing.outcome == Outcome::Unknown)
+    }
+
+    /// Whether a bounce of this mailing takes back that the letter was sent. It does not if the letter also went
+    /// another way, or if the company has shown that it got it.
+    pub fn is_undone_by(&self, mailing: &Mailing, bounced_on: Day) -> bool {
+        let is_mailed = |step: &Step| step.what == What::Sent && step.by.is_none_or(|by| by == Medium::Email);
+        let is_proof = |reply: &Reply| reply.sure && reply.kind == Kind::Reply && reply.at >= mailing.at;
+        self.mailing().is_some_and(|last| last.message_id == mailing.message_id)
+            && self.steps.last().is_some_and(is_mailed)
+            && bounced_on.since(mailing.day()) <= BOUNCE_WITHIN_DAYS
+            && !self.replies.iter().any(is_proof)
+    }
+
+    /// The replies in the order of their arrival.
+    pub fn arrived(&self) -> Vec<&Reply> {
+        let mut replies = Vec::from_iter(&self.replies);
+        replies.sort_by_key(|reply| &reply.at);
+        replies
+    }
+
+    pub fn reply(&self, id: &str) -> Option<&Reply> {
+        self.replies.iter().find(|reply| reply.reply == id)
+    }
+
+    pub fn has_filed(&self, reply: &Reply) -> bool {
+        self.steps.iter().any(|step| step.reply == reply.reply)
+    }
+
+    /// Whether the person has yet to say what a reply is.
+    pub fn is_open(&self, reply: &Reply) -> bool {
+        reply.may_answer() && !reply.aside && !self.has_filed(reply) && self.last(What::Withdrawn).is_none()
+    }
+
+    /// Whether one more reply of this sort is kept.
+    pub fn has_room_for(&self, reply: &Reply) -> bool {
+        self.replies.iter().filter(|kept| kept.share() == reply.share()).count() < reply.share().most()
+    }
+}

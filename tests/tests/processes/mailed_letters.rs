@@ -1,0 +1,209 @@
+//! Tests of letters that go through a real mail server, and of what comes back.
+
+use std::{
+    io::{self, Read, Write},
+    net::{TcpListener, TcpStream},
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    thread,
+};
+
+use allod_tests::process::{
+    Engine, Node, World, control, eventually,
+    http::Http,
+    mail::{JUNK, MailServer, SENT},
+    until,
+};
+use serde_json::{Value, json};
+
+use crate::letters::{RENT, has, tenant};
+
+const ANA: &str = "ana@mail.example";
+const AGENCY: &str = "privacy@perrin.example";
+
+/// Writes a letter, and returns its reference.
+fn draft(world: &World, ana: &Node, who: &str) -> String {
+    let written = ana.does(&format!("rights request {who} access --to {} --yes", world.place().display()));
+    written["request"].as_str().unwrap()[..10].to_owned()
+}
+
+/// A mail with the provider's verdict about its sender. `rest` has further headers and the body.
+fn mail(from: &str, dmarc: &str, subject: &str, rest: &str) -> Vec<u8> {
+    let domain = from.split_once('@').unwrap().1;
+    let results = format!("Authentication-Results: mx.mail.example; dmarc={dmarc} header.from={domain}");
+    format!("{results}\nFrom: {from}\nTo: {ANA}\nSubject: {subject}\n{rest}\n").into_bytes()
+}
+
+fn report(subject: &str, action: &str, quoted: &str) -> Vec<u8> {
+    let parts = format!(
+        "Content-Type: multipart/report; report-type=delivery-status; boundary=b\n\n--b\n\nSorry.\n--b\n\
+         Content-Type: message/delivery-status\n\nAction: {action}\n--b\n\
+         Content-Type: text/rfc822-headers\n\nMessage-ID: {quoted}\n--b--"
+    );
+    mail("mailer-daemon@mx.example", "none", subject, &parts)
+}
+
+fn shown(ana: &Node, id: &str) -> Value {
+    ana.does("mail sync");
+    ana.does(&format!("rights show {id}"))
+}
+
+fn replies(request: &Value) -> Vec<String> {
+    let line = |reply: &Value| format!("{} {} {}", reply["kind"], reply["matched_by"], reply["sure"]).replace('"', "");
+    request["replies"].as_array().unwrap().iter().map(line).collect()
+}
+
+fn fingerprint(ana: &Node, id: &str) -> String {
+    ana.does(&format!("rights show {id}"))["letter"]["outgoing"]["fingerprint"].as_str().unwrap().to_owned()
+}
+
+#[test]
+fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_is_filed() {
+    let Some(server) = MailServer::start(&[ANA, AGENCY]) else { return };
+    let world = World::new(Engine::Sled);
+    let ana = tenant(&world);
+    let id = draft(&world, &ana, "Perrin");
+    assert_eq!(ana.refused(&format!("rights send {id} --yes")).code, "not_found", "there is no mailbox");
+    server.connect(&ana, ANA);
+    let unconfirmed = ana.types(&format!("rights send {id}"));
+    has(&unconfirmed.stderr, &["Article 15 GDPR", &format!("goes to {AGENCY}, from {ANA}")]);
+    assert_eq!(unconfirmed.exit, 2);
+
+    let (home, seen) = (format!("/requests/{id}"), fingerprint(&ana, &id));
+    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    has(&page.get(&home).body, &["Article 15 GDPR", AGENCY, &seen, "Send this letter"]);
+    let click = || {
+        let body = json!({ "fingerprint": seen }).to_string();
+        control::request(&ana, "POST", &format!("/v1/letters/{id}/send"), &body).status
+    };
+    ana.does("companies add Perrin --email other@perrin.example");
+    assert_eq!(click(), 409, "she saw another recipient");
+    ana.does(&format!("companies add Perrin --email {AGENCY}"));
+    let mut clicks = thread::scope(|scope| [scope.spawn(click), scope.spawn(click)].map(|one| one.join().unwrap()));
+    clicks.sort_unstable();
+    assert_eq!(clicks, [200, 409]);
+    let sent = shown(&ana, &id);
+    let message_id = sent["sent"]["message_id"].as_str().unwrap();
+    let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
+    let letter = String::from_utf8(letter).unwrap();
+    assert!(letter.contains(message_id) && !letter.contains("X-Unsent"), "{letter}");
+
+    let thread = format!("In-Reply-To: {message_id}\n");
+    let data = format!(
+        "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nAbout {id}: we keep it 5 years. <script>\u{1b}[2J\n--b\n\
+         Content-Type: text/csv; name=rent.csv\n\n{RENT}--b--"
+    );
+    let mut mails = vec![
+        mail(AGENCY, "pass", "Received", &format!("{thread}Auto-Submitted: auto-replied\n\nThanks.")),
+        mail(AGENCY, "pass", "Our offers", "\nBuy."),
+        mail(AGENCY, "fail", &format!("Re: {id}"), "\nForged."),
+        mail(ANA, "pass", &format!("Re: {id}"), &format!("{thread}\nHer own.")),
+        report(&format!("Undeliverable: {id}"), "failed", "<guess@mail.example>"),
+        report("Still trying", "delayed", message_id),
+    ];
+    mails.extend((0..6).map(|n| mail("privacy@perrin-help.example", "pass", &format!("{id} {n}"), "\nYour passport?")));
+    server.put_many(ANA, "INBOX", &mails);
+    let mut expected = vec!["automatic thread true", "automatic thread false"];
+    expected.extend(["reply reference false"; 4]);
+    assert_eq!(replies(&shown(&ana, &id)), expected, "a stranger fills only the share of strangers");
+    server.put(ANA, JUNK, &mail("jo@help.perrin.example", "pass", "Ticket 88", &data));
+    expected.push("reply reference true");
+    assert_eq!(replies(&shown(&ana, &id)), expected);
+    server.renumber(ANA);
+    server.put(ANA, "INBOX", &report("Returned", "failed", message_id));
+    let waiting = shown(&ana, &id);
+    expected.push("bounce thread false");
+    assert_eq!(replies(&waiting), expected);
+    assert_eq!([&waiting["state"], &waiting["due"]], [&json!("waiting"), &sent["due"]], "the agency has the letter");
+    assert!(ana.items("list transaction").is_empty() && ana.items("list document").is_empty());
+    has(&page.get("/").body, &["Perrin replied to your letter"]);
+    let (screen, terminal) = (page.get(&home).body, ana.types(&format!("rights show {id}")).good().said());
+    has(&screen, &["5 years. &lt;script&gt;[2J", "nothing confirms that Perrin wrote it", "rent.csv"]);
+    has(&terminal, &["5 years. <script>[2J", "keeps only a few replies"]);
+
+    let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
+    let file = |place| ana.refused(&format!("rights answer {id} done --reply {}", reply(place)));
+    assert_eq!([file(1).exit, file(2).exit], [2, 2], "a delay is no answer, and a stranger's mail needs a yes");
+    page.submit(&home, &format!("{home}/reply"), &format!("what=answered&reply={}", reply(6)));
+    assert_eq!(file(6).code, "conflict");
+    let answered = shown(&ana, &id);
+    assert_eq!((&answered["state"], ana.items("list transaction").len()), (&json!("answered"), 2));
+    assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
+    for place in [0, 2, 3, 4, 5] {
+        has(&page.get("/").body, &["#replies"]);
+        page.submit(&home, &format!("{home}/reply"), &format!("what=aside&reply={}", reply(place)));
+    }
+    assert!(!page.get("/").body.contains("#replies"));
+    assert_eq!([server.mails(AGENCY, "INBOX").len(), server.mails(ANA, SENT).len()], [1, 1]);
+}
+
+/// Passes connections on to a port. The first one gets no answer once it has sent something as large as a letter.
+fn swallowing(port: u16) -> u16 {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let own = listener.local_addr().unwrap().port();
+    let relay = |mut from: TcpStream, mut to: TcpStream, passes: Box<dyn Fn(usize) -> bool + Send>| {
+        thread::spawn(move || -> io::Result<()> {
+            let mut bytes = [0; 16_384];
+            while let count @ 1.. = from.read(&mut bytes)? {
+                to.write_all(&bytes[..if passes(count) { count } else { 0 }])?;
+            }
+            to.shutdown(std::net::Shutdown::Write)
+        })
+    };
+    thread::spawn(move || {
+        let has_swallowed = Arc::new(AtomicBool::new(false));
+        for client in listener.incoming().flatten() {
+            let (server, is_mute) =
+                (TcpStream::connect(("127.0.0.1", port)).unwrap(), Arc::new(AtomicBool::new(false)));
+            let (mutes, has_swallowed) = (Arc::clone(&is_mute), Arc::clone(&has_swallowed));
+            let watch = move |count| {
+                mutes.fetch_or(count > 1_700 && !has_swallowed.swap(true, Ordering::SeqCst), Ordering::SeqCst);
+                true
+            };
+            relay(client.try_clone().unwrap(), server.try_clone().unwrap(), Box::new(watch));
+            relay(server, client, Box::new(move |_| !is_mute.load(Ordering::SeqCst)));
+        }
+    });
+    own
+}
+
+#[test]
+fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
+    let Some(mut server) = MailServer::start(&[ANA, AGENCY]) else { return };
+    server.submission = swallowing(server.submission);
+    let world = World::new(Engine::Sled);
+    let mut ana = tenant(&world);
+    server.connect(&ana, ANA);
+    let id = draft(&world, &ana, "Perrin");
+    let (seen, sending) = (fingerprint(&ana, &id), ana.begins(&format!("rights send {id} --yes")));
+    let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
+    ana.crash();
+    drop(sending);
+    let unknown = shown(&ana, &id);
+    let message_id = unknown["letter"]["proceeding"]["mailings"][0]["message_id"].as_str().unwrap();
+    assert!(unknown["state"] == "draft" && String::from_utf8_lossy(&letter).contains(message_id));
+    assert_eq!(ana.refused(&format!("rights send {id} --yes")).code, "conflict");
+    let (mut page, home) = (Http::entering(ana.does("open")["url"].as_str().unwrap()), format!("/requests/{id}"));
+    has(&page.get("/").body, &["Your letter to Perrin may not have left"]);
+    let mut click = |seen: &str| {
+        page.submit(&home, &format!("{home}/send"), &format!("from={ANA}&again=yes&fingerprint={seen}"));
+        ana.does(&format!("rights show {id}"))["state"].clone()
+    };
+    assert_eq!(click(&seen), "draft", "that yes is used up");
+    assert_eq!(click(&fingerprint(&ana, &id)), "waiting");
+
+    ana.does("companies add Partie --email nobody@perrin.example");
+    let lost = draft(&world, &ana, "Partie");
+    assert_eq!(ana.refused(&format!("rights send {lost} --yes")).code, "rejected");
+    ana.does("companies add Partie --email privacy@partie.example");
+    assert_eq!(ana.does(&format!("rights send {lost} --yes"))["in_sent_folder"], true);
+    until("the bounce", 30, || replies(&shown(&ana, &lost)) == ["bounce thread false"]);
+    assert_eq!(shown(&ana, &lost)["state"], "draft");
+    has(&page.get("/").body, &["Your letter to Partie came back", "privacy@partie.example"]);
+    ana.does(&format!("companies add Partie --email {AGENCY}"));
+    let sent = ana.does(&format!("rights send {lost} --yes"));
+    assert_eq!([&sent["state"], &sent["sent"]["to"]], ["waiting", AGENCY]);
+    until("the last letter", 30, || server.mails(AGENCY, "INBOX").len() == 3);
+}
