@@ -36,7 +36,7 @@ use crate::{
 };
 
 /// The sandbox jobs, which are all that parses untrusted files.
-pub(crate) static JOBS: [&Job; 7] = [
+pub(crate) static JOBS: [&Job; 8] = [
     &allod_formats::import::confined::RECORDS,
     &allod_formats::import::mail::HEADS,
     &allod_formats::import::opening::OPEN,
