@@ -413,6 +413,8 @@ async fn done(context: PageContext) -> Shown {
     let new: u64 = outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| answer.new).sum();
     let (passed_over, shown): (Vec<_>, Vec<_>) =
         outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
+    let (originals, shown): (Vec<_>, Vec<_>) =
+        shown.into_iter().partition(|(_, one)| one.read.as_ref().is_ok_and(|answer| answer.originals.is_some()));
     let title = match &outcomes[..] {
         [only] if only.waits() => locale.say("page-table-waits", [("file", (&only.name).into())]),
         [Outcome { name, read: Err(_), .. }] => locale.say("page-import-nothing", [("file", name.into())]),
@@ -466,6 +468,7 @@ async fn done(context: PageContext) -> Shown {
                 }
             }
         }
+        @if !originals.is_empty() { p { (locale.say("files-returned", [("count", originals.len().into())])) } }
         @if !passed_over.is_empty() {
             details {
                 summary { (locale.say("page-import-passed-over", [("count", passed_over.len().into())])) }

@@ -57,7 +57,7 @@ fn records(node: &Node) -> Value {
 }
 
 /// Makes a home of a backup, without a passphrase; the words come by stdin.
-fn restored(to: &Node, backup: &Path, words: &str, engine: Engine) -> Outcome {
+pub fn restored(to: &Node, backup: &Path, words: &str, engine: Engine) -> Outcome {
     let line = format!("restore {} --no-passphrase --engine {} --json", backup.display(), engine.word());
     to.types_with(&line, words)
 }

@@ -49,6 +49,7 @@ mod moving;
 mod notices;
 mod older_home;
 mod one_company;
+mod originals;
 mod page;
 mod papers;
 mod reach;

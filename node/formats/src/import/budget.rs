@@ -11,7 +11,7 @@ use allod_protocol::model::{
 
 use super::{
     ImportError, ImportItem, Records,
-    limits::{COLLECTED_RATIO_MAX, LABEL_MAX_BYTES, PRODUCED_BYTES},
+    limits::{COLLECTED_ORIGINALS_BYTES, COLLECTED_RATIO_MAX, LABEL_MAX_BYTES, PRODUCED_BYTES},
 };
 
 /// The overhead of a record, and of each text or value in it.
@@ -25,18 +25,26 @@ pub(super) const TOO_MUCH: ImportError = ImportError::Stopped { file: String::ne
 pub struct Budget {
     /// `None` once it is exceeded.
     left_bytes: Option<u64>,
+    /// What its papers may take on the disk.
+    originals_bytes: u64,
 }
 
 impl Budget {
     pub(super) fn of(file_bytes: usize) -> Self {
-        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)) }
+        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)), originals_bytes: u64::MAX }
     }
 
     /// The budget that all members of a collected file share. Nobody chose to import it, so it is less than their
     /// separate budgets.
     #[must_use]
     pub fn of_collected(file_bytes: u64) -> Self {
-        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes.saturating_mul(COLLECTED_RATIO_MAX))) }
+        let bytes = file_bytes.saturating_mul(COLLECTED_RATIO_MAX);
+        Self { left_bytes: Some(PRODUCED_BYTES.of(bytes)), originals_bytes: bytes.max(COLLECTED_ORIGINALS_BYTES) }
+    }
+
+    /// Counts a paper that would be kept as it is, and returns whether there is room for it.
+    pub fn takes_original(&mut self, bytes: usize) -> bool {
+        self.originals_bytes.checked_sub(bytes as u64).map(|left| self.originals_bytes = left).is_some()
     }
 
     /// Counts whole records, and returns whether the budget still holds.

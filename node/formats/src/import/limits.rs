@@ -78,6 +78,8 @@ pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 pub(crate) const PRODUCED_BYTES: Allowance = Allowance { base: MIB / 4, per_mib: 96 * MIB, most: 4_096 * MIB };
 /// The files of a collected archive together get the budget of one file of this many times the archive's size.
 pub(crate) const COLLECTED_RATIO_MAX: u64 = 4;
+/// The papers of a collected archive may take this much in any case, since invoices in XML shrink far more than that.
+pub(crate) const COLLECTED_ORIGINALS_BYTES: u64 = MIB;
 /// In an optimised build, a MiB of rows takes under a second, and a MiB of a workbook a few seconds.
 const PROCESSOR_SECONDS: Allowance = Allowance { base: 30, per_mib: 30, most: 1_800 };
 /// The limits of the child that reads records. While it works, a reader holds up to three times what it produces.

@@ -42,7 +42,7 @@ use crate::{
         companies::mail::{self, SendersRequest},
         imports::{
             files::{Content, Found, Looked, Opened, last_part},
-            routes::{ImportedJson, Writing, undo_all, whole_id, would_leave},
+            routes::{ImportedJson, Writing, is_no_bill, undo_all, whole_id, would_leave},
         },
     },
 };
@@ -292,9 +292,10 @@ impl<'v> Visit<'v> {
         let (home, own_name) = (self.api.node().home().to_owned(), name.to_owned());
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
-            Ok(import::confined::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) }))
+            let read = import::confined::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) });
+            Ok(read.map(|read| (read.format.is_paper().then_some(bytes), read)))
         });
-        let Imported { format, records, .. } = match read.await {
+        let (original, Imported { format, records, .. }) = match read.await {
             Ok(Ok(read)) => read,
             Ok(Err(ImportError::Unsure(_))) => return Ok(Some(Why::Question)),
             Ok(Err(ImportError::Stopped { file, why })) => {
@@ -307,7 +308,11 @@ impl<'v> Visit<'v> {
         if format == Format::Allod || kinds.iter().any(Kind::is_reserved) || !records.subjects().is_empty() {
             return Ok(None);
         }
-        if !budget.takes_all(&records) {
+        // A downloads folder is full of manuals and tickets.
+        if is_no_bill(format, &records) {
+            return Ok(None);
+        }
+        if !budget.takes_all(&records) || !budget.takes_original(original.as_ref().map_or(0, Vec::len)) {
             return Ok(Some(Why::Output));
         }
         let dry_run = would_leave(self.api, &kinds).await?;
@@ -317,7 +322,10 @@ impl<'v> Visit<'v> {
         }
         let writing =
             Writing { name: name.to_owned(), import: import.clone().map(whole_id).transpose()?, dry_run, yes: false };
-        let imported = writing.write(self.api, format.as_str(), None, records).await?;
+        let imported = match original {
+            Some(original) => writing.write_paper(self.api, format, records, &original).await?,
+            None => writing.write(self.api, format.as_str(), None, records).await?,
+        };
         if !dry_run {
             self.count(&imported);
             import.clone_from(&imported.import);

@@ -11,6 +11,10 @@ files-exported = { $count ->
     [one] The original of { $count } document or answer is in it too, in the folder { $folder }.
    *[other] The originals of { $count } documents and answers are in it too, in the folder { $folder }.
 }
+files-returned = { $count ->
+    [one] { $count } original file is back with its document or answer.
+   *[other] { $count } original files are back with their documents and answers.
+}
 files-not-exported = The original files of your documents are not in it. To get them too: allod export --to all.zip
 files-zip-needs-file = A ZIP file is not written to the screen.
     .try = allod export --to all.zip

@@ -11,6 +11,10 @@ files-exported = { $count ->
     [one] L’original de { $count } document ou réponse s’y trouve aussi, dans le dossier { $folder }.
    *[other] Les originaux de { $count } documents et réponses s’y trouvent aussi, dans le dossier { $folder }.
 }
+files-returned = { $count ->
+    [one] { $count } original a retrouvé son document ou sa réponse.
+   *[other] { $count } originaux ont retrouvé leurs documents et leurs réponses.
+}
 files-not-exported = Les originaux de vos documents n’y sont pas. Pour les avoir aussi : allod export --to tout.zip
 files-zip-needs-file = Un fichier ZIP ne s’affiche pas à l’écran.
     .try = allod export --to tout.zip

@@ -91,7 +91,7 @@ impl<'c> Batch<'c> {
             let (state, records) = match answer {
                 Ok(answer) => {
                     let records = answer.records;
-                    if !file.is_named {
+                    if !file.is_named && answer.originals.is_none() {
                         screen.remark("import-file-read", &Facts::none().text("name", name).number("count", records));
                     }
                     all.add(&file.name, answer);

@@ -189,6 +189,9 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
             screen.say(id, &Facts::none().number("count", count).number("is_all", is_all))?;
         }
     }
+    if let Some(count) = answer.originals.filter(|_| !args.dry_run) {
+        screen.say("files-returned", &Facts::none().number("count", count))?;
+    }
     if let Some(count) = answer.other_papers.filter(|_| answer.new > 0) {
         screen.say("import-other-papers", &Facts::none().number("count", count))?;
     }

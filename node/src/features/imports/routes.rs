@@ -28,7 +28,7 @@ use allod_formats::{
 use allod_protocol::{
     model::{
         id::ImportId,
-        path::{FieldName, Kind, Selector},
+        path::{Kind, Selector},
         refusal::Refusal,
         value::Value as Kept,
     },
@@ -39,8 +39,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
-pub use self::writing::Writing;
 use self::writing::hold_back;
+pub use self::{originals::is_no_bill, writing::Writing};
 use crate::{
     api::{
         Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter,
@@ -91,6 +91,9 @@ pub struct ImportedJson {
     /// How many PDFs are kept as documents without being read as bills.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_papers: Option<u64>,
+    /// How many files of an export went back to their records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub originals: Option<u64>,
     /// The command adds how many mails it read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mails: Option<u64>,
@@ -116,6 +119,7 @@ impl ImportedJson {
         self.held_back_more += more.held_back_more;
         self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
         self.numbered = self.numbered.into_iter().chain(more.numbered).reduce(u64::saturating_add);
+        self.originals = self.originals.into_iter().chain(more.originals).reduce(u64::saturating_add);
         self.other_papers = self.other_papers.into_iter().chain(more.other_papers).reduce(u64::saturating_add);
         self.mails = self.mails.into_iter().chain(more.mails).reduce(u64::saturating_add);
     }
@@ -319,6 +323,8 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
         return Ok(Json(writing.return_original(&api, file.as_ref()).await?));
     }
     let (home, has_map) = (api.node().home().to_owned(), map.is_some());
+    // A larger file is no paper, and is freed as soon as the child has it.
+    let original = (file.as_ref().len() <= files::MAX_BYTES).then(|| file.clone());
     let read = move || {
         let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
         Ok(import::confined::read(
@@ -327,14 +333,13 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
         )?)
     };
     let Imported { format, mut records, mut skipped, notes, shape } = blocking(read).await?;
+    let original = original.filter(|_| format.is_paper());
     let table = match notes.table {
         Some(table) if parameters.flag("ask")? => return Err(ImportError::Unsure(Box::new(table)).into()),
         table => table,
     };
     let kinds = records.kinds();
-    let is_other = |(name, value): (FieldName, Kept)| name.as_str() == "category" && value == Kept::text("other");
-    let other_papers =
-        (format == Format::Pdf && records.iter().flat_map(|item| item.fields).any(is_other)).then_some(1);
+    let other_papers = originals::is_no_bill(format, &records).then_some(1);
     // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
     if from.is_some() && (format == Format::Allod || kinds.iter().any(Kind::is_reserved)) {
         return Err(NodeRefusal::ImportForeignExport {}.into());
@@ -363,7 +368,10 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
         }
         false => None,
     };
-    let imported = writing.write(&api, format.as_str(), mine, records).await?;
+    let imported = match original {
+        Some(original) => writing.write_paper(&api, format, records, original.as_ref()).await?,
+        None => writing.write(&api, format.as_str(), mine, records).await?,
+    };
     if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
         tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
     }
