@@ -107,7 +107,7 @@ fn text_is_found_in_forms_and_beside_unknown_colours() {
         b"<</Type/Pages/Kids[3 0 R]>>".to_vec(),
         page.into_bytes(),
         stream("", b"/Unknown cs BT /F 10 Tf 14 TL 40 714 Td (Invoice) Tj (Total) ' ET 1 0 0 1 200 600 cm /X Do"),
-        stream("/Subtype/Form/Matrix[1 0 0 1 0 100]", b"BT /F 10 Tf (9.90) Tj ET"),
+        stream("/Subtype/Form/Matrix[1 0 0 1 0 100]", b"BT /F 10 Tf ( ) Tj -0.2 0 Td (9.90) Tj ET"),
     ]);
     assert_eq!(read(&file, &["text", "amount"]), "Invoice\nTotal\t9.90|9.9");
 }

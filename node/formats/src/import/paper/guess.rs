@@ -28,9 +28,9 @@ const HEADING_WORDS_MAX: usize = 8;
 const BELOW_ROWS: usize = 2;
 const NAME_WORDS_MAX: usize = 6;
 /// The legal forms with which the name of a company ends, without their points.
-const LEGAL_FORMS: [&str; 27] = [
+const LEGAL_FORMS: [&str; 28] = [
     "Ltd", "LTD", "Limited", "plc", "PLC", "Inc", "LLC", "LLP", "Corp", "SA", "SAS", "SASU", "SARL", "Sarl", "EURL",
-    "GmbH", "AG", "KG", "SE", "eG", "BV", "NV", "SL", "SAU", "SpA", "Srl", "SRL",
+    "GmbH", "AG", "KG", "SE", "eG", "BV", "bv", "NV", "SL", "SAU", "SpA", "Srl", "SRL",
 ];
 
 pub(super) fn reading(rows: &[Row]) -> Reading {
@@ -92,7 +92,7 @@ impl<'r> Sheet<'r> {
 
     /// What the largest heading says. Without one, the label of an invoice's number or date will do.
     fn category(&self) -> Option<Category> {
-        let headings = self.labels.iter().take_while(|label| label.row < HEAD_ROWS).filter(|label| {
+        let headings = self.head().filter(|label| {
             let is_short = label.cell.text.split_whitespace().count() <= HEADING_WORDS_MAX;
             match label.role {
                 Role::Bill => is_short,
@@ -131,13 +131,15 @@ impl<'r> Sheet<'r> {
         days.find(|day| day.day_first.is_some() != day.month_first.is_some()).map(|day| day.day_first.is_none())
     }
 
-    /// The day with the best label, or else the first one in a row that names no other day.
+    /// The day with the best label, or one beside a heading, or else the first one in a row that names no other day.
     fn date(&self, is_month_first: bool) -> Option<Date> {
         let labelled = [Role::Issued, Role::Date].into_iter().flat_map(|role| self.days(role, is_month_first));
+        let headings = self.head().filter(|it| matches!(it.role, Role::Bill | Role::CreditNote | Role::Reference));
+        let beside = headings.flat_map(|label| self.behind(label)).filter_map(|text| first_day(text, is_month_first));
         let others: Vec<_> = self.labelled(Role::Due).chain(self.labelled(Role::OtherDay)).map(|it| it.row).collect();
         let rows = self.rows.iter().enumerate().take(HEAD_ROWS).filter(|(row, _)| !others.contains(row));
         let bare = rows.flat_map(|(_, row)| row).filter_map(|cell| first_day(&cell.text, is_month_first));
-        labelled.chain(bare).next()
+        labelled.chain(beside).chain(bare).next()
     }
 
     fn days(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
@@ -145,8 +147,9 @@ impl<'r> Sheet<'r> {
         self.labelled(role).filter_map(move |label| self.near(label).find_map(day))
     }
 
+    /// A credit note's own number comes before that of the bill which it names.
     fn reference(&self) -> Option<String> {
-        let labels = [Role::Reference, Role::Bill, Role::CreditNote].into_iter().flat_map(|role| self.labelled(role));
+        let labels = [Role::CreditNote, Role::Reference, Role::Bill].into_iter().flat_map(|role| self.labelled(role));
         labels.filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS).find_map(|label| {
             // Below a heading stands an address more often than a number.
             let is_alone = |text: &&str| label.role == Role::Reference || !text.trim().contains(' ');
@@ -156,9 +159,13 @@ impl<'r> Sheet<'r> {
 
     /// The first name of a company that is not marked as the customer's.
     fn author(&self) -> Option<String> {
-        let buyers = self.labelled(Role::Buyer).filter_map(|label| self.near(label).find(|text| text.len() > 2));
+        let buyers = self.labelled(Role::Buyer).flat_map(|label| self.near(label));
         let buyers: Vec<String> = buyers.filter_map(company).collect();
         self.rows.iter().flatten().filter_map(|cell| company(&cell.text)).find(|name| !buyers.contains(name))
+    }
+
+    fn head(&self) -> impl Iterator<Item = &Label<'r>> {
+        self.labels.iter().take_while(|label| label.row < HEAD_ROWS)
     }
 
     fn labelled(&self, role: Role) -> impl Iterator<Item = &Label<'r>> {
@@ -192,8 +199,9 @@ fn first_day(text: &str, is_month_first: bool) -> Option<Date> {
 
 /// The word with which a text begins, after signs such as `#` and `n°`, if it has a digit and is no day or amount.
 fn reference(text: &str) -> Option<String> {
-    let words = text.split([' ', ':', '#', '°']).map(|word| word.trim_matches(|it: char| !it.is_alphanumeric()));
-    let word = words.into_iter().find(|word| !["", "n", "no", "nr"].contains(&word.to_lowercase().as_str()))?;
+    let words = text.split([' ', ':', '#', '°']).filter(|word| !word.starts_with('('));
+    let mut words = words.map(|word| word.trim_matches(|it: char| !it.is_alphanumeric()));
+    let word = words.find(|word| !["", "n", "no", "nr"].contains(&word.to_lowercase().as_str()))?;
     let is_day = values::days(text).first().is_some_and(|day| text.find(word) == Some(day.place.start));
     let is_number =
         word.contains(|letter: char| letter.is_ascii_digit()) && !is_day && values::amounts(word).is_empty();
@@ -207,6 +215,7 @@ fn company(text: &str) -> Option<String> {
         let is_form = |word: &&str| LEGAL_FORMS.contains(&word.replace(['.', ','], "").as_str());
         let last = words.iter().rposition(is_form).filter(|last| *last > 0)?;
         let is_name = words[..last].iter().filter(|word| word.starts_with(char::is_lowercase)).count() <= 1;
-        is_name.then(|| words[..=last].join(" ").trim_end_matches(',').to_owned())
+        (is_name && words[0].contains(char::is_alphabetic))
+            .then(|| words[..=last].join(" ").trim_end_matches(',').to_owned())
     })
 }

@@ -110,7 +110,8 @@ fn cells(mut line: Vec<Letter>) -> Row {
     let (mut row, mut last_left, mut after_blank) = (Row::new(), f64::NEG_INFINITY, false);
     for Letter { cell: letter, .. } in line {
         if letter.text.trim().is_empty() {
-            after_blank = true;
+            // A blank that the next word was printed over separates nothing.
+            after_blank |= letter.left - last_left > WORD_GAP * letter.size;
             continue;
         }
         let is_overprinted = letter.left - last_left < OVERPRINT_GAP * letter.size && letter.right > letter.left;

@@ -44,10 +44,16 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
             joined.push_str(word);
             longest = ROLES.get(&joined).map(|role| (*role, last)).or(longest);
         }
+        longest = longest.or_else(|| is_compound_bill(&words[first].0).then_some((Role::Bill, first)));
         found.extend(longest.map(|(role, last)| (role, words[first].1.start..words[last].1.end)));
         first = longest.map_or(first, |(_, last)| last) + 1;
     }
     found
+}
+
+/// German puts any noun before "Rechnung". After a prefix, it means a calculation.
+fn is_compound_bill(word: &str) -> bool {
+    word.strip_suffix("rechnung").is_some_and(|noun| noun.len() > 3)
 }
 
 /// The runs of letters and those of digits, in small letters without accents.

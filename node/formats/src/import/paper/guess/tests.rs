@@ -30,6 +30,10 @@ fn a_bill_is_read_in_six_languages() {
             "Gießerei Größl GmbH|R/77|2026-03-05|2026-03-19|1190|EUR",
         ),
         (
+            "Stand 01.01.2020\nKunde\tLieferung\nKnopf AG\nMietrechnung (380) Nr. 9 vom 05.03.2026\nBrutto\t104,00 €",
+            "-|9|2026-03-05|-|104|EUR",
+        ),
+        (
             "Vandekerk B.V.\nFactuur datum\tFactuur\tVervaldatum\n8-9-2026\tVF12\t22-9-2026\nTotaal\t€ 60,-",
             "Vandekerk B.V.|VF12|2026-09-08|2026-09-22|60|EUR",
         ),
