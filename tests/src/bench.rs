@@ -12,6 +12,7 @@ pub mod change;
 pub mod column;
 pub mod customers;
 pub mod end_to_end;
+pub mod health;
 pub mod import;
 pub mod machine;
 pub mod market;
@@ -67,7 +68,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ") + ", and CUSTOMERS, SHARDS, MARKET and LINKED alone"
+            known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MARKET and LINKED alone"
         ));
     }
     machine::print();

@@ -47,6 +47,7 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("paper", files::paper),
     ("xlsx", files::xlsx),
     ("exports", files::exports),
+    ("health", files::health),
     ("archive", files::archive),
     ("mail", files::mail),
     ("provider", provider::provider),

@@ -23,6 +23,7 @@ mod enedis;
 mod formats;
 mod google_contacts;
 mod green_button;
+pub mod health;
 mod json;
 pub mod limits;
 pub mod mail;

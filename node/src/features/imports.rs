@@ -4,6 +4,7 @@ pub mod batch;
 pub mod commands;
 pub mod export;
 pub mod files;
+pub mod health;
 mod how;
 pub mod questions;
 pub mod routes;

@@ -1,6 +1,6 @@
 //! Reads the files of a form as they arrive.
 //!
-//! Mail and large archives are streamed, and are never whole in memory or on disk.
+//! Mail, health exports and large archives are streamed, and are never whole in memory or on disk.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -91,13 +91,16 @@ impl Upload {
         Ok(())
     }
 
-    /// Adds the content of mail or of an archive, and returns whether the file was either. A failed one adds nothing.
+    /// Adds the content of a file that is streamed, and returns whether it was one. A failed one adds nothing.
     fn unpack(&mut self, name: &str, inside: Result<Inside<impl Read + Seek>, Stopped>) -> Result<bool, Stopped> {
         match inside? {
             Inside::Plain(Some(LooksLike::Damaged)) => {
                 self.add(Member::left_out(name.to_owned(), LooksLike::Damaged), false);
             }
             Inside::Plain(_) => return Ok(false),
+            Inside::Condensed(bytes) => {
+                self.add(Member { name: name.to_owned(), content: Ok(bytes), mail: None }, false)
+            }
             Inside::Mail(survey) => self.add_mail(name.to_owned(), survey),
             Inside::Archive(members) => {
                 let before = (self.files.len(), self.mail.clone(), self.kept_bytes);

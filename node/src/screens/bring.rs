@@ -526,6 +526,9 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
         @if has_payments && !locale.for_company {
             p { a href="/insights" { (locale.word("page-import-spending")) } }
         }
+        @if answer.is_health() && !locale.for_company {
+            p { a href="/insights/health" { (locale.word("insights-health-see")) } }
+        }
         @if !locale.for_company && (answer.format == "mail" || has_payments) {
             p {
                 @if let Some(mails) = answer.mails {

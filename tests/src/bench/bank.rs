@@ -93,7 +93,7 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
 }
 
 /// Not every kernel lists the children of a process, so this looks at the parent of each process.
-fn children(parent: u32) -> impl Iterator<Item = u32> {
+pub(super) fn children(parent: u32) -> impl Iterator<Item = u32> {
     let parent_of = |process: u32| {
         let stat = fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
         stat.rsplit_once(") ")?.1.split(' ').nth(1)?.parse::<u32>().ok()
@@ -103,7 +103,7 @@ fn children(parent: u32) -> impl Iterator<Item = u32> {
 }
 
 /// The space that the files under a path take.
-fn disk_bytes(path: &Path) -> u64 {
+pub(super) fn disk_bytes(path: &Path) -> u64 {
     match fs::read_dir(path) {
         Ok(entries) => entries.flatten().map(|entry| disk_bytes(&entry.path())).sum(),
         Err(_) => fs::metadata(path).map_or(0, |file| file.blocks() * 512),

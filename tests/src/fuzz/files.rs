@@ -5,7 +5,7 @@ use std::io::Cursor;
 use allod_core::failure::Failure;
 use allod_formats::{
     import::{
-        self, Archive, Format, Hints,
+        self, Archive, Format, Hints, Records, health,
         mail::{Head, Provider, Survey},
     },
     json, offer, payee, reply,
@@ -112,6 +112,26 @@ readers! {
     espi: GreenButton;
     xlsx: Xlsx;
     exports: Enedis, Edf, GoogleContacts, Amazon;
+}
+
+/// Apple Health exports, as XML or condensed. The node accepts what the reader makes, and knows it when it comes again.
+pub fn health(bytes: &[u8]) {
+    imported(bytes, Some(Format::AppleHealth), "export.xml", "health");
+    let Ok(read) = import::read(bytes, Hints::of("", Some(Format::AppleHealth), None)) else { return };
+    let merge = |stored| health::merge(read.records.iter().cloned().collect(), stored).expect("the reader made them").0;
+    let stored = |records: &Records| {
+        let series = |item: import::ImportItem| {
+            let field = |wanted: &str| Some(&item.fields.iter().find(|(name, _)| name.as_str() == wanted)?.1);
+            health::Series::of_record(item.record.id.as_str(), field)
+        };
+        records.iter().filter_map(series).collect()
+    };
+    let figures = |mut records: Records| {
+        records.retain(|kind, _| kind != health::KIND);
+        records
+    };
+    let once = merge(Vec::new());
+    assert_eq!(figures(merge(stored(&once))), figures(once));
 }
 
 /// ZIP archives. What is unpacked stays within 200 times their size.

@@ -10,6 +10,7 @@ mod counter;
 mod customer;
 mod figures;
 mod gifts;
+mod health;
 mod letters;
 mod moved;
 mod other_screens;

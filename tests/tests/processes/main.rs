@@ -33,6 +33,7 @@ mod faults;
 mod full_disk;
 mod gateway;
 mod gifts;
+mod health;
 mod home;
 mod ids;
 mod insights;

@@ -4,13 +4,14 @@
 
 pub(super) mod arriving;
 
-use std::io::{Read, Seek};
+use std::io::{self, Read, Seek};
 
 use zip::ZipArchive;
 
 use super::{
     LooksLike,
     detect::{self, WORKBOOK},
+    health,
     limits::{ARCHIVE_MAX_BYTES, FILE_MAX_BYTES, RATIO_MAX, SNIFF_MAX_BYTES},
     mail::Survey,
 };
@@ -27,8 +28,8 @@ pub struct Archive<R> {
     room: UnpackBudget,
 }
 
-/// How many more bytes may be unpacked from an archive. Mail is streamed and not kept, so only the compression ratio
-/// limits it.
+/// How many more bytes may be unpacked from an archive. Mail and health exports are streamed, so only the compression
+/// ratio limits them.
 pub struct UnpackBudget {
     kept: u64,
     all: u64,
@@ -60,6 +61,18 @@ impl UnpackBudget {
                 }
                 Err(_) => LooksLike::Damaged,
             }),
+            None if health::is_medical_record(&name) => Some(LooksLike::MedicalRecord),
+            None if health::is_export(&bytes, &name) => {
+                let condensed = health::condense(&mut bytes.chain(&mut file));
+                // The checksum is compared at the member's end.
+                match condensed.and_then(|condensed| io::copy(&mut file, &mut io::sink()).map(|_| condensed)) {
+                    Ok(condensed) => {
+                        bytes = condensed;
+                        (file.limit() == 0 || bytes.len() as u64 > most).then_some(LooksLike::TooLarge)
+                    }
+                    Err(_) => Some(LooksLike::Damaged),
+                }
+            }
             None if claimed > most => Some(LooksLike::TooLarge),
             None => match file.by_ref().take(most + 1).read_to_end(&mut bytes) {
                 Ok(_) => (bytes.len() as u64 > most).then_some(LooksLike::TooLarge),

@@ -11,6 +11,9 @@ pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
 /// Returns a file's format, or its apparent type if no reader supports it.
 pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
+    if super::health::is_condensed(bytes) {
+        return Ok(Format::AppleHealth);
+    }
     if paper::is_pdf(bytes) {
         return Ok(Format::Pdf);
     }

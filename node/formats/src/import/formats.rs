@@ -7,8 +7,8 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, json, mt940,
-    ofx, paper, qif, vcard, xlsx,
+    Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, health, json,
+    mt940, ofx, paper, qif, vcard, xlsx,
 };
 
 /// Each line is `Variant = name, detector, reader, export instructions;`.
@@ -60,6 +60,8 @@ formats! {
     Camt = "camt053", camt::recognises, camt::read, Some("bank");
     /// Meter readings: NAESB ESPI.
     GreenButton = "green-button", green_button::recognises, green_button::read, Some("energy");
+    /// Steps, sleep, weight and pulse: the XML that Apple Health exports.
+    AppleHealth = "apple-health", health::recognises, health::read, Some("health");
     /// Meter readings of the French grid.
     Enedis = "enedis", enedis::recognises, enedis::read, Some("energy");
     /// Half hours of the French supplier EDF.
@@ -81,7 +83,7 @@ formats! {
 }
 
 /// The exports for which the catalogues have instructions, under `import-how-NAME`.
-pub const EXPORTS: [&str; 6] = ["bank", "contacts", "energy", "calendar", "orders", "mail"];
+pub const EXPORTS: [&str; 7] = ["bank", "contacts", "energy", "calendar", "orders", "health", "mail"];
 
 const fn never(_: &str) -> bool {
     false

@@ -50,7 +50,7 @@ pub(crate) const RATIO_MAX: u64 = 200;
 pub(crate) const ARCHIVE_MAX_BYTES: u64 = 4 * 1024 * 1024 * 1024;
 /// The size of one mail's headers. Those of large providers reach 20 KiB.
 pub(crate) const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
-/// The size of the blocks in which an mbox is read. One fits the processor's cache.
+/// The size of the blocks in which an mbox or a health export is read. One fits the processor's cache.
 pub(crate) const MAIL_BLOCK_BYTES: usize = 512 * 1024;
 /// The most companies in one survey of mail, and the most people. Twenty years of mail have a few thousand.
 pub(crate) const SENDERS_MAX: usize = 20_000;
@@ -58,6 +58,12 @@ pub(crate) const SENDERS_MAX: usize = 20_000;
 pub(crate) const SENDER_MAX_BYTES: usize = 8 * 1024;
 /// The longest address for unsubscribing. Those of mailing services reach 1,000 bytes.
 pub(crate) const UNSUBSCRIBE_MAX_BYTES: usize = 2_000;
+/// The most samples that are kept of a health export, each in about four bytes. A gigabyte of XML has two million.
+pub(crate) const HEALTH_SAMPLES_MAX: usize = 20_000_000;
+/// The most records of a health export, enough for thirty years with four sources of each measure.
+pub(crate) const HEALTH_DAYS_MAX: usize = 250_000;
+/// The most sources of a health export, and the most lists that are named as left out. HealthKit has about 200 types.
+pub(crate) const HEALTH_NAMES_MAX: usize = 1_000;
 /// The longest name of a file in an archive, including its folders.
 pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The largest bill or other paper, enough for a long contract from a scanner.

@@ -1,7 +1,8 @@
 //! Opens a file in the sandbox to unpack it if it is an archive, summarise it if it is mail, or else detect its type.
 //!
 //! The child sends a [`Look`]. For mail, a count follows, and then one frame for each sender and person. For an
-//! archive, an [`Entry`] follows for each member, and then that member's bytes or mail.
+//! archive, an [`Entry`] follows for each member, and then that member's bytes or mail. A health export is
+//! streamed too, and its condensed bytes take the place of its own, whether it is a member or not.
 
 use std::io::{self, Read, Seek, SeekFrom};
 
@@ -11,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     Archive, LooksLike, Member,
     archive::{arriving, unreadable},
+    health,
     limits::{FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENING, SENDER_MAX_BYTES, SENDERS_MAX, SNIFF_MAX_BYTES},
     mail::{self, Sender, Survey},
 };
@@ -31,6 +33,7 @@ struct Order {
 enum Look {
     Plain(Option<LooksLike>),
     Mail,
+    Condensed,
     Archive,
 }
 
@@ -46,6 +49,8 @@ pub enum Inside<F> {
     /// An ordinary file. It has its apparent type if no reader supports it.
     Plain(Option<LooksLike>),
     Mail(Survey),
+    /// A file to import in its place, since it may be too large itself.
+    Condensed(Vec<u8>),
     Archive(Members<F>),
 }
 
@@ -94,6 +99,7 @@ pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Inside<F>, Stopp
     let inside = match stream.json(NOTE_MAX_BYTES)? {
         Look::Plain(what) => Inside::Plain(what),
         Look::Mail => Inside::Mail(receive_survey(&mut stream)?),
+        Look::Condensed => Inside::Condensed(stream.bytes(FILE_MAX_BYTES)?),
         Look::Archive => return Ok(Inside::Archive(Members(Some(stream)))),
     };
     stream.end().map(|()| inside)
@@ -141,6 +147,12 @@ fn work(parent: &Parent) -> io::Result<()> {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };
         return parent.send_json(&Look::Mail).and_then(|()| send_survey(parent, &survey));
+    }
+    if what.is_none() && health::is_export(&beginning, &name) {
+        let Ok(bytes) = health::condense(&mut beginning.chain(file)) else {
+            return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
+        };
+        return parent.send_json(&Look::Condensed).and_then(|()| parent.send(&bytes));
     }
     match parent.size_bytes() {
         _ if crate::export::is_original(&name) => {}

@@ -179,6 +179,12 @@ allod_protocol::refusals! {
     BetweenReadings { } = "import-skip-between-readings";
     /// A sheet from which no record could be read.
     NoTable { } = "import-skip-no-table";
+    /// A list of a health export that holds something else than steps, sleep, weight or pulse.
+    OtherMeasure { count: Number } = "import-skip-other-measure";
+    /// Samples whose time, value or unit cannot be read.
+    UnreadableSamples { count: Number } = "import-skip-unreadable-samples";
+    /// The rest of a health export that exceeds the limits.
+    ExportFull { } = "import-skip-export-full";
     /// The number of further skips, which are not listed.
     More { count: Number } = "import-skip-more";
 }
@@ -251,6 +257,8 @@ words! {
         NoObjects = "no-objects",
         /// An export without records.
         NoRecords = "no-records",
+        /// An electrocardiogram or a clinic's record in an export of Apple Health.
+        MedicalRecord = "medical-record",
         /// XML that is not one whole invoice with a total.
         NoInvoice = "no-invoice",
     }

@@ -42,6 +42,7 @@ use crate::{
         companies::mail::{self, SendersRequest},
         imports::{
             files::{Content, Found, Looked, Opened, last_part},
+            health,
             routes::{ImportedJson, Writing, is_no_bill, undo_all, whole_id, would_leave},
         },
     },
@@ -295,7 +296,7 @@ impl<'v> Visit<'v> {
             let read = import::confined::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) });
             Ok(read.map(|read| (read.format.is_paper().then_some(bytes), read)))
         });
-        let (original, Imported { format, records, .. }) = match read.await {
+        let (original, mut read) = match read.await {
             Ok(Ok(read)) => read,
             Ok(Err(ImportError::Unsure(_))) => return Ok(Some(Why::Question)),
             Ok(Err(ImportError::Stopped { file, why })) => {
@@ -304,6 +305,8 @@ impl<'v> Visit<'v> {
             Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(Why::Output)),
             _ => return Ok(None),
         };
+        let _turn = health::merge(self.api, name, &mut read).await?;
+        let Imported { format, records, .. } = read;
         let kinds = records.kinds();
         if format == Format::Allod || kinds.iter().any(Kind::is_reserved) || !records.subjects().is_empty() {
             return Ok(None);

@@ -198,6 +198,7 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
     match brought {
         _ if args.dry_run => screen.say("import-dry", &Facts::none())?,
         _ if answer.format == "mail" => screen.say("companies-next-list", &Facts::none())?,
+        _ if answer.is_health() => screen.say("import-look-at-health", &Facts::none())?,
         [] => {}
         [only] => screen.say("import-look", &Facts::none().text("record", forms::text(&only.record)))?,
         many => match kind_of(&many.iter().collect::<Vec<_>>()) {

@@ -313,6 +313,7 @@ import-stay-removed = { $count } { $count ->
 import-dry = Nothing was saved.
 import-look = To look at it: allod get { SHELL($record) }
 import-look-at-kind = To look at them: allod list { $kind }
+import-look-at-health = To see your days: allod insights steps --by day, or sleep, weight or pulse in place of steps
 import-look-at-all = To look at them: allod list
 import-left-out = { $count } { $count ->
     [one] part was left out or needs
@@ -380,6 +381,7 @@ import-looks-like = { $looks_like ->
     [gzip] a gzip archive
     [picture] a picture
     [sqlite] an SQLite database
+    [medical-record] an ECG or a medical record from Apple Health
     [old-office] an old office document
     [empty] an empty file
     [binary] binary data
@@ -472,6 +474,15 @@ import-skip-no-peer = { $records } { $records ->
     [one] record
    *[other] records
  } left out: no customer has this account or name; connect with allod invite --account, then bring in the file again
+import-skip-other-measure = { $count } { $count ->
+    [one] entry
+   *[other] entries
+ }; Allod reads only steps, sleep, weight and pulse
+import-skip-unreadable-samples = { $count } { $count ->
+    [one] measurement
+   *[other] measurements
+ } with a time, value or unit that Allod cannot read
+import-skip-export-full = the export holds more measurements or devices than Allod takes at once, so it was read only up to here
 import-skip-more = { $count } more { $count ->
     [one] was
    *[other] were
@@ -515,6 +526,11 @@ import-how-calendar =
     Open your calendar on a computer. Most phone apps cannot export.
     Choose Export. Google has it under Settings, and Apple and Outlook under File.
     Keep the file as it comes. It ends in .ics or .zip.
+import-from-health = Get your steps, sleep, weight and pulse from Apple Health
+import-how-health =
+    On your iPhone, open the Health app. Tap your picture at the top, then Export All Health Data.
+    Send the archive to this computer. AirDrop or a cable keeps it away from other companies.
+    Bring in the archive as it is. It can have any size, and a later one adds only what is new.
 import-from-orders = Get your orders from Amazon
 import-how-orders =
     Open Your Account, then Request Your Data. Choose Your Orders.

@@ -145,6 +145,7 @@ impl Unopened {
             Some(Ok(Inside::Archive(members))) => {
                 return Looked::Archive(Box::new(members.map(move |member| Found::inside(&name, is_named, member))));
             }
+            Some(Ok(Inside::Condensed(bytes))) => Content::Unpacked(bytes),
             Some(Ok(Inside::Mail(mail))) => Content::Mail(mail),
             Some(Ok(Inside::Plain(Some(what)))) if !is_named => Content::LeftOut(what),
             Some(Ok(Inside::Plain(_))) | None => Content::OnDisk(path),

@@ -311,6 +311,7 @@ import-stay-removed = { $count } { $count ->
 import-dry = Rien n’a été enregistré.
 import-look = Pour voir la fiche : allod get { SHELL($record) }
 import-look-at-kind = Pour voir les fiches : allod list { $kind }
+import-look-at-health = Pour voir vos journées : allod insights steps --by day (les pas), ou sleep (sommeil), weight (poids), pulse (pouls)
 import-look-at-all = Pour voir les fiches : allod list
 import-left-out = { $count } { $count ->
     [one] passage laissé de côté ou à vérifier :
@@ -375,6 +376,7 @@ import-looks-like = { $looks_like ->
     [gzip] une archive gzip
     [picture] une image
     [sqlite] une base SQLite
+    [medical-record] un ECG ou un dossier médical de l’app Santé
     [old-office] un ancien document de bureautique
     [empty] un fichier vide
     [binary] des données binaires
@@ -471,6 +473,15 @@ import-skip-no-peer = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
  } de côté : aucun client n’a ce compte ou ce nom ; reliez-vous avec allod invite --account, puis ajoutez de nouveau le fichier
+import-skip-other-measure = { $count } { $count ->
+    [one] entrée
+   *[other] entrées
+ } ; Allod ne lit que les pas, le sommeil, le poids et le pouls
+import-skip-unreadable-samples = { $count } { $count ->
+    [one] mesure
+   *[other] mesures
+ } dont Allod ne sait pas lire l’heure, la valeur ou l’unité
+import-skip-export-full = l’export contient plus de mesures ou d’appareils qu’Allod n’en prend à la fois ; il n’a été lu que jusqu’ici
 import-skip-more = { $count } de plus { $count ->
     [one] a été laissée
    *[other] ont été laissées
@@ -514,6 +525,11 @@ import-how-calendar =
     Ouvrez votre agenda sur un ordinateur. La plupart des téléphones ne savent pas l’exporter.
     Choisissez Exporter. C’est dans Paramètres chez Google, dans Fichier chez Apple et Outlook.
     Gardez le fichier tel quel. Il se termine par .ics ou .zip.
+import-from-health = Récupérer vos pas, votre sommeil, votre poids et votre pouls dans Santé d’Apple
+import-how-health =
+    Sur votre iPhone, ouvrez l’app Santé. Touchez votre photo en haut, puis Exporter toutes les données Santé.
+    Envoyez l’archive sur cet ordinateur. Avec AirDrop ou un câble, elle ne passe par aucune autre entreprise.
+    Ajoutez l’archive telle quelle. Sa taille n’a pas d’importance, et la suivante n’ajoute que ce qui est nouveau.
 import-from-orders = Récupérer vos commandes chez Amazon
 import-how-orders =
     Ouvrez Votre compte, puis Demander vos données. Choisissez Vos commandes.

@@ -103,6 +103,11 @@ pub struct ImportedJson {
 }
 
 impl ImportedJson {
+    /// Whether it is that of an Apple Health export.
+    pub fn is_health(&self) -> bool {
+        self.format == Format::AppleHealth.as_str()
+    }
+
     /// Adds the answer for one more file.
     pub fn add(&mut self, file: &str, more: Self) {
         self.import = self.import.take().or(more.import);
@@ -332,7 +337,9 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
             Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) },
         )?)
     };
-    let Imported { format, mut records, mut skipped, notes, shape } = blocking(read).await?;
+    let mut read = blocking(read).await?;
+    let _turn = super::health::merge(&api, &writing.name, &mut read).await?;
+    let Imported { format, mut records, mut skipped, notes, shape } = read;
     let original = original.filter(|_| format.is_paper());
     let table = match notes.table {
         Some(table) if parameters.flag("ask")? => return Err(ImportError::Unsure(Box::new(table)).into()),

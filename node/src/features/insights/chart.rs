@@ -1,4 +1,4 @@
-//! Bar charts for the page, each with its figures as a table.
+//! Charts of bars or points for the page, each with its figures as a table.
 //!
 //! Widths are percentages, so that text keeps its size.
 
@@ -13,6 +13,11 @@ const AXIS: usize = 166;
 const TALLEST: usize = 140;
 /// With more columns than this, only some have a label.
 const LABELS_MAX: usize = 6;
+
+/// With more columns than a year has months, each is narrower than its texts.
+const MONTHS: usize = 12;
+/// The room below the lowest point, for its figure.
+const LOWEST_POINT: usize = 30;
 
 /// One period.
 pub struct Column {
@@ -42,6 +47,28 @@ impl Chart<'_> {
 
     /// Draws a chart whose columns lead to `links`, in their order. The chosen columns are darker.
     pub fn draw_linked(&self, locale: &Locale, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Markup {
+        self.with_table(locale, &self.picture(links, is_chosen), links)
+    }
+
+    /// Draws points between the lowest and the highest value, for figures that vary too little for bars from zero.
+    pub fn draw_points(&self, locale: &Locale) -> Markup {
+        let known = self.columns.iter().enumerate().filter_map(|(place, one)| Some(((*one.values.first()?)?, place)));
+        let (Some(least), Some(most)) = (known.clone().min(), known.clone().max()) else { return Markup::default() };
+        let y = |value| AXIS - LOWEST_POINT - share(value - least.0, most.0 - least.0, TALLEST - LOWEST_POINT - 4);
+        let picture = html! {
+            svg height="190" role="img" aria-label=(self.caption) {
+                @for (value, place) in known {
+                    circle.bar.now cx=(self.percent(place as f64 + 0.5)) cy=(y(value)) r="4" {}
+                }
+                (self.figure(most.1, y(most.0) - 12, most.0))
+                @if least.0 < most.0 { (self.figure(least.1, y(least.0) + 22, least.0)) }
+                (self.axis())
+            }
+        };
+        self.with_table(locale, &picture, &[])
+    }
+
+    fn with_table(&self, locale: &Locale, picture: &Markup, links: &[Url]) -> Markup {
         let row = |(place, column): (usize, &Column)| {
             let cell = |value: &Option<Decimal>| match (value.map(self.written), links.get(place)) {
                 (Some(figure), Some(link)) => opens(link, figure),
@@ -52,7 +79,7 @@ impl Chart<'_> {
         let rows = self.columns.iter().enumerate().map(row);
         html! {
             figure.chart {
-                (self.picture(links, is_chosen))
+                (picture)
                 @if let Some(note) = &self.note { figcaption.soft.small { (note) } }
             }
             details {
@@ -67,15 +94,8 @@ impl Chart<'_> {
         let Some((peak, most)) = self.columns.iter().map(top).enumerate().max_by_key(|(_, top)| *top) else {
             return Markup::default();
         };
-        let count = self.columns.len();
-        let percent = |columns: f64| format!("{:.2}%", columns * 100.0 / count.max(LABELS_MAX) as f64);
+        let percent = |columns| self.percent(columns);
         let height = |value| share(value, most.max(Decimal::ZERO), TALLEST).clamp(1, TALLEST);
-        // The tallest bar carries its figure, which must stay inside the picture.
-        let (anchor, offset) = match peak {
-            0 => ("say first", 0.15),
-            _ if peak + 1 == count.max(LABELS_MAX) => ("say last", 0.85),
-            _ => ("say", 0.5),
-        };
         let bars = |place: usize, column: &Column| {
             let width = 0.72 / column.values.len() as f64;
             html! {
@@ -101,17 +121,45 @@ impl Chart<'_> {
                     } @else {
                         (bars(place, column))
                     }
-                    @if (count - 1 - place).is_multiple_of(count.div_ceil(LABELS_MAX)) {
-                        text x=(percent(place as f64 + 0.5)) y="185" { (column.short) }
-                    }
                 }
-                text class=(anchor) x=(percent(peak as f64 + offset)) y="18" { ((self.written)(most)) }
+                (self.figure(peak, 18, most))
                 @if let Some(y) = self.average.map(|average| AXIS - height(average)) {
                     line.usual x1="0" x2="100%" y1=(y) y2=(y) {}
                 }
-                line.axis x1="0" x2="100%" y1=(AXIS) y2=(AXIS) {}
+                (self.axis())
             }
         }
+    }
+
+    /// Writes a column's figure, which must stay inside the picture.
+    fn figure(&self, place: usize, y: usize, value: Decimal) -> Markup {
+        let count = self.columns.len().max(LABELS_MAX);
+        let edge = if count > MONTHS { count / LABELS_MAX } else { 1 };
+        let (anchor, offset) = match place {
+            _ if place < edge => ("say first", 0.15),
+            _ if place + edge >= count => ("say last", 0.85),
+            _ => ("say", 0.5),
+        };
+        html! { text class=(anchor) x=(self.percent(place as f64 + offset)) y=(y) { ((self.written)(value)) } }
+    }
+
+    fn axis(&self) -> Markup {
+        let count = self.columns.len();
+        let every = count.div_ceil(LABELS_MAX);
+        // The label of a narrow column would reach out of the picture, so the last one has none.
+        let last = count.saturating_sub(if count > MONTHS { 1 + every / 2 } else { 1 });
+        html! {
+            @for (place, column) in self.columns.iter().enumerate().take(last + 1) {
+                @if (last - place).is_multiple_of(every) {
+                    text x=(self.percent(place as f64 + 0.5)) y="185" { (column.short) }
+                }
+            }
+            line.axis x1="0" x2="100%" y1=(AXIS) y2=(AXIS) {}
+        }
+    }
+
+    fn percent(&self, columns: f64) -> String {
+        format!("{:.2}%", columns * 100.0 / self.columns.len().max(LABELS_MAX) as f64)
     }
 }
 

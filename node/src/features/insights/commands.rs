@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::{
     figures::{Series, day, group_name, measure, money, month, months_before, number, share},
+    health::{AVERAGED, IN_BED},
     period::Period,
     routes::{By, ContractJson, InsightsJson, LEFT_OUT, SumJson},
 };
@@ -103,7 +104,8 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         }
         return contracts(session, &args.page).await;
     }
-    let is_measured = matches!(what, "energy" | "steps");
+    let is_health = what == "steps" || AVERAGED.contains(&what);
+    let is_measured = is_health || what == "energy";
     let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
     let by = args.by.unwrap_or(if is_monthly { By::Month } else { By::Year });
     let period = Period::typed(session, args.since.as_deref(), args.until.as_deref())?;
@@ -129,6 +131,9 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
             let comparison = meter.filter(|_| is_whole).and_then(|meter| meter.comparison(&charts.locale));
             parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
         }
+        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| screen.word("insights-in-bed-only")));
+        parts.extend(is_health.then(|| screen.word(&format!("insights-how-{what}"))));
+        parts.extend((AVERAGED.contains(&what) && by != By::Day).then(|| screen.word("insights-health-means")));
     } else if what == LEFT_OUT {
         parts.extend(charts.left_out(&sums, true));
     } else if what == INCOME {

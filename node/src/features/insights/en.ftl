@@ -10,7 +10,7 @@ help-query = Reads your own records with SQL
 help-query-sql = One SELECT, as SQLite reads it
 help-query-more = Each kind is a table and each thing a column, with id first. sum() is exact, except in a query with OVER. To see the tables: allod query "SELECT sql FROM sqlite_schema"
 help-insights = Shows what you spent and used, and what renews
-help-insights-what = spend, income, left-out (what is no spending), renews, energy, steps, or a company’s name [default: spend]
+help-insights-what = spend, income, left-out (what is no spending), renews, energy, steps, sleep, weight, pulse, or a company’s name [default: spend]
 help-insights-since = The first day: a date, or how long ago (90d)
 help-insights-until = The last day
 help-insights-by = day, month or year [default: month; year for a company]
@@ -34,7 +34,10 @@ query-nothing = No row matches.
 insights-none-spend = There are no payments yet. To get a file from your bank: allod import --how
 insights-none-income = Allod has found no income in your statements.
 insights-none-energy = There are no meter readings yet. To get a file of them: allod import --how
-insights-none-steps = There are no steps yet. Bring in a table with the columns date and steps: allod import FILE --kind steps
+insights-none-steps = There are no steps yet. To get them from an iPhone: allod import --how health. Or bring in a table with the columns date and steps: allod import FILE --kind steps
+insights-none-sleep = There are no nights yet. To get them from an iPhone: allod import --how health
+insights-none-weight = There is no weight yet. To get it from an iPhone: allod import --how health
+insights-none-pulse = There is no pulse yet. To get it from an iPhone: allod import --how health
 insights-none-left-out = Allod has found no refund, no transfer to your own accounts and no repayment of a card to leave out.
 insights-none-then = There is nothing for these days.
 insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It has found none so far.
@@ -223,6 +226,41 @@ insights-against-line = { $amount } in { $year } and { $before } the year before
 insights-one-year = Bring in the readings of the year before, and Allod compares the two.
 insights-pairs = Each pair: { $before } on the left, { $year } on the right.
 insights-sources = Where the figures come from
+page-kind-steps = Steps
+page-kind-sleep = Sleep
+page-label-steps-count = Steps
+page-label-sleep-hours_asleep = Hours asleep
+page-label-sleep-hours_in_bed = Hours in bed
+page-label-health-device = Sort of device
+insights-health-title = Your steps, sleep, weight and pulse
+insights-health-see = See your steps, sleep, weight and pulse
+insights-health-lead = All of this is delicate, so each thing needs its own yes before it is lent. You can lend a day’s figure without the measurements behind it.
+insights-health-empty = Bring in an export of Apple Health, and you see each day here.
+insights-health-periods = Periods
+insights-health-by-day = By day
+insights-health-by-month = By month
+insights-health-by-year = By year
+insights-health-figure = { $group ->
+        [steps] You walked { $amount }
+        [sleep] You slept { $amount }{ insights-health-nightly }
+        [in_bed] You were in bed for { $amount }{ insights-health-nightly }
+        [weight] You weighed { $amount }{ insights-health-average }
+       *[other] Your pulse averaged { $amount }
+    } { $when }
+insights-health-nightly = { $by ->
+        [day] {""}
+       *[other] {" "}a night, on average,
+    }
+insights-health-average = { $by ->
+        [day] {""}
+       *[other] {" "}on average
+    }
+insights-health-means = Each figure is the average of the days that have one.
+insights-in-bed-only = Time in bed is shown only for the nights on which no device measured your sleep.
+insights-how-steps = Where several devices in Apple Health counted the same minutes, Allod counts them once: the watch first, then the phone, then the others. This comes close to the figure in the Health app, but may differ from it.
+insights-how-sleep = A night belongs to the day on which you wake up: sleep from 18:00 on counts for the next day. Minutes that several devices measured count once. This comes close to the figure in the Health app, but may differ from it.
+insights-how-weight = A day’s weight is the average of one device or app: the watch, else the phone, else the first by name. The Health app may show another figure.
+insights-how-pulse = A day’s pulse is the average of all measurements of one device, sport included: the watch, else the phone, else the first by name. It is not your resting pulse, and the Health app may show another figure.
 insights-unit-steps = steps
 
 ## Columns and groups
@@ -276,4 +314,8 @@ insights-group-gas = Gas
 insights-group-water = Water
 insights-group-fed-in = Electricity fed in
 insights-group-net = Net electricity
+insights-group-sleep = Sleep
+insights-group-in-bed = Time in bed
+insights-group-weight = Weight
+insights-group-pulse = Pulse
 insights-group-steps = Steps

@@ -36,8 +36,13 @@ pub fn money(locale: &Locale, amount: Decimal, currency: &str) -> String {
     locale.money(amount, currency)
 }
 
-/// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`.
+/// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`. Hours are written with
+/// their minutes.
 pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
+    if unit == "h" && amount >= Decimal::ZERO {
+        let minutes = share(amount, Decimal::ONE, 60);
+        return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
+    }
     let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
     let unit = if unit == "steps" { locale.text("insights-unit-steps", []) } else { plain(unit) };
     format!("{}\u{a0}{unit}", locale.amount(&rounded.normalize().to_string())).trim_end().to_owned()

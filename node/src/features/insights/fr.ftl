@@ -10,7 +10,7 @@ help-query = Lit vos fiches avec SQL
 help-query-sql = Un seul SELECT, tel que SQLite le comprend
 help-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod query "SELECT sql FROM sqlite_schema"
 help-insights = Montre vos dépenses, votre consommation et ce qui se renouvelle
-help-insights-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), ou le nom d’une entreprise [par défaut : spend]
+help-insights-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
 help-insights-since = Le premier jour : une date, ou une durée écoulée (90d)
 help-insights-until = Le dernier jour
 help-insights-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
@@ -34,7 +34,10 @@ query-nothing = Aucune ligne ne correspond.
 insights-none-spend = Il n’y a pas encore de paiements. Pour obtenir un fichier de votre banque : allod import --how
 insights-none-income = Allod n’a trouvé aucun revenu dans vos relevés.
 insights-none-energy = Il n’y a pas encore de relevés de compteur. Pour en obtenir : allod import --how
-insights-none-steps = Aucun pas n’est encore enregistré. Ajoutez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
+insights-none-steps = Aucun pas n’est encore enregistré. Pour les récupérer sur un iPhone : allod import --how health. Ou ajoutez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
+insights-none-sleep = Aucune nuit n’est encore enregistrée. Pour les récupérer sur un iPhone : allod import --how health
+insights-none-weight = Aucun poids n’est encore enregistré. Pour le récupérer sur un iPhone : allod import --how health
+insights-none-pulse = Aucun pouls n’est encore enregistré. Pour le récupérer sur un iPhone : allod import --how health
 insights-none-left-out = Allod n’a trouvé ni remboursement, ni virement vers vos comptes, ni règlement de carte à mettre de côté.
 insights-none-then = Il n’y a rien pour cette période.
 insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
@@ -226,6 +229,41 @@ insights-against-line = { $amount } en { $year } contre { $before } un an plus t
 insights-one-year = Ajoutez les relevés de l’année précédente : Allod comparera les deux.
 insights-pairs = Pour chaque mois : { $before } à gauche, { $year } à droite.
 insights-sources = D’où viennent ces chiffres
+page-kind-steps = Pas
+page-kind-sleep = Sommeil
+page-label-steps-count = Nombre de pas
+page-label-sleep-hours_asleep = Heures de sommeil
+page-label-sleep-hours_in_bed = Heures au lit
+page-label-health-device = Type d’appareil
+insights-health-title = Vos pas, votre sommeil, votre poids et votre pouls
+insights-health-see = Voir vos pas, votre sommeil, votre poids et votre pouls
+insights-health-lead = Tout cela est sensible : chaque information demande son propre oui avant d’être prêtée. Vous pouvez prêter le chiffre d’un jour sans les mesures dont il provient.
+insights-health-empty = Ajoutez un export de l’app Santé d’Apple, et vous verrez ici chaque journée.
+insights-health-periods = Périodes
+insights-health-by-day = Par jour
+insights-health-by-month = Par mois
+insights-health-by-year = Par année
+insights-health-figure = { $group ->
+        [steps] Vous avez fait { $amount }
+        [sleep] Vous avez dormi { $amount }{ insights-health-nightly }
+        [in_bed] Vous avez passé { $amount } au lit{ insights-health-nightly }
+        [weight] Vous pesiez { $amount }{ insights-health-average }
+       *[other] Votre pouls moyen était de { $amount }
+    } { $when }
+insights-health-nightly = { $by ->
+        [day] {""}
+       *[other] {" "}par nuit, en moyenne,
+    }
+insights-health-average = { $by ->
+        [day] {""}
+       *[other] {" "}en moyenne
+    }
+insights-health-means = Chaque chiffre est la moyenne des jours qui en ont un.
+insights-in-bed-only = Le temps au lit n’apparaît que pour les nuits où aucun appareil n’a mesuré votre sommeil.
+insights-how-steps = Quand plusieurs appareils ont compté les mêmes minutes dans l’app Santé, Allod ne les compte qu’une fois : d’abord la montre, puis le téléphone, puis les autres. Le résultat est proche de celui de l’app Santé, mais peut s’en écarter.
+insights-how-sleep = Une nuit compte pour le jour du réveil : à partir de 18 h, le sommeil compte pour le lendemain. Les minutes mesurées par plusieurs appareils ne comptent qu’une fois. Le résultat est proche de celui de l’app Santé, mais peut s’en écarter.
+insights-how-weight = Le poids d’un jour est la moyenne d’un seul appareil ou d’une seule app : la montre, sinon le téléphone, sinon le premier par ordre alphabétique. L’app Santé peut afficher un autre chiffre.
+insights-how-pulse = Le pouls d’un jour est la moyenne de toutes les mesures d’un seul appareil, sport compris : la montre, sinon le téléphone, sinon le premier par ordre alphabétique. Ce n’est pas votre pouls au repos, et l’app Santé peut afficher un autre chiffre.
 insights-unit-steps = pas
 
 ## Columns and groups
@@ -279,4 +317,8 @@ insights-group-gas = Gaz
 insights-group-water = Eau
 insights-group-fed-in = Électricité injectée
 insights-group-net = Électricité nette
+insights-group-sleep = Sommeil
+insights-group-in-bed = Temps au lit
+insights-group-weight = Poids
+insights-group-pulse = Pouls
 insights-group-steps = Pas

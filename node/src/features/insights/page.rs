@@ -1,7 +1,9 @@
-//! Screens for the year's spending, renewals, a company's charges, and energy use compared with last year.
+//! Screens for the year's spending, renewals, a company's charges, energy use compared with last year, and health.
 
+mod health;
 mod spending;
 
+use allod_formats::import::health::KIND;
 use axum::Router;
 use maud::{Markup, Render, html};
 use serde::de::IgnoredAny;
@@ -18,7 +20,10 @@ use super::{
 };
 use crate::{
     client::Url,
-    features::corrections::{correct_link, not_a_contract_button, unknown_payees},
+    features::{
+        corrections::{correct_link, not_a_contract_button, unknown_payees},
+        records::search::KindJson,
+    },
     page::{
         Item, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, charges_path, company_path, data_places,
         get, get_post, indexed,
@@ -33,6 +38,7 @@ pub fn routes() -> Router<Page> {
         .route("/insights", get(year))
         .route("/insights/renews", get_post(renews, keep))
         .route("/insights/energy", get(energy))
+        .route(health::HERE, get(health::show))
         .route("/insights/{name}", get(charges))
 }
 
@@ -53,6 +59,8 @@ async fn year(context: PageContext) -> Shown {
     let spending = Spending::read(&context).await?;
     let mut measured = monthly(&context, "energy").await?;
     measured.extend(monthly(&context, "steps").await?);
+    let kinds: Vec<KindJson> = context.items(&Url::new("/v1/kinds")).await?;
+    let has_health = kinds.iter().any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
     let (locale, here) = (&context.locale, context.here.to_string());
     let unknown = unknown_payees(&context, &here).await?;
     let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
@@ -69,11 +77,14 @@ async fn year(context: PageContext) -> Shown {
                 @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
             } } }
         }
+        @if has_health {
+            ul.ledger { li { div.row { a href=(health::HERE) { (locale.word("insights-health-see")) } } } }
+        }
         (spending.render(&context, &unknown))
         (became_dearer(locale, rises))
         @for series in Series::by_group(&measured) { (usage(locale, &series)) }
         (too_many(locale, skipped))
-        @if spending.is_empty() && measured.is_empty() {
+        @if spending.is_empty() && measured.is_empty() && !has_health {
             (nothing_yet(locale, "insights-empty"))
         } @else {
             p.soft { (locale.word("insights-missing")) " " a href="/import" { (locale.word("page-data-import")) } }
@@ -125,6 +136,7 @@ fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
             h2 { (used(locale, series.group, written(series.periods()[&series.last()]), series.last())) }
             @if series.group != "steps" { p { a href="/insights/energy" { (locale.word("insights-beside")) } } }
             (chart.draw(locale))
+            @if series.group == "steps" { p.soft.small { (locale.word("insights-how-steps")) } }
         }
     }
 }

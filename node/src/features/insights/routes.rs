@@ -21,7 +21,10 @@ use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::cancelled::{self, CancelledJson};
+use super::{
+    cancelled::{self, CancelledJson},
+    health::{self, AVERAGED, Mean},
+};
 use crate::{
     api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, internal, routes},
     features::records::search::{self, with_index},
@@ -149,7 +152,8 @@ pub fn days(parameters: &Parameters) -> Result<RangeInclusive<Date>, Failure> {
 #[utoipa::path(get, path = "/v1/insights", responses((status = 200, body = Items<SumJson>)),
     params(
         ("of" = Option<String>, Query, description = "`spend` (the default), `income`, `energy`, `steps`, a company's \
-            name, or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and \
+            name, `sleep`, `weight` or `pulse` for the mean of a period's days, \
+            or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and \
             `future`"),
         ("payee" = Option<String>, Query,
             description = "A company's name, in place of `of`. It is never read as one of the words above"),
@@ -170,6 +174,14 @@ async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>
     let groups = [("category", Group::Category), ("payee", Group::Payee), ("none", Group::Nothing)];
     let (step, group) = (parameters.word("by", &steps)?.unwrap_or(Step::Month), parameters.word("group", &groups)?);
     let (days, largest) = (days(&parameters)?, parameters.read::<usize>("largest", "a number")?);
+    if !is_name && AVERAGED.contains(&of.as_str()) {
+        let sum = |Mean { period, group, unit, value, days: count }| {
+            SumJson::of(&Total { period, currency: unit, group, amount: value, count, refunds: 0 }, &days)
+        };
+        return Ok(Json(Items::all(
+            health::means(&api, &of, days.clone(), step).await?.into_iter().map(sum).collect(),
+        )));
+    }
     let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
     let mut totals = match (is_name, of.as_str()) {
         (false, "spend") => books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category)),

@@ -181,7 +181,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"excel\" is not a value for --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
+            "\"excel\" is not a value for --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
             "allod import --help",
         ),
         row(

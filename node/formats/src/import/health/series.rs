@@ -1,0 +1,318 @@
+//! The samples of one day, measure and source, and the `health` record that holds them.
+//!
+//! The field `samples` has three numbers for each sample, each as the difference to that of the sample before, in
+//! zigzag LEB128: its start in seconds since 1970, its length in seconds, and its value. The value is steps, grams,
+//! tenths of a beat a minute, or HealthKit's number for a stage of sleep.
+//!
+//! Reading never panics, since the bytes may come from a hostile child, or from an edited record.
+
+use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
+
+use allod_protocol::model::{
+    limits::VALUE_MAX_BYTES,
+    path::FieldName,
+    value::{self, Decimal, Scalar, Value},
+};
+use jiff::{Span, civil::Date};
+use serde::{Deserialize, Serialize};
+
+use crate::import::{ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, too_large};
+
+/// The kind of the records that hold samples.
+pub const KIND: &str = "health";
+pub(super) const DAY_SECONDS: i64 = 86_400;
+/// The one stage of sleep that is none.
+pub(super) const AWAKE: u32 = 2;
+const EPOCH: Date = jiff::civil::date(1970, 1, 1);
+/// The days from 1900 to 2199, which are those that the sums know.
+const DAYS: Range<i32> = -25_567..84_006;
+/// The longest sample. Some apps write one for a whole day, which has 25 hours when clocks go back.
+const SAMPLE_MAX_SECONDS: u32 = 25 * 3_600;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Measure {
+    Steps,
+    Sleep,
+    InBed,
+    Weight,
+    Pulse,
+}
+
+impl Measure {
+    const ALL: [Self; 5] = [Self::Steps, Self::Sleep, Self::InBed, Self::Weight, Self::Pulse];
+
+    /// Its name and its unit in a record.
+    const fn words(self) -> [&'static str; 2] {
+        match self {
+            Self::Steps => ["steps", "steps"],
+            Self::Sleep => ["sleep", "h"],
+            Self::InBed => ["in_bed", "h"],
+            Self::Weight => ["weight", "kg"],
+            Self::Pulse => ["pulse", "bpm"],
+        }
+    }
+}
+
+/// The sort of a source. Where two measured the same time, the first of these counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Device {
+    Watch,
+    Phone,
+    Other,
+}
+
+impl Device {
+    /// The sort that a source's name, a model or the field `device` of a record names.
+    #[must_use]
+    pub fn named(name: &str) -> Self {
+        let name = name.to_lowercase();
+        let has = |wanted| name.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == wanted);
+        match () {
+            () if has("watch") => Self::Watch,
+            () if has("iphone") || has("phone") => Self::Phone,
+            () => Self::Other,
+        }
+    }
+
+    const fn word(self) -> &'static str {
+        match self {
+            Self::Watch => "watch",
+            Self::Phone => "phone",
+            Self::Other => "other",
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Sample {
+    pub(super) start: i64,
+    pub(super) seconds: u32,
+    pub(super) value: u32,
+}
+
+impl Sample {
+    /// Returns it if its time is plausible. That keeps all sums far from overflowing.
+    pub(super) fn checked(self) -> Option<Self> {
+        let times = i64::from(DAYS.start + 2) * DAY_SECONDS..i64::from(DAYS.end - 2) * DAY_SECONDS;
+        (times.contains(&self.start) && self.seconds <= SAMPLE_MAX_SECONDS).then_some(self)
+    }
+
+    /// Its time. A sample of one instant takes a second, so that it can cover and be covered.
+    pub(super) fn time(self) -> Range<i64> {
+        self.start..self.start + i64::from(self.seconds.max(1))
+    }
+
+    pub(super) fn decode_all(mut bytes: &[u8]) -> Option<Vec<Self>> {
+        let (mut all, mut last) = (Vec::new(), Self::default());
+        while !bytes.is_empty() {
+            let mut next = |before: i64| before.checked_add(take_number(&mut bytes)?);
+            let (start, seconds, value) = (next(last.start)?, next(last.seconds.into())?, next(last.value.into())?);
+            last = Self { start, seconds: seconds.try_into().ok()?, value: value.try_into().ok()? }.checked()?;
+            all.push(last);
+        }
+        Some(all)
+    }
+}
+
+/// Encodes samples in any order.
+#[derive(Default)]
+pub(super) struct Encoder {
+    pub(super) bytes: Vec<u8>,
+    last: Sample,
+}
+
+impl Encoder {
+    pub(super) fn push(&mut self, sample: Sample) {
+        let numbers = |one: Sample| [one.start, one.seconds.into(), one.value.into()];
+        for (number, before) in numbers(sample).into_iter().zip(numbers(self.last)) {
+            let difference = number - before;
+            let mut zigzag = ((difference << 1) ^ (difference >> 63)).cast_unsigned();
+            while zigzag >= 0x80 {
+                self.bytes.push(zigzag as u8 | 0x80);
+                zigzag >>= 7;
+            }
+            self.bytes.push(zigzag as u8);
+        }
+        self.last = sample;
+    }
+}
+
+/// Reads a number of up to six bytes, which is enough for any time.
+fn take_number(from: &mut &[u8]) -> Option<i64> {
+    let mut zigzag = 0_i64;
+    for shift in [0, 7, 14, 21, 28, 35] {
+        let byte = *from.split_off_first()?;
+        zigzag |= i64::from(byte & 0x7f) << shift;
+        if byte < 0x80 {
+            return Some((zigzag >> 1) ^ -(zigzag & 1));
+        }
+    }
+    None
+}
+
+/// What a `health` record is about, and its samples.
+pub struct Series {
+    pub(super) measure: Measure,
+    /// The days since 1970.
+    pub(super) day: i32,
+    pub(super) source: String,
+    pub(super) device: Device,
+    pub(super) offset: String,
+    pub(super) samples: Vec<u8>,
+}
+
+impl Series {
+    /// One without samples, if the day is plausible.
+    pub(super) fn new(measure: Measure, day: i32, source: String, device: Device, offset_minutes: i16) -> Option<Self> {
+        let (sign, minutes) = (if offset_minutes < 0 { '-' } else { '+' }, offset_minutes.unsigned_abs());
+        let offset = format!("{sign}{:02}:{:02}", minutes / 60, minutes % 60);
+        DAYS.contains(&day).then(|| Self { measure, day, source, device, offset, samples: Vec::new() })
+    }
+
+    /// Reads a `health` record by its id and its fields. Returns `None` for one that no export made, such as a gift.
+    pub fn of_record<'v>(id: &str, field: impl Fn(&str) -> Option<&'v Value>) -> Option<Self> {
+        let text = |name| field(name).map(Value::to_string).filter(|text| text.len() <= LABEL_MAX_BYTES);
+        let (Value::Scalar(Scalar::Bytes(samples)), measure) = (field("samples")?, text("measure")?) else {
+            return None;
+        };
+        let series = Self {
+            measure: Measure::ALL.into_iter().find(|known| known.words()[0] == measure)?,
+            day: Some(day_number(text("date")?.parse().ok()?)).filter(|day| DAYS.contains(day))?,
+            source: text("source")?,
+            device: Device::named(&text("device").unwrap_or_default()),
+            offset: text("offset").unwrap_or_default(),
+            samples: samples.to_vec(),
+        };
+        (series.id() == id).then_some(series)
+    }
+
+    /// A digest stands for the source, so that a lent figure does not tell the name of somebody's watch.
+    fn id(&self) -> String {
+        format!("{}-{}-{}", date(self.day), self.measure.words()[0], Digest::of([&self.source]).short())
+    }
+
+    /// Its record with these samples, of which equal ones count once. It is skipped if they don't fit in a field.
+    pub(super) fn item(&self, mut samples: Vec<Sample>) -> Result<ImportItem, Skipped> {
+        samples.sort_unstable();
+        samples.dedup();
+        let mut encoder = Encoder::default();
+        samples.iter().for_each(|sample| encoder.push(*sample));
+        let skipped = |reason| Skipped { place: Position::RowOf(format!("{KIND}/{}", self.id())), reason };
+        if encoder.bytes.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
+            return Err(skipped(too_large("samples")));
+        }
+        let values = || samples.iter().map(|sample| u64::from(sample.value));
+        let (min, max) = values().min().zip(values().max()).ok_or_else(|| skipped(Reason::NoValue {}))?;
+        let ([measure, unit], count) = (self.measure.words(), samples.len() as u64);
+        let mut fields = vec![
+            ("offset", Value::text(&self.offset)),
+            ("measure", Value::text(measure)),
+            ("source", Value::text(&self.source)),
+            ("device", Value::text(self.device.word())),
+            ("unit", Value::text(unit)),
+            ("count", whole(count)),
+        ];
+        match self.measure {
+            Measure::Weight | Measure::Pulse => {
+                let scale = if self.measure == Measure::Weight { 3 } else { 1 };
+                let mean = (values().sum::<u64>() + count / 2) / count;
+                fields.extend(
+                    [("mean", mean), ("min", min), ("max", max)].map(|(name, one)| (name, decimal(one, scale))),
+                );
+            }
+            Measure::Steps | Measure::Sleep | Measure::InBed => {
+                let mut total = Total::of(self.measure);
+                total.add_source(samples.into_iter().map(|sample| (sample, self.day)).collect(), self.day);
+                fields.push((
+                    "sum",
+                    if self.measure == Measure::Steps { decimal(total.steps(), 0) } else { total.hours() },
+                ));
+            }
+        }
+        fields.push(("samples", Value::Scalar(Scalar::Bytes(encoder.bytes))));
+        Ok(dated(&format!("{KIND}/{}", self.id()), self.day, fields))
+    }
+}
+
+/// The steps or the time of one day, in which each second counts once.
+pub(super) struct Total {
+    measure: Measure,
+    /// The times that samples have covered so far, as start and end. They neither overlap nor touch.
+    covered: BTreeMap<i64, i64>,
+    /// Thousandths of a step, or seconds.
+    sum: u64,
+}
+
+impl Total {
+    pub(super) const fn of(measure: Measure) -> Self {
+        Self { measure, covered: BTreeMap::new(), sum: 0 }
+    }
+
+    /// Adds the next best source. Each sample comes with its day, and counts for the share of its time that nothing
+    /// has covered yet. Those of another day, and those of lying awake, only cover.
+    pub(super) fn add_source(&mut self, mut samples: Vec<(Sample, i32)>, day: i32) {
+        let has_stages = self.measure == Measure::Sleep;
+        let is_awake = |sample: &Sample| has_stages && sample.value == AWAKE;
+        // An app that keeps raising a day's total leaves several samples with one start, of which the largest is true.
+        samples.sort_unstable_by_key(|(one, day)| (is_awake(one), one.start, Reverse((one.seconds, one.value)), *day));
+        for (sample, its_day) in samples {
+            let seconds = self.cover(sample.time());
+            if its_day == day && !is_awake(&sample) {
+                self.sum = self.sum.saturating_add(match self.measure {
+                    Measure::Steps => u64::from(sample.value) * 1_000 * seconds / u64::from(sample.seconds.max(1)),
+                    _ => seconds,
+                });
+            }
+        }
+    }
+
+    /// Covers a time, and returns how many of its seconds were not covered before.
+    fn cover(&mut self, time: Range<i64>) -> u64 {
+        let (mut new, mut joined) = (time.end - time.start, time.clone());
+        while let Some((&start, &end)) = self.covered.range(..=time.end).next_back()
+            && end >= time.start
+        {
+            self.covered.remove(&start);
+            new -= end.min(time.end) - start.max(time.start);
+            joined = joined.start.min(start)..joined.end.max(end);
+        }
+        self.covered.insert(joined.start, joined.end);
+        new.unsigned_abs()
+    }
+
+    pub(super) const fn is_zero(&self) -> bool {
+        self.sum == 0
+    }
+
+    pub(super) const fn steps(&self) -> u64 {
+        self.sum.saturating_add(500) / 1_000
+    }
+
+    pub(super) fn hours(&self) -> Value {
+        decimal(self.sum.saturating_add(18) / 36, 2)
+    }
+}
+
+pub(super) fn whole(number: u64) -> Value {
+    Value::Scalar(Scalar::Integer(number.into()))
+}
+
+fn decimal(coefficient: u64, scale: u8) -> Value {
+    Value::Scalar(Scalar::Decimal(Decimal::new(coefficient.into(), scale)))
+}
+
+/// A record with the field `date` and these others.
+pub(super) fn dated(path: &str, day: i32, fields: Vec<(&str, Value)>) -> ImportItem {
+    let day = value::Date::parse(&date(day).to_string()).expect("each of the days has four digits in its year");
+    let fields = [("date", Value::Scalar(Scalar::Date(day)))].into_iter().chain(fields);
+    let named = fields.map(|(name, value)| (FieldName::parse(name).expect("the names are constants"), value));
+    ImportItem::new(path.parse().expect("a kind, a date and plain words are a path"), named.collect())
+}
+
+pub(super) fn date(day: i32) -> Date {
+    EPOCH.saturating_add(Span::new().days(day))
+}
+
+pub(super) fn day_number(date: Date) -> i32 {
+    (date.duration_since(EPOCH).as_secs() / DAY_SECONDS) as i32
+}
