@@ -123,8 +123,8 @@ page-today-title = { $part ->
     }. { $count ->
         [0] { $news ->
             [0] Nothing needs you.
-            [one] One thing this week.
-           *[other] { $news } things this week.
+            [one] One thing to know.
+           *[other] { $news } things to know.
         }
         [one] One thing needs you.
        *[other] { $count } things need you.

@@ -122,8 +122,8 @@ page-today-title = { $part ->
     }. { $count ->
         [0] { $news ->
             [0] Rien ne vous attend.
-            [one] Une chose cette semaine.
-           *[other] { $news } choses cette semaine.
+            [one] Une chose à savoir.
+           *[other] { $news } choses à savoir.
         }
         [one] Une chose vous attend.
        *[other] { $count } choses vous attendent.

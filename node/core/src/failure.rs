@@ -332,6 +332,8 @@ allod_protocol::refusals! {
     CompanyConnected { name: Text } = "node-company-connected", Conflict;
     /// `fault` names a [`crate::http_client::WebError`].
     ListNotFetched { from: Text, fault: Text } = "node-list-not-fetched", Unreachable;
+    /// `fault` names a [`crate::http_client::WebError`].
+    NotUnsubscribed { name: Text, host: Text, fault: Text } = "node-not-unsubscribed", Unreachable;
     /// The file is neither of the two public lists.
     NotAList { from: Text } = "node-not-a-list", Invalid;
 

@@ -1,4 +1,4 @@
-//! The node's HTTP client for the web, which makes one GET request with a limit on size and time.
+//! The node's HTTP client for the web, which makes one request with a limit on size and time.
 //!
 //! It uses the system's root certificates and resolver. It sends no cookies and nothing about the person, and it never
 //! follows a redirect to another host that the caller did not name.
@@ -56,6 +56,16 @@ impl WebError {
     }
 }
 
+impl From<ureq::Error> for WebError {
+    fn from(error: ureq::Error) -> Self {
+        match error {
+            ureq::Error::StatusCode(status) => Self::Status(status),
+            ureq::Error::BadUri(_) => Self::NotAllowed,
+            _ => Self::Unreachable,
+        }
+    }
+}
+
 /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
 pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
     get_via(url, &[], max_bytes, within, reach).await
@@ -84,11 +94,7 @@ fn fetch(mut uri: Uri, via: &[String], max_bytes: u64, within: Duration, reach: 
     };
     let agent = agent(within, reach, is_local);
     for _ in 0..=REDIRECTS_MAX {
-        let response = agent.get(&uri).call().map_err(|error| match error {
-            ureq::Error::StatusCode(status) => WebError::Status(status),
-            ureq::Error::BadUri(_) => WebError::NotAllowed,
-            _ => WebError::Unreachable,
-        })?;
+        let response = agent.get(&uri).call()?;
         if !response.status().is_redirection() {
             let (mut body, mut bytes) = (response.into_body().into_reader().take(max_bytes + 1), Vec::new());
             body.read_to_end(&mut bytes).map_err(|_| WebError::Unreachable)?;
@@ -105,6 +111,26 @@ fn fetch(mut uri: Uri, via: &[String], max_bytes: u64, within: Duration, reach: 
         uri = format!("{origin}{path}").parse().map_err(|_| WebError::Redirected)?;
     }
     Err(WebError::Redirected)
+}
+
+/// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger chose the address,
+/// so it must be within [`Reach::PublicOnly`].
+pub async fn post_one_click(url: &str, within: Duration) -> Result<(), WebError> {
+    let uri = url.parse().ok().filter(|uri: &Uri| uri.scheme_str() == Some("https")).ok_or(WebError::NotAllowed)?;
+    let posted = tokio::task::spawn_blocking(move || {
+        let request = agent(within, Reach::PublicOnly, true).post(uri);
+        match request.send_form([("List-Unsubscribe", "One-Click")])?.status().is_redirection() {
+            true => Err(WebError::Redirected),
+            false => Ok(()),
+        }
+    });
+    tokio::time::timeout(within, posted).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
+}
+
+/// The host that a request for `url` goes to.
+#[must_use]
+pub fn host_of(url: &str) -> Option<String> {
+    Some(url.parse::<Uri>().ok()?.host()?.to_lowercase())
 }
 
 /// A blocking client that follows no redirect. With [`Reach::PublicOnly`] it refuses private addresses as a bad URI.
@@ -192,6 +218,7 @@ mod tests {
     async fn a_strangers_address_never_leads_into_the_local_network() {
         for url in ["https://localhost:1/", "https://127.0.0.2:1/", "http://127.0.0.1:1/", "/etc/passwd"] {
             assert_eq!(get(url, 1, PATIENCE, Reach::PublicOnly).await, Err(WebError::NotAllowed), "{url}");
+            assert_eq!(post_one_click(url, PATIENCE).await, Err(WebError::NotAllowed), "{url}");
         }
         for local in ["10.1.1.1", "169.254.169.254", "100.64.0.1", "::ffff:192.168.1.1", "fd00::1", "64:ff9b::a00:1"] {
             assert!(!is_public(local.parse().unwrap()), "{local}");

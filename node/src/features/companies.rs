@@ -14,6 +14,7 @@ pub mod routes;
 pub mod stored;
 pub mod things;
 mod unknown;
+mod unsubscribe;
 pub mod who;
 
 use crate::cli::notes::Notes;
@@ -23,5 +24,6 @@ super::commands! {
         Notes::items::<who::CompanyJson>()
             .or::<routes::DirectoryJson>("find, update")
             .or::<correction::CorrectionJson>("corrections, undo")
+            .or::<unsubscribe::UnsubscribeJson>("unsubscribe")
             .example("allod companies note 'Corner Shop' address");
 }

@@ -35,6 +35,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::collect::page::news(reader).boxed(),
         features::backups::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),
+        features::companies::page::newsletters::news(reader).boxed(),
         features::corrections::news(reader).boxed(),
         features::companies::page::choices::news(reader).boxed(),
     ]

@@ -5,7 +5,7 @@ use std::{fs, process::Command};
 use allod_tests::process::{Engine, Node, Outcome, Running, World, has_tool, pair, until};
 use serde_json::Value;
 
-/// Serves the folder `www`. The certificate holds for all hosts but `wrong.example`.
+/// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but `wrong.example`.
 const WEB: &str = r#"
 set -e
 ip link set lo up
@@ -25,6 +25,11 @@ class Handler(http.server.SimpleHTTPRequestHandler):
         if self.headers["Host"] != "moved.example":
             return super().do_GET()
         self.wfile.write(b"HTTP/1.0 302 Found\r\nContent-Length: 0\r\nLocation: https://shop.example/.well-known/allod.json\r\n\r\n")
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers["Content-Length"])).decode()
+        with open("../posts", "a") as posts:
+            print(self.headers["Host"], self.path, body, *sorted(map(str.lower, self.headers)), file=posts)
+        self.do_GET() if self.headers["Host"] == "moved.example" else self.wfile.write(b"HTTP/1.0 204 No Content\r\n\r\n")
 tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
 tls.load_cert_chain("../web.pem", "../web.key")
 server = socketserver.TCPServer(("", 443), Handler)
@@ -34,7 +39,7 @@ server.serve_forever()'
 "#;
 
 /// A web server in a network of its own; none where that can't be made.
-fn web(world: &World) -> Option<Running> {
+pub fn web(world: &World) -> Option<Running> {
     if !["unshare", "nsenter", "ip", "openssl", "python3"].into_iter().all(has_tool)
         || Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit != 0
     {
@@ -47,7 +52,7 @@ fn web(world: &World) -> Option<Running> {
 }
 
 /// A home whose node runs in the web server's network, and trusts its root.
-fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
+pub fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
     let mut node = world.home(name, kind);
     node.inside = ["nsenter", "-n", "-m", "-t", &web.id().to_string()].map(str::to_owned).to_vec();
     node.environment.push(("SSL_CERT_FILE".to_owned(), world.place().join("root.pem").display().to_string()));

@@ -272,4 +272,15 @@ fn on_four_mondays_today_says_something_new_and_true() {
     assert!(letter.status == 200 && letter.body.contains("Salle Ourcq"), "{letter:?}");
     page.submit("/", "/insights/renews", "name=Salle+Ourcq&date=2031-03-01");
     assert!(!read(&mut page, "/").contains("Salle Ourcq renews"));
+    assert!(!read(&mut page, "/insights/renews").contains("was expected on 5 February"));
+
+    // After 45 days without a statement, nothing old is passed off as new.
+    ana.stop();
+    ana.environment = clock_at("2031-03-13");
+    ana.start();
+    let mut page = enter(&ana);
+    let today = read(&mut page, "/");
+    assert!(today.contains("Allod knows no spending after 26 January"), "{today}");
+    assert!(!today.contains("things this week") && !today.contains("thing this week"), "{today}");
+    assert!(read(&mut page, "/insights/renews").contains("was expected on 5 February"));
 }

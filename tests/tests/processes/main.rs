@@ -69,4 +69,5 @@ mod tables;
 mod taking_back;
 mod terms;
 mod unread;
+mod unsubscribing;
 mod visits;

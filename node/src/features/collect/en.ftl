@@ -62,3 +62,24 @@ help-collect-remove = Stops reading a folder; what came from it stays
 help-collect-remove-folder = A folder that allod collect list shows
 help-collect-retry = Reads a file once more that Allod gave up on
 help-collect-retry-file = A file that allod collect list shows
+
+## Recipes of `import --how`.
+
+import-from-vdirsyncer = Let contacts and calendars come by themselves, with vdirsyncer
+import-how-vdirsyncer =
+    Install vdirsyncer. It works with Nextcloud, iCloud, Fastmail and other CardDAV or CalDAV servers.
+    In its settings, join your server, with read_only = true, to a storage of the type filesystem in ~/Collected/contacts.
+    Run it once, and have your system run it each hour. Allod’s guide has the settings and the commands, under "Let Allod read a folder".
+    Type: allod collect add ~/Collected
+import-from-mbsync = Let a copy of your mail show companies, with mbsync
+import-how-mbsync =
+    For most mailboxes, allod mail add ADDRESS is simpler, and it also brings bills and replies.
+    Otherwise install isync. In ~/.mbsyncrc, have a channel only pull your inbox into a Maildir in ~/Collected/mail.
+    Run mbsync -a, and have your system run it each hour.
+    Type: allod collect add ~/Collected
+import-from-woob = Let your payments come by themselves, with woob
+import-how-woob =
+    Install woob, and add your bank with woob bank. It is another project’s program, and it will have your bank’s password. Check that your bank allows this.
+    Find the id of your account with woob bank list.
+    Each week, run: woob bank history ID -n 500 -f ofx > ~/Collected/bank.ofx
+    Type: allod collect add ~/Collected

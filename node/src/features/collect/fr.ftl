@@ -62,3 +62,24 @@ help-collect-remove = Arrête de lire un dossier ; ce qui en est venu reste
 help-collect-remove-folder = Un dossier affiché par allod collect list
 help-collect-retry = Relit un fichier qu’Allod avait renoncé à lire
 help-collect-retry-file = Un fichier affiché par allod collect list
+
+## Recipes of `import --how`.
+
+import-from-vdirsyncer = Faire venir contacts et agendas tout seuls, avec vdirsyncer
+import-how-vdirsyncer =
+    Installez vdirsyncer. Il fonctionne avec Nextcloud, iCloud, Fastmail et d’autres serveurs CardDAV ou CalDAV.
+    Dans ses réglages, reliez votre serveur, avec read_only = true, à un stockage de type filesystem dans ~/Collected/contacts.
+    Lancez-le une fois, puis faites-le lancer chaque heure par votre système. Le guide d’Allod donne les réglages et les commandes, sous « Let Allod read a folder ».
+    Tapez : allod collect add ~/Collected
+import-from-mbsync = Trouver les entreprises dans une copie de vos e-mails, avec mbsync
+import-how-mbsync =
+    Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et apporte aussi factures et réponses.
+    Sinon, installez isync. Dans ~/.mbsyncrc, faites qu’un canal ne fasse que copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
+    Lancez mbsync -a, puis faites-le lancer chaque heure par votre système.
+    Tapez : allod collect add ~/Collected
+import-from-woob = Faire venir vos paiements tout seuls, avec woob
+import-how-woob =
+    Installez woob, et ajoutez votre banque avec woob bank. C’est le programme d’un autre projet, et il aura le mot de passe de votre banque. Vérifiez qu’elle le permet.
+    Trouvez l’identifiant de votre compte avec woob bank list.
+    Chaque semaine, lancez : woob bank history ID -n 500 -f ofx > ~/Collected/bank.ofx
+    Tapez : allod collect add ~/Collected

@@ -14,6 +14,7 @@ use super::{
     register::ID_PREFIX,
     routes::{CompanyRequest, DirectoryJson, ListedJson},
     things,
+    unsubscribe::{UnsubscribeJson, UnsubscribeState},
     who::{CompanyJson, Who},
 };
 use crate::{
@@ -90,6 +91,11 @@ enum Action {
     Discover {
         file: Vec<PathBuf>,
     },
+    Unsubscribe {
+        who: String,
+        #[arg(long, short)]
+        yes: bool,
+    },
 }
 
 pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
@@ -103,6 +109,7 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         Some(Action::Find { text }) => return find(session, &text.join(" ")).await,
         Some(Action::Update { from }) => return update(session, from).await,
         Some(Action::Discover { file }) => return discover(session, &file).await,
+        Some(Action::Unsubscribe { who, yes }) => return unsubscribe(session, &who, yes).await,
         Some(Action::Remove { who }) => {
             let answer = session.post(&url.part(&who).word("remove"), json!({})).await?;
             let Some(removed) = screen.json_or::<CompanyJson>(&answer)? else { return Ok(()) };
@@ -220,6 +227,36 @@ async fn merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<serd
     }
     asking::confirm_or_end(session, consent, "companies-merge-ask", &Facts::none()).await?;
     session.post(&url, json!({ "into": into.who.id })).await
+}
+
+/// Names the sites that would be called, asks, and calls exactly those.
+async fn unsubscribe(session: &Session, who: &str, yes: bool) -> Done {
+    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let url = |who: &str| Url::new("/v1/companies").part(who).word("unsubscribe");
+    let mut answer = session.post(&url(who), json!({ "dry_run": true })).await?;
+    let offer: UnsubscribeJson = answers::read(&answer)?;
+    let facts = Facts::none().text("name", &offer.company).text("who", who);
+    if offer.state == UnsubscribeState::Offered {
+        if consent == Consent::Asked || !screen.is_json() {
+            for list in &offer.lists {
+                let list = Facts::none().text("sender", &list.sender).text("host", &list.host);
+                screen.note(&screen.text("unsubscribe-list", &list));
+            }
+            screen.note(&screen.word("unsubscribe-learns"));
+        }
+        asking::confirm_or_end(session, consent, "unsubscribe-ask", &facts).await?;
+        let hosts: Vec<_> = offer.lists.iter().map(|list| &list.host).collect();
+        answer = session.post(&url(&offer.id), json!({ "hosts": hosts })).await?;
+    }
+    let Some(done) = screen.json_or::<UnsubscribeJson>(&answer)? else { return Ok(()) };
+    match done.state {
+        UnsubscribeState::Unsubscribed => screen.say("unsubscribe-done", &facts),
+        UnsubscribeState::Offered => screen.say("unsubscribe-changed", &facts),
+        UnsubscribeState::NotOffered => {
+            screen.say("unsubscribe-not-offered", &facts)?;
+            screen.say("unsubscribe-next-object", &facts)
+        }
+    }
 }
 
 /// Returns a summary such as "58 mails, 61 payments".

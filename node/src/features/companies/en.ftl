@@ -368,3 +368,30 @@ page-same-follows = If you say yes
 page-same-undo = Nothing is lent or sent now. You can part them again on the company’s page.
 page-same-do = Yes, they are one company
 page-same-not = No, keep them apart
+
+## Newsletters.
+
+help-companies-unsubscribe = Leaves a company's newsletters, if its mail offers a way to do so
+help-companies-unsubscribe-who = The company's name or its domain
+help-companies-unsubscribe-yes = Unsubscribes without asking
+unsubscribe-title = Newsletters
+unsubscribe-list = To stop the newsletters from { $sender }, Allod calls { $host }.
+unsubscribe-learns = The site learns which subscription ends, and sees this computer’s internet address.
+unsubscribe-ask = Unsubscribe from { $name }?
+unsubscribe-do = Unsubscribe
+unsubscribe-done = { $name } took your request to unsubscribe. It may need two days. If Allod finds more advertising in your mail after that, Today tells you.
+unsubscribe-changed = Nothing was sent: a newer mail from { $name } names another site. Please look again.
+unsubscribe-not-offered = Allod found no signed way to unsubscribe in the mail from { $name }. You can object to its advertising by letter.
+unsubscribe-next-object = To write that letter: allod rights request "{ $who }" object
+unsubscribe-since = You unsubscribed from { $sender } on { $day }.
+unsubscribe-goes-on = { $name } still writes to you
+unsubscribe-goes-on-why = You unsubscribed from { $sender } on { $day }. A mail that looks like advertising came on { $last }.
+unsubscribe-object = Object to its advertising
+unsubscribe-notice = A company still writes to you after you unsubscribed.
+node-not-unsubscribed = { $host } did not confirm that you are unsubscribed: { $fault ->
+    [status] it refused the request.
+    [redirected] it points to another page, which Allod does not follow.
+    [not-allowed] it is not a public site, so Allod did not call it.
+   *[other] it can't be reached.
+ }
+    .try = again later, or object by letter: allod rights request "{ $name }" object

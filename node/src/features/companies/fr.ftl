@@ -368,3 +368,30 @@ page-same-follows = Si vous dites oui
 page-same-undo = Rien n’est prêté ni envoyé maintenant. Vous pourrez les séparer sur la page de l’entreprise.
 page-same-do = Oui, c’est la même
 page-same-not = Non, les garder séparées
+
+## Newsletters.
+
+help-companies-unsubscribe = Vous désabonne des lettres d’information d’une entreprise, si ses e-mails le permettent
+help-companies-unsubscribe-who = Le nom de l’entreprise ou son domaine
+help-companies-unsubscribe-yes = Vous désabonne sans demander
+unsubscribe-title = Lettres d’information
+unsubscribe-list = Pour arrêter les lettres d’information de { $sender }, Allod contacte { $host }.
+unsubscribe-learns = Le site apprend quel abonnement prend fin, et voit l’adresse Internet de cet ordinateur.
+unsubscribe-ask = Vous désabonner de { $name } ?
+unsubscribe-do = Me désabonner
+unsubscribe-done = { $name } a reçu votre demande de désabonnement. Cela peut prendre deux jours. Si Allod trouve ensuite d’autres publicités dans vos e-mails, Aujourd’hui vous le dira.
+unsubscribe-changed = Rien n’a été envoyé : un e-mail plus récent de { $name } indique un autre site. Veuillez regarder à nouveau.
+unsubscribe-not-offered = Allod n’a trouvé aucun moyen signé de se désabonner dans les e-mails de { $name }. Vous pouvez vous opposer à sa publicité par lettre.
+unsubscribe-next-object = Pour écrire cette lettre : allod rights request "{ $who }" object
+unsubscribe-since = Votre désabonnement de { $sender } date du { $day }.
+unsubscribe-goes-on = { $name } vous écrit encore
+unsubscribe-goes-on-why = Votre désabonnement de { $sender } date du { $day }. Un e-mail qui ressemble à de la publicité est arrivé le { $last }.
+unsubscribe-object = M’opposer à sa publicité
+unsubscribe-notice = Une entreprise vous écrit encore après votre désabonnement.
+node-not-unsubscribed = { $host } n’a pas confirmé votre désabonnement : { $fault ->
+    [status] il a refusé la demande.
+    [redirected] il renvoie vers une autre page, qu’Allod ne suit pas.
+    [not-allowed] ce n’est pas un site public, Allod ne l’a donc pas contacté.
+   *[other] il est injoignable.
+ }
+    .try = réessayez plus tard, ou opposez-vous par lettre : allod rights request "{ $name }" object

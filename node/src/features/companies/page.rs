@@ -3,6 +3,7 @@
 pub mod choices;
 pub mod correct;
 mod holdings;
+pub mod newsletters;
 pub mod same;
 mod suggestions;
 mod unknown;
@@ -43,6 +44,7 @@ pub fn routes() -> Router<Page> {
         .route("/companies/{peer}/reset", post(same::reset))
         .route("/companies/{peer}/recipient", post(choices::choose_recipient))
         .route("/companies/{peer}/country", post(choices::say_country))
+        .route("/companies/{peer}/unsubscribe", post(newsletters::unsubscribe))
 }
 
 fn brief() -> Url {
@@ -261,6 +263,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
         _ => "page-register-one",
     };
     let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await?);
+    let newsletters = newsletters::section(context, &one).await?;
     let content = html! {
         (back("/companies", locale.word("page-place-companies")))
         div.top {
@@ -299,6 +302,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
                 li { a href=(new.as_str()) { (locale.word("page-register-other")) } }
             }
         }
+        (newsletters)
         (choices::recipient(context, who))
         (correct::section(context, &one))
         (same::section(context, &one))
@@ -341,7 +345,8 @@ pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<M
         return Ok(payments);
     }
     let held = holdings(context, &one).await?;
-    Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) (payments) } })
+    let newsletters = newsletters::section(context, &one).await?;
+    Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) (payments) } (newsletters) })
 }
 
 async fn note(context: PageContext, name: String, sent: Sent) -> Shown {

@@ -56,6 +56,7 @@ pub fn routes() -> Routes {
     .merge(super::correct::routes())
     .merge(super::correction::routes())
     .merge(super::unknown::routes())
+    .merge(super::unsubscribe::routes())
 }
 
 /// What `POST /v1/companies` takes. What is left out stays as it is, and an empty text clears it.

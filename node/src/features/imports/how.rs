@@ -9,14 +9,17 @@ use crate::{
     messages::{Lang, Messages},
 };
 
+/// The recipes for programs that fill a collected folder. They need a terminal, so the page does not list them.
+const RECIPES: [&str; 3] = ["vdirsyncer", "mbsync", "woob"];
+
 /// Shows the exports that the command names, directly or by their format. If it names none, shows all.
 pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
     let words = args.file.iter().filter_map(|word| word.to_str()).chain(args.format.as_deref());
     let named: Vec<_> = words
         .map(|word| Format::parse(word).and_then(Format::export).unwrap_or(word))
-        .filter(|word| EXPORTS.contains(word))
+        .filter(|word| EXPORTS.contains(word) || RECIPES.contains(word))
         .collect();
-    let exports = if named.is_empty() { &EXPORTS[..] } else { &named };
+    let exports = if named.is_empty() { [&EXPORTS[..], &RECIPES].concat() } else { named };
     if screen.is_json() {
         let item = |export: &&str| {
             let steps = Messages::of(Lang::English).word(&format!("import-how-{export}"));
@@ -24,7 +27,7 @@ pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
         };
         return screen.json(&json!({ "items": exports.iter().map(item).collect::<Vec<_>>() }));
     }
-    for export in exports {
+    for export in &exports {
         screen.print(&screen.word(&format!("import-from-{export}")))?;
         for (number, step) in (1..).zip(screen.word(&format!("import-how-{export}")).lines()) {
             screen.print(&format!("  {number}. {step}"))?;

@@ -275,7 +275,7 @@ async fn contracts(session: &Session, page: &Page) -> Done {
         vec![
             ("insights-column-company", contract.full_name()),
             ("insights-column-price", contract.price(&locale)),
-            ("insights-column-next", ended.unwrap_or_else(|| locale.date_text(day(&contract.to)))),
+            ("insights-column-next", ended.unwrap_or_else(|| contract.expected(&locale))),
             ("insights-column-rose", rise.unwrap_or_default()),
         ]
     };

@@ -107,6 +107,8 @@ insights-week-count = Allod counts { $count ->
        *[other] { $count } payments
     }.
 insights-week-most = The largest part went to { $name }.
+insights-stale-title = Allod knows no spending after { $day }
+insights-was-expected = was expected on { $day }
 insights-stale = Bring in a newer file to see what came since.
 
 ## Contracts

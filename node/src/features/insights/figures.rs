@@ -136,6 +136,16 @@ impl<'s> Series<'s> {
 }
 
 impl ContractJson {
+    /// The day of its next payment. A day that has passed is named as such, since the statements may be old.
+    pub fn expected(&self, locale: &Locale) -> String {
+        let text = locale.date_text(day(&self.to));
+        if day(&self.to) < locale.day_ahead(0) {
+            locale.text("insights-was-expected", [("day", text.into())])
+        } else {
+            text
+        }
+    }
+
     /// The screen of its own payments.
     pub fn payments_url(&self) -> Url {
         Url::new("/payments").with("contract", &self.record)

@@ -107,6 +107,8 @@ insights-week-count = { $count ->
        *[other] Allod compte { $count } paiements
     }.
 insights-week-most = La plus grosse part est allée à { $name }.
+insights-stale-title = Allod ne connaît aucune dépense après le { $day }
+insights-was-expected = était prévu le { $day }
 insights-stale = Ajoutez un relevé plus récent pour voir la suite.
 
 ## Contracts

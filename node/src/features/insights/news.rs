@@ -104,8 +104,16 @@ fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<I
             }
         }
         " " a href="/insights" { (locale.word("page-import-spending")) } "."
-        @if last < locale.day_ahead(-STALE_DAYS) { " " a href="/import" { (locale.word("insights-stale")) } }
     };
+    if last < locale.day_ahead(-STALE_DAYS) {
+        let line = html! { (title) ". " (line) " " a href="/import" { (locale.word("insights-stale")) } };
+        return Some(Item::new(
+            Rank::Figure,
+            locale.say("insights-stale-title", [until()]),
+            "/import".to_owned(),
+            line,
+        ));
+    }
     Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")).as_str().to_owned(), line))
 }
 

@@ -196,7 +196,7 @@ fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
             }
         };
         let yearly = money(locale, contract.yearly(&contract.value), &contract.unit);
-        (name, vec![locale.date_text(day(&contract.to)), yearly])
+        (name, vec![contract.expected(locale), yearly])
     });
     let cost = [("count", found.contracts.len().into()), ("amount", found.monthly().into())];
     html! {
