@@ -200,6 +200,10 @@ fn ways(locale: &Locale) -> Markup {
     html! {
         ul.ledger {
             li {
+                h2.name { a href="/mail" { (locale.word("page-mailbox-title")) } }
+                p { (locale.word("page-mailbox-lead")) }
+            }
+            li {
                 h2.name { a href="/import" { (locale.word("page-now-import")) } }
                 p { (locale.word("page-now-import-how")) }
             }

@@ -105,10 +105,11 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
 #[test]
 fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refused() {
     let world = World::new(Engine::Sled);
-    let (Some(server), Some(browser)) = (MailServer::start(&[ANA]), Browser::start(world.place(), Habits::of(0)))
+    let (Some(server), Some(mut browser)) = (MailServer::start(&[ANA]), Browser::start(world.place(), Habits::of(0)))
     else {
         return;
     };
+    browser.audits = true;
     let (ana, password) = (world.person("Ana"), server.password(ANA));
     let type_address = |address| {
         browser.fill("#mailbox", address);
@@ -141,18 +142,14 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.awaits("#said", "refused the user name or the password");
     type_password(&password);
     browser.awaits("#said", "Allod now reads");
+    browser.look("mailbox-connected");
 
     server.change_password(ANA);
-    eventually("the refusal", 30, || {
-        ana.tries("mail sync")
-            .is_err()
-            .then_some(())
-            .or_else(|| (ana.items("mail")[0]["state"] == "login_refused").then_some(()))
-    });
+    eventually("the refusal", 30, || ana.tries("mail sync").err().filter(|refused| refused.code == "login_refused"));
     browser.go("/");
     browser.awaits("main", "Allod can’t read ana@post.example");
     browser.look("mailbox-today");
-    browser.follow("main a[href='/mail']");
+    browser.follow("main .needs a[href='/mail']");
     browser.look("mailbox-fails");
     browser.follow(".ledger .actions button");
     type_password(&server.password(ANA));

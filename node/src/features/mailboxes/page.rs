@@ -158,7 +158,7 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
             @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
             input type="hidden" name="mailbox" value=(servers.mailbox);
             @if servers.app_password { input type="hidden" name="app" value="yes"; }
-            @if servers.connected { input type="hidden" name="connected" value=(servers.imap); }
+            @if servers.connected { input type="hidden" name="connected" value={ (servers.imap) " " (smtp) }; }
             @if !is_known { (settings) }
             @if servers.app_password { p { (locale.word("mailbox-app-password")) } }
             (password.checked(wrong.is_some()))
@@ -175,8 +175,8 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
 
 async fn connect(context: PageContext, sent: Sent) -> Shown {
     let (mailbox, imap) = (sent.one("mailbox"), sent.one("imap"));
-    // A new password for the same server keeps the settings that this screen does not show.
-    let connected = sent.some("connected") == Some(imap);
+    // A new password for the same servers keeps the settings that this screen does not show.
+    let connected = sent.exact("connected") == format!("{imap} {}", sent.one("smtp"));
     let request = json!({
         "mailbox": mailbox, "password": sent.exact("password"), "imap": (!connected).then_some(imap),
         "smtp": sent.some("smtp"), "user": sent.some("user"), "ca": sent.some("ca"),
