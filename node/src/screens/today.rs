@@ -200,12 +200,12 @@ fn ways(locale: &Locale) -> Markup {
     html! {
         ul.ledger {
             li {
-                h2.name { a href="/mail" { (locale.word("page-mailbox-title")) } }
-                p { (locale.word("page-mailbox-lead")) }
-            }
-            li {
                 h2.name { a href="/import" { (locale.word("page-now-import")) } }
                 p { (locale.word("page-now-import-how")) }
+            }
+            li {
+                h2.name { a href="/mail" { (locale.word("page-mailbox-title")) } }
+                p { (locale.word("page-mailbox-lead")) }
             }
             li {
                 h2.name { a href="/connect" { (locale.word("page-now-connect")) } }

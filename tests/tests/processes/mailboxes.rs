@@ -12,7 +12,7 @@ use allod_tests::process::{
 
 const ANA: &str = "ana@post.example";
 const SHOP: &str = "privacy@shop.example";
-const BILL: &str = "From: a@shop.example\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nHello\r\n--b\r\n\
+const BILL: &str = "From: a@shop.example\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nHi\r\n--b\r\n\
     Content-Type: application/pdf\r\nContent-Disposition: attachment; filename*=utf-8''re%C3%A7u.pdf\r\n\
     Content-Transfer-Encoding: base64\r\n\r\nJVBE\r\nRg==\r\n--b--\r\n";
 

@@ -166,7 +166,8 @@ mod tests {
     fn parts_get_their_sections_names_and_encodings() {
         let response = concat!(
             r#"7 FETCH (UID 9 INTERNALDATE " 2-Feb-2026 01:00:00 +0100" RFC822.SIZE 900 BODYSTRUCTURE ("#,
-            r#"(("TEXT" "PLAIN" NIL NIL NIL NIL 5 1)("text" "xml" ("name" "a.xml") NIL NIL "Quoted-Printable" 6 1) "x")"#,
+            r#"(("TEXT" "PLAIN" NIL NIL NIL NIL 5 1)"#,
+            r#"("text" "xml" ("name" "a.xml") NIL NIL "Quoted-Printable" 6 1) "x")"#,
             r#"("application" "pdf" ("name" "old") NIL NIL "base64" 8 NIL"#,
             r#" ("attachment" ("filename*0*" "utf-8''re%C3%A7" "filename*1" "u 5%25.pdf")) NIL) "mixed" ("a" "b"))"#,
             " BODY[HEADER]<0> {6}\r\nA: )\r\n)",

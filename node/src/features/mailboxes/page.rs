@@ -167,7 +167,9 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
                 div.opened { @if is_known { (settings) } (authority) }
             }
             p { (locale.word("mailbox-promise")) }
-            div.actions { button { (locale.word("page-mailbox-do")) } a href=(HERE) { (locale.word("page-mailbox-no")) } }
+            div.actions {
+                button { (locale.word("page-mailbox-do")) } a href=(HERE) { (locale.word("page-mailbox-no")) }
+            }
         }
     };
     context.question(Tab::Data, &locale.text("page-mailbox-add", []), &content)
