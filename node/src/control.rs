@@ -60,6 +60,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::backups::schedule::keep_saving(api.clone()));
     tokio::spawn(features::collect::watcher::watch(api.clone()));
     tokio::spawn(features::files::keep_tidy(api.clone()));
+    tokio::spawn(features::mail::polling::keep_reading(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
     tokio::spawn(features::wishes::errands::keep_running(api.clone()));
     tokio::spawn(features::mirror::routes::start(api.clone()));
@@ -199,6 +200,7 @@ mod contract {
             "post /v1/mail",
             "post /v1/mail/remove",
             "post /v1/mail/servers",
+            "post /v1/mail/sync",
             "get /v1/companies",
             "post /v1/companies",
             "get /v1/companies/{who}",

@@ -1,11 +1,15 @@
 //! The command `mail`, and the reading of the connected mailboxes.
 
 pub mod commands;
+mod ledger;
+pub mod polling;
+mod reading;
 pub mod routes;
+mod sync;
 
 use crate::cli::notes::Notes;
 
 super::commands! {
     Mail(commands::MailArgs) => commands::mail,
-        Notes::items::<super::mailboxes::routes::MailboxJson>().example("allod mail add ana@post.example");
+        Notes::items::<super::mailboxes::routes::MailboxJson>().or::<crate::api::Items<routes::MailSyncedJson>>("sync").example("allod mail add ana@post.example");
 }

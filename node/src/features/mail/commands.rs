@@ -29,6 +29,7 @@ enum MailVerb {
     Add(AddArgs),
     List(Page),
     Remove { address: String },
+    Sync(super::sync::SyncArgs),
 }
 
 #[derive(Args, Debug)]
@@ -55,6 +56,7 @@ pub async fn mail(session: &Session, args: MailArgs) -> Done {
     match args.action.unwrap_or_else(|| MailVerb::List(Page::default())) {
         MailVerb::Add(args) => add(session, args).await,
         MailVerb::List(page) => list(session, Pages::whole(session, url, &page)).await,
+        MailVerb::Sync(args) => super::sync::sync(session, args).await,
         MailVerb::Remove { address } => {
             let facts = Facts::none().text("mailbox", &address);
             session.order(&url.word("remove"), json!({ "mailbox": address }), "mailbox-removed", &facts).await

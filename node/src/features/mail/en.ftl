@@ -1,0 +1,34 @@
+## Output.
+
+reading-no-mailbox = Allod reads no mailbox. To connect one: allod mail add ADDRESS
+reading-nothing = { $mailbox }: nothing new since you last asked.
+reading-new = { $mailbox }: { $mails ->
+    [0] no new mail
+    [one] one new mail
+   *[other] { $mails } new mails
+ } since you last asked.
+reading-companies = { $companies ->
+    [one] One company is new in your list: allod companies
+   *[other] { $companies } companies are new in your list: allod companies
+ }
+reading-documents = { $documents ->
+    [one] One document came: allod documents
+   *[other] { $documents } documents came: allod documents
+ }
+reading-replies = { $replies ->
+    [one] One reply to your letters came: allod rights
+   *[other] { $replies } replies to your letters came: allod rights
+ }
+reading-unreadable = Allod could not read a mail or its file, and went on ({ $where }).
+reading-too-large = A file of more than 32 MiB stays in your mailbox alone ({ $where }).
+reading-too-many = Of a mail with more than ten files, Allod took the first ten ({ $where }).
+reading-request-full = A reply stays in your mailbox alone, because its request has too many ({ $where }).
+reading-refused = Your mail provider did not hand this over: { $where }.
+reading-later = Your mail provider did not hand over every mail in { $where }. Allod tries again.
+reading-lent = What your mail says about companies waits, because you lend that list and a company would get it. If you agree: allod mail sync --yes
+
+## Help.
+
+help-mail-sync = Reads your mailboxes now, and says what came since you last asked
+help-mail-sync-address = A mailbox that allod mail shows; without it, all
+help-mail-sync-yes = Adds to your list of companies even if you lend it

@@ -1,0 +1,34 @@
+## Output.
+
+reading-no-mailbox = Allod ne lit aucune boîte mail. Pour en connecter une : allod mail add ADRESSE
+reading-nothing = { $mailbox } : rien de nouveau depuis votre dernière demande.
+reading-new = { $mailbox } : { $mails ->
+    [0] aucun nouveau mail
+    [one] un nouveau mail
+   *[other] { $mails } nouveaux mails
+ } depuis votre dernière demande.
+reading-companies = { $companies ->
+    [one] Une entreprise est nouvelle dans votre liste : allod companies
+   *[other] { $companies } entreprises sont nouvelles dans votre liste : allod companies
+ }
+reading-documents = { $documents ->
+    [one] Un document est arrivé : allod documents
+   *[other] { $documents } documents sont arrivés : allod documents
+ }
+reading-replies = { $replies ->
+    [one] Une réponse à vos lettres est arrivée : allod rights
+   *[other] { $replies } réponses à vos lettres sont arrivées : allod rights
+ }
+reading-unreadable = Allod n’a pas pu lire un mail ou son fichier, et a continué ({ $where }).
+reading-too-large = Un fichier de plus de 32 Mio reste seulement dans votre boîte mail ({ $where }).
+reading-too-many = Un mail a plus de dix fichiers, et Allod a pris les dix premiers ({ $where }).
+reading-request-full = Une réponse reste seulement dans votre boîte mail, car sa demande en a trop ({ $where }).
+reading-refused = Votre messagerie n’a pas remis ceci : { $where }.
+reading-later = Votre messagerie n’a pas remis tous les mails de { $where }. Allod réessaiera.
+reading-lent = Ce que vos mails disent des entreprises attend, car vous prêtez cette liste et une entreprise le recevrait. Si vous êtes d’accord : allod mail sync --yes
+
+## Help.
+
+help-mail-sync = Lit vos boîtes mail maintenant, et dit ce qui est arrivé depuis votre dernière demande
+help-mail-sync-address = Une boîte que montre allod mail ; sinon, toutes
+help-mail-sync-yes = Complète votre liste d’entreprises même si vous la prêtez
