@@ -15,6 +15,7 @@ pub mod end_to_end;
 pub mod health;
 pub mod import;
 pub mod machine;
+pub mod mail;
 pub mod market;
 pub mod measure;
 pub mod memory;
@@ -68,7 +69,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MARKET and LINKED alone"
+            known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, MARKET and LINKED alone"
         ));
     }
     machine::print();

@@ -42,6 +42,7 @@ mod ledger;
 mod lending;
 mod letters;
 mod linking;
+mod mail_reading;
 mod mailboxes;
 mod mailed_letters;
 mod market;
