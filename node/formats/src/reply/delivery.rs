@@ -21,8 +21,8 @@ pub enum Delivery {
 /// How much of a report's prose is searched. The returned mail follows it.
 const PROSE_BYTES: usize = 2_000;
 const DAEMONS: &str = "mailer-daemon|mailer_daemon|mailerdaemon|postmaster|post_master|mail delivery|<>";
-const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|delivery fail|mail failure|\
-    delivery status notification|could not be delivered|non remis|non distribu|unzustellbar";
+const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|delivery fail|\
+    mail failure|delivery status notification|could not be delivered|non remis|non distribu|unzustellbar";
 const DELAY_SUBJECTS: &str = "delay|warning|still being retried|retardé|différé|verzögert";
 const DELAYS: &str = "warning only|warning message only|only a warning|not need to resend|not yet been delivered|\
     has been delayed|is delayed|will keep trying|will continue to try|will be retried|will retry|attempts will continue";

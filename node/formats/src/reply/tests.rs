@@ -10,7 +10,8 @@ fn report(action: &str) -> String {
     format!(
         "From: robot@mx.example\nContent-Type: multipart/report; report-type=delivery-status; boundary=b\n\n--b\n\n\
          Sorry.\n--b\nContent-Type: message/delivery-status\n\nAction: {action}\n--b\n\
-         Content-Type: text/rfc822-headers\nContent-Transfer-Encoding: base64\n\nTWVzc2FnZS1JRDogPDVFRURAYS5iPg==\n--b--\n"
+         Content-Type: text/rfc822-headers\nContent-Transfer-Encoding: base64\n\n\
+         TWVzc2FnZS1JRDogPDVFRURAYS5iPg==\n--b--\n"
     )
 }
 
