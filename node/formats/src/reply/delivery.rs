@@ -25,7 +25,8 @@ const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failu
     mail failure|delivery status notification|could not be delivered|non remis|non distribu|unzustellbar";
 const DELAY_SUBJECTS: &str = "delay|warning|still being retried|retardé|différé|verzögert";
 const DELAYS: &str = "warning only|warning message only|only a warning|not need to resend|not yet been delivered|\
-    has been delayed|is delayed|will keep trying|will continue to try|will be retried|will retry|attempts will continue";
+    has been delayed|is delayed|will keep trying|will continue to try|will be retried|will retry|\
+    attempts will continue";
 const FAILURES: &str = "permanent|given up|giving up|not be delivered|n't be delivered|not delivered|undeliver|\
     able to deliver|invalid|failed|failure|unknown|not found|not exist|rejected|quota|is full|\
     550 |552 |553 |554 ";
