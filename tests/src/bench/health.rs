@@ -1,8 +1,8 @@
 //! HEALTH: `allod import` of an Apple Health export of 1 GB, as XML and as ZIP, each into a new real daemon.
 //!
 //! The floor is the same XML parser reading every element and attribute of the same file, and for the ZIP file
-//! unpacking it too. Memory is the most that the command, the daemon and their readers had together. Three quarters of
-//! the export's records are kept, which is more than in a real one.
+//! unpacking it too. Memory is the most that the command, the daemon and their readers had together, with the pages of
+//! the program that they share counted once. Three quarters of the export's records are kept, more than in a real one.
 
 use std::{
     fs::{self, File},
@@ -24,7 +24,7 @@ use super::{
     measure::{line, verdict},
     node::Dir,
 };
-use crate::real::process::{Node, rss_bytes};
+use crate::real::process::Node;
 
 /// The workload's name. It is run alone, since it needs a gigabyte of disk.
 pub const NAME: &str = "HEALTH";
@@ -142,11 +142,19 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
     let mut most = 0;
     while !import.is_finished() {
         let all = [daemon, command].into_iter().flat_map(|parent| children(parent).chain([parent]));
-        most = most.max(all.map(rss_bytes).sum());
+        most = most.max(all.map(proportional_bytes).sum());
         thread::sleep(LOOK_EVERY);
     }
+    assert!(most > 0, "the memory is counted");
     let answer: serde_json::Value =
         serde_json::from_slice(&fs::read(answer).expect("it is there")).expect("it is JSON");
     assert_eq!(answer["skipped"].as_array().map(Vec::len), Some(1), "only the energy is left out");
     (import.join().expect("it ended"), most)
+}
+
+/// A process's resident memory, with its share of the pages that others have too. It is zero after its end.
+fn proportional_bytes(process: u32) -> u64 {
+    let sums = fs::read_to_string(format!("/proc/{process}/smaps_rollup")).unwrap_or_default();
+    let kib = sums.lines().find_map(|line| line.strip_prefix("Pss:")?.split_whitespace().next()?.parse().ok());
+    kib.unwrap_or(0_u64) * 1024
 }

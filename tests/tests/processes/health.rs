@@ -98,7 +98,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
 
     let names = pair(&ana, &shop);
     let watch = ana.items("query \"SELECT id FROM health WHERE measure = 'steps' AND device = 'watch'\"");
-    let samples = format!("health/{}/samples", watch[0]["id"].as_str().unwrap().trim_start_matches("health/"));
+    let samples = format!("health/{}/samples", watch[0]["id"].as_str().unwrap());
     let night = "sleep/2026-03-02/hours_asleep";
     shop.does(&format!("ask {} 'steps/*/count' {night} {samples} --purpose care", names.inviter));
     until("the ask is there", 20, || !ana.items("asks --in").is_empty());

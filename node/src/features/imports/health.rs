@@ -7,6 +7,7 @@ use allod_formats::import::{
     Encoded, Format,
     health::{self, KIND, Series},
 };
+use allod_platform::process::give_back_memory;
 use allod_protocol::{
     model::path::RecordPath,
     operations::scan::{self, Scanned},
@@ -42,7 +43,11 @@ pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Result<Option<O
         (load, _) = api.run(load).await?;
     }
     let (read, name) = (std::mem::take(&mut file.records), name.to_owned());
-    let merged = blocking(move || health::merge(read, load.stored).map_err(|why| Failure::stopped(why, &name)));
+    let merged = blocking(move || {
+        // The samples were held three times, and the store is about to need room.
+        let merged = health::merge(read, load.stored).inspect(|_| give_back_memory());
+        merged.map_err(|why| Failure::stopped(why, &name))
+    });
     let (records, skipped) = merged.await?;
     file.records = records;
     file.skipped.splice(..0, skipped);
