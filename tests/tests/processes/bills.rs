@@ -168,7 +168,8 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     arrives(3, "Belvoir", "belvoir.example", Invoice { direct_debit: true, ..water });
     let news = monday(1, &|ana| drop(enter(ana).submit("/", &format!("/documents/{}/paid", &id(ana, "F-3")[9..]), "")));
     assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. I paid it", named(11)));
-    assert!(news.len() == 2 && news[1].starts_with("New bill from Belvoir€64.20") && news[1].contains("direct debit"));
+    let debited = format!("It says that it is paid by direct debit, due on {}.", named(18));
+    assert_eq!(news[1..], [format!("New bill from Belvoir€64.20{} {debited} ", never("belvoir.example"))]);
 
     arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));
     let news = monday(2, &|ana| drop(ana.does(&format!("remove {} --yes", id(ana, "F12")))));

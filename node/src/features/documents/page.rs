@@ -70,7 +70,9 @@ async fn list(context: PageContext, wanted: Sent) -> Shown {
                         a href="/documents" { (locale.word("documents-see-all")) }
                     } @else {
                         @if due > 0 {
-                            a href="/documents?due=true" { (locale.say("documents-title-due", [("count", due.into())])) }
+                            a href="/documents?due=true" {
+                                (locale.say("documents-title-due", [("count", due.into())]))
+                            }
                         }
                         @if waiting > 0 {
                             a href="/documents?waiting=true" {
@@ -152,7 +154,8 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent, Str
             (warnings(context, one))
             (payment(context, one))
             @if one.waiting {
-                p { a href="/documents?waiting=true" { (locale.say("documents-news-waiting", [("count", 1_u64.into())])) } }
+                @let waits = locale.say("documents-news-waiting", [("count", 1_u64.into())]);
+                p { a href="/documents?waiting=true" { (waits) } }
             }
         }
         section.part {

@@ -34,7 +34,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     step(".needs .button[href^='/documents/']", "Allod knows of no payment");
     browser.look("bill-guessed");
     browser.fill("#amount", "much");
-    step("#correct button", "must be a number");
+    step("#correct button", "must be a decimal number");
     browser.fill("#amount", "46.20");
     step("#correct button", "may have settled it");
     assert!(!browser.texts("main").concat().contains("(guessed)"));
