@@ -61,7 +61,7 @@ fn carried(document: &Document) -> Option<Reading> {
     Some(Reading { is_exact, ..first })
 }
 
-/// The dictionaries of the embedded files. One that an update of the PDF has replaced can't be reached, and is left out.
+/// The dictionaries of the embedded files. One that an update has replaced can't be reached, and is left out.
 fn attachments(document: &Document) -> Vec<&Dictionary> {
     let (mut found, mut seen) = (Vec::new(), HashSet::new());
     let mut waiting: Vec<&Object> = document.trailer.get(b"Root").into_iter().collect();

@@ -25,7 +25,8 @@ fn a_bill_is_read_in_six_languages() {
             "Ondelle SAS|2026-041|2026-02-01|2026-02-15|1234.5|EUR",
         ),
         (
-            "Gießerei Größl GmbH · Am Fließ 2\nRechnung\nRechnungs-Nr.\tDatum\tLieferdatum\nR/77\t05.03.2026\t01.03.2026\n\
+            "Gießerei Größl GmbH · Am Fließ 2\nRechnung\nRechnungs-Nr.\tDatum\tLieferdatum\n\
+             R/77\t05.03.2026\t01.03.2026\n\
              Gesamt\t4.200,00 kWh\nSumme\t1.190,00\tEUR\nZahlbar bis 19.03.2026",
             "Gießerei Größl GmbH|R/77|2026-03-05|2026-03-19|1190|EUR",
         ),
