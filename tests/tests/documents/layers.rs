@@ -16,7 +16,7 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 10] = [
+pub const CRATES: [&str; 11] = [
     "crypto",
     "protocol",
     "node",
