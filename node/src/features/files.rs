@@ -15,9 +15,5 @@ pub use self::{
     download::{save, url},
     name::safe_name,
     page::link,
-    routes::reply,
-    store::{
-        ANSWER, Kept, MAX_BYTES, fingerprint, get, has, is_named, keep_tidy, may_name, put, put_answer, remove_unnamed,
-        wake,
-    },
+    store::{ANSWER, MAX_BYTES, fingerprint, is_named, keep_tidy, may_name, put, put_answer, remove_unnamed, wake},
 };

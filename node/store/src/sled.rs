@@ -252,6 +252,8 @@ impl Count {
                 bytes += Head::read(&stored)?.value(&key, |slice| read(db, slice))?.len();
                 self.content.add(&key, &stored);
             } else if let Some((owner, number)) = slices::slice_of(&key) {
+                // sled evicts only after 16,384 reads, and a range reads each page once. This bounds what it holds.
+                read(db, &key)?;
                 let head = read(db, owner)?.ok_or_else(|| damaged("a slice belongs to no value"))?;
                 if number >= Head::read(&head)?.slices() {
                     return Err(damaged("a slice lies beyond the end of its value"));
@@ -282,9 +284,13 @@ impl View for SledStore {
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
         self.call(|db| {
-            let rows = db.range(crate::scan_start(prefix, after)..).map(|row| row.map_err(|error| fault_in(&error)));
+            // The slices are left out by their range. Passing over them would load all long values into memory.
+            let start = crate::scan_start(prefix, after);
+            let (slices, behind) = (vec![RESERVED_TABLE], start.clone().max(vec![RESERVED_TABLE + 1]));
+            let before = (start < slices).then(|| db.range(start..slices));
+            let rows = before.into_iter().flatten().chain(db.range(behind..));
+            let rows = rows.map(|row| row.map_err(|error| fault_in(&error)));
             crate::beginning_with(prefix, rows, |(key, _)| key.as_ref())
-                .filter(|row| row.as_ref().map_or(true, |(key, _)| key.first() != Some(&RESERVED_TABLE)))
                 .take(limit)
                 .map(|row| {
                     let (key, stored) = row?;

@@ -71,6 +71,9 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     assert!(page(&ben).get(&link).body == bill && has(&ben, b"GIF89a"));
     assert_eq!(ben.get(&format!("{document}/amount")), "99", "a correction outlasts each import");
 
+    ben.does("set answer_file/old/name=a.txt answer_file/old/part.00:bytes=YQ== answer_file/old/part.01:bytes=Yg==");
+    assert_eq!(page(&ben).get("/requests/file/old").body, "ab", "an earlier release kept the parts in the record");
+
     ana.does(&format!("backup {here}/backup"));
     let mut again = world.nowhere("again");
     super::backup::restored(&again, &world.place().join("backup"), &ana.phrase, Engine::Redb).json().unwrap();

@@ -1,6 +1,5 @@
 //! The routes `/v1/files`, which store a file of a company's answer and hand any stored file back.
 
-use allod_core::failure::Failure;
 use axum::{
     Json,
     body::Body,
@@ -41,12 +40,8 @@ async fn keep_answer_file(api: Api, parameters: Parameters, file: Whole) -> Repl
     responses((status = 200, body = Vec<u8>, content_type = "application/octet-stream", headers(
             ("allod-name" = String, description = "A name that is safe on a disk, in Base64")))))]
 async fn stored_file(api: Api, PathPart(fingerprint): PathPart) -> Result<Response, ApiError> {
-    Ok(reply(&api, &fingerprint).await?)
-}
-
-/// Streams a file as a download. A stranger wrote it, so no browser may show it.
-pub async fn reply(api: &Api, fingerprint: &str) -> Result<Response, Failure> {
-    let (api, file) = (api.clone(), store::find(api, fingerprint).await?);
+    let file = store::find(&api, &fingerprint).await?;
+    // A stranger wrote it, so no browser may show it.
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
         (CONTENT_LENGTH.as_str(), file.size_bytes.to_string()),

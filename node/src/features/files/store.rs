@@ -115,19 +115,9 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Result<String, F
     Ok(record)
 }
 
-pub async fn has(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
+async fn has(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
     let fingerprint = fingerprint.to_owned();
     api.step(move |tx| Ok(files::find(tx, &fingerprint)?.is_some())).await
-}
-
-/// Reads a whole file into memory.
-pub async fn get(api: &Api, fingerprint: &str) -> Result<Vec<u8>, Failure> {
-    let file = find(api, fingerprint).await?;
-    let mut bytes = Vec::with_capacity(file.size_bytes as usize);
-    for number in 0..file.parts() {
-        bytes.extend_from_slice(&part(api, fingerprint, number).await?);
-    }
-    Ok(bytes)
 }
 
 pub(super) async fn find(api: &Api, fingerprint: &str) -> Result<File, Failure> {
