@@ -81,9 +81,9 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     ana.does("companies add Perrin --email other@perrin.example");
     assert_eq!(click(), 409, "she saw another recipient");
     ana.does(&format!("companies add Perrin --email {AGENCY}"));
-    let mut clicks = thread::scope(|scope| [scope.spawn(click), scope.spawn(click)].map(|one| one.join().unwrap()));
-    clicks.sort_unstable();
-    assert_eq!(clicks, [200, 409]);
+    let both = [(); 2].map(|()| ana.begins(&format!("rights send {id} --yes")));
+    assert_eq!(both.map(|mut one| one.end().0).iter().filter(|exit| **exit == 0).count(), 1);
+    assert_eq!(click(), 409);
     let sent = shown(&ana, &id);
     let message_id = sent["sent"]["message_id"].as_str().unwrap();
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
