@@ -1,6 +1,9 @@
 //! Tests of bills that come by mail: their warnings, their payments, their corrections, and what Today says of them.
 
-use std::{fs, time::SystemTime};
+use std::{
+    fs,
+    time::{Duration, UNIX_EPOCH},
+};
 
 use allod_tests::{
     papers::{self, Invoice},
@@ -54,7 +57,7 @@ fn id(node: &Node, reference: &str) -> String {
 /// The text of each item of Today that links to documents.
 fn today(node: &Node) -> Vec<String> {
     let mut page = enter(node);
-    let whole = eventually("all the news", || Some(page.get("/").body).filter(|body| !body.contains("Look again")));
+    let whole = eventually("all the news", 30, || Some(page.get("/").body).filter(|body| !body.contains("Look again")));
     let text = |item: &str| String::from_iter(item.split('<').map(|part| part.split_once('>').map_or("", |it| it.1)));
     let items = whole.split("<li>").filter_map(|item| item.split("</li>").next());
     items.filter(|item| item.contains("href=\"/documents") && item.contains("<h2")).map(text).collect()
@@ -136,7 +139,8 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let on = |days: i64| first.saturating_add(Span::new().days(days));
     let named = |days: i64| on(days).strftime("%-d %B").to_string();
     let arrives = |days: i64, name: &str, domain: &str, bill: Invoice| {
-        let at = SystemTime::from(on(days).at(12, 0, 0, 0).to_zoned_datetime(TimeZone::UTC).unwrap().timestamp());
+        let noon = on(days).at(12, 0, 0, 0).to_zoned_datetime(TimeZone::UTC).unwrap().timestamp();
+        let at = UNIX_EPOCH + Duration::from_secs(noon.as_second().unsigned_abs());
         server.put_at(ANA, &mail(name, domain, "pass", &bill.factur_x()), at);
     };
     let ondelle =
