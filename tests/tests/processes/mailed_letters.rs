@@ -126,14 +126,14 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
     let file = |place| ana.refused(&format!("rights answer {id} done --reply {}", reply(place)));
     assert_eq!([file(1).exit, file(2).exit], [2, 2], "a delay is no answer, and a stranger's mail needs a yes");
-    page.submit(&home, &format!("{home}/reply"), &format!("what=answered&reply={}", reply(6)));
+    page.submit(&home, &format!("{home}/file"), &format!("what=answered&reply={}", reply(6)));
     assert_eq!(file(6).code, "conflict");
     let answered = shown(&ana, &id);
     assert_eq!((&answered["state"], ana.items("list transaction").len()), (&json!("answered"), 2));
     assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
     for place in [0, 2, 3, 4, 5] {
         has(&page.get("/").body, &["#replies"]);
-        page.submit(&home, &format!("{home}/reply"), &format!("what=aside&reply={}", reply(place)));
+        page.submit(&home, &format!("{home}/file"), &format!("what=aside&reply={}", reply(place)));
     }
     assert!(!page.get("/").body.contains("#replies"));
     assert_eq!([server.mails(AGENCY, "INBOX").len(), server.mails(ANA, SENT).len()], [1, 1]);

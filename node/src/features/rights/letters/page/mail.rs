@@ -21,7 +21,7 @@ use crate::{
 };
 
 pub fn routes() -> Router<Page> {
-    Router::new().route("/requests/{id}/send", post(send)).route("/requests/{id}/reply", post(file))
+    Router::new().route("/requests/{id}/send", post(send)).route("/requests/{id}/file", post(file))
 }
 
 async fn send(context: PageContext, id: String, sent: Sent) -> Shown {
@@ -159,7 +159,7 @@ fn filing(context: &PageContext, view: &LetterJson, reply: &Reply) -> Markup {
     }
     let ground = format!("ground-{}", reply.reply);
     html! {
-        form.part method="post" action=(context.to(&format!("{}/reply", path(&proceeding.request)))) {
+        form.part method="post" action=(context.to(&format!("{}/file", path(&proceeding.request)))) {
             input type="hidden" name="reply" value=(reply.reply);
             p { (locale.word(if reply.files.is_empty() { "letter-reply-what" } else { "letter-reply-what-files" })) }
             div.field {
