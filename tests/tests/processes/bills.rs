@@ -118,7 +118,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     // The same files come again in new mails, and one more comes while all amounts are lent.
     pair(&shop, &ana);
     ana.does("grant shop 'document/*/amount' --purpose payment --yes");
-    let late = bill("A-6", "35.00", ACCOUNT);
+    let late = bill("A-6", "35.25", ACCOUNT);
     let again = [&files[0], &files[1], &late].map(|file| mail("OVHcloud", "ovhcloud.com", "pass", file));
     server.put_many(ANA, "INBOX", &again);
     ana.does("mail sync");
@@ -127,7 +127,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     let amount = format!("{}/amount", waiting.trim_start_matches("waiting_"));
     assert!(ana.tries(&format!("get {amount}")).is_err() && today(&ana).concat().contains("waits for your yes"));
     assert_eq!(ana.does("documents accept --yes")["accepted"], 1);
-    shop.awaits(&amount, "ana", "35.00");
+    shop.awaits(&amount, "ana", "35.25");
     ana.does(&format!("documents save {} --to {}", id(&ana, "A-6"), saved.display()));
     assert_eq!(fs::read(saved).unwrap(), late);
 }

@@ -91,6 +91,8 @@ struct Values {
     #[arg(long, value_name = "WHO")]
     company: Option<String>,
     #[arg(long, value_name = "TEXT")]
+    author: Option<String>,
+    #[arg(long, value_name = "TEXT")]
     reference: Option<String>,
     #[arg(long, value_name = "TEXT")]
     iban: Option<String>,
@@ -175,10 +177,12 @@ fn row(screen: &Screen, one: &DocumentJson) -> Vec<(&'static str, String)> {
         (None, State::Paid) => marked("payable", screen.word("documents-short-paid")),
         (None, _) => String::new(),
     };
+    let name = forms::cell(plain(if one.is_bill_or_credit() { one.name() } else { &one.title }));
+    let name = if one.company.is_none() { marked("author", name) } else { name };
     vec![
         ("documents-label-id", plain(short_id(one))),
         ("documents-label-date", day("date")),
-        ("documents-label-what", forms::cell(plain(if one.is_bill_or_credit() { one.name() } else { &one.title }))),
+        ("documents-label-what", name),
         ("documents-label-amount", marked("amount", plain(&one.amount.as_deref().map(money).unwrap_or_default()))),
         ("documents-label-warning", Vec::from_iter(warnings).join(", ")),
         ("documents-label-due", if one.state == State::Due { day("due") } else { String::new() }),
@@ -228,8 +232,9 @@ async fn save(session: &Session, document: &str, to: &Path) -> Done {
 }
 
 async fn correct(session: &Session, document: &str, values: Values) -> Done {
-    let Values { amount, payable, currency, date, due, company, reference, iban, category } = values;
-    let typed = FIELDS.into_iter().zip([amount, payable, currency, date, due, company, reference, iban, category]);
+    let Values { amount, payable, currency, date, due, company, author, reference, iban, category } = values;
+    let typed = [amount, payable, currency, date, due, company, author, reference, iban, category];
+    let typed = FIELDS.into_iter().zip(typed);
     let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, session.screen.lang())));
     let mut correction = DocumentCorrection { values: values.collect(), rest_is_right: false };
     correction.rest_is_right = correction.values.is_empty();

@@ -24,13 +24,14 @@ use crate::{
 };
 
 /// The fields that the person can correct.
-pub const FIELDS: [(&str, Type); 9] = [
+pub const FIELDS: [(&str, Type); 10] = [
     ("amount", Type::Decimal),
     ("payable", Type::Decimal),
     ("currency", Type::Text),
     ("date", Type::Date),
     ("due", Type::Date),
     ("company", Type::Text),
+    ("author", Type::Text),
     ("reference", Type::Text),
     ("iban", Type::Text),
     ("category", Type::Text),

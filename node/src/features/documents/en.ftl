@@ -16,6 +16,7 @@ help-documents-correct-currency = The currency, such as EUR
 help-documents-correct-date = The date on the document
 help-documents-correct-due = The day by which it must be paid; an empty text removes it
 help-documents-correct-company = The company, by its name in allod companies
+help-documents-correct-author = The seller that is printed on it
 help-documents-correct-reference = The number of the bill
 help-documents-correct-iban = The bank account to pay
 help-documents-correct-category = What it is: bill, credit_note or other

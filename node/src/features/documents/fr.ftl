@@ -16,6 +16,7 @@ help-documents-correct-currency = La devise, comme EUR
 help-documents-correct-date = La date du document
 help-documents-correct-due = Le dernier jour pour payer ; un texte vide le retire
 help-documents-correct-company = L’entreprise, par son nom dans allod companies
+help-documents-correct-author = Le vendeur qui y est indiqué
 help-documents-correct-reference = Le numéro de la facture
 help-documents-correct-iban = Le compte à créditer
 help-documents-correct-category = Ce que c’est : bill, credit_note ou other

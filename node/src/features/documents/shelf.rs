@@ -221,8 +221,8 @@ fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &S
         received: millis.map(|millis| time_text::rfc3339(allod_protocol::model::time::Timestamp::from_millis(millis))),
         date: document.date.map(|date| date.to_string()),
         due: due.map(|due| due.to_string()),
-        amount: document.amount.map(|amount| amount.to_string()),
-        payable: document.payable.map(|payable| payable.to_string()),
+        amount: document.amount.map(with_cents),
+        payable: document.payable.map(with_cents),
         currency: some(&document.currency),
         warnings,
         reference: some(&document.reference),
@@ -239,4 +239,10 @@ fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &S
         bytes: document.bytes,
         original: some(&document.original),
     }
+}
+
+/// An amount with at least two decimals. It is never rounded.
+fn with_cents(mut amount: Decimal) -> String {
+    amount.rescale(amount.scale().max(2));
+    amount.to_string()
 }
