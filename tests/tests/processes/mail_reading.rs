@@ -142,11 +142,8 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
     assert_eq!(ana.items("documents").len(), 1);
 
     pair(&shop, &ana);
-    ana.does("grant shop company/*/name --purpose care --yes");
-    shop.awaits("company/shop.example/name", "ana", "Shop");
-    server.put(ANA, "INBOX", &mail(PASS, "news@clinic.example", 20, ""));
-    assert!(ana.types("mail sync").good().said().contains("allod mail sync --yes"));
-    assert!(ana.tries("get company/clinic.example/name").is_err());
-    assert_eq!(ana.items("mail sync --yes")[0]["new"]["companies"], 1);
-    shop.awaits("company/clinic.example/name", "ana", "Clinic");
+    ana.does("grant shop document/*/title --purpose care --yes");
+    server.put(ANA, "INBOX", &mail(PASS, "billing@clinic.example", 20, "results.pdf"));
+    assert!(ana.types("mail sync").good().said().contains("One document came"));
+    assert_eq!(["document", "waiting_document"].map(|kind| ana.items(&format!("list {kind}")).len()), [1, 1]);
 }

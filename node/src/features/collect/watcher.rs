@@ -340,7 +340,7 @@ impl<'v> Visit<'v> {
         if !survey.senders.is_empty() {
             let (name, senders) = (last_part(Path::new(&self.path)), survey.senders.into_values().collect());
             let request = SendersRequest { name, senders, import: self.folder.mail_import.clone(), dry_run: false };
-            let imported = mail::keep(self.api, request, false).await?;
+            let imported = mail::keep(self.api, request).await?;
             self.count(&imported);
             self.folder.mail_import = imported.import;
         }

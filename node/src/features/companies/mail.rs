@@ -52,11 +52,10 @@ pub struct SendersRequest {
 #[utoipa::path(post, path = "/v1/senders", request_body = SendersRequest,
     responses((status = 200, body = ImportedJson)))]
 pub async fn companies_senders(api: Api, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
-    Ok(Json(keep(&api, request, false).await?))
+    Ok(Json(keep(&api, request).await?))
 }
 
-/// With `yes`, values that peers hold may change.
-pub async fn keep(api: &Api, request: SendersRequest, yes: bool) -> Result<ImportedJson, Failure> {
+pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Failure> {
     let turn = api.kept::<Turn>();
     let _turn = turn.0.lock().await;
     let stored = Stored::all(api, "company").await?;
@@ -90,7 +89,7 @@ pub async fn keep(api: &Api, request: SendersRequest, yes: bool) -> Result<Impor
         }
     }
     let import = request.import.map(whole_id).transpose()?;
-    let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes };
+    let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes: false };
     let mut imported = writing.write(api, "mail", None, items.into_iter().collect()).await?;
     imported.records += unchanged;
     imported.unchanged += unchanged;

@@ -25,10 +25,8 @@ reading-too-many = Of a mail with more than ten files, Allod took the first ten 
 reading-request-full = A reply stays in your mailbox alone, because its request has too many ({ $where }).
 reading-refused = Your mail provider did not hand this over: { $where }.
 reading-later = Your mail provider did not hand over every mail in { $where }. Allod tries again.
-reading-lent = What your mail says about companies waits, because you lend that list and a company would get it. If you agree: allod mail sync --yes
 
 ## Help.
 
 help-mail-sync = Reads your mailboxes now, and says what came since you last asked
 help-mail-sync-address = A mailbox that allod mail shows; without it, all
-help-mail-sync-yes = Adds to your list of companies even if you lend it

@@ -25,10 +25,8 @@ reading-too-many = Un mail a plus de dix fichiers, et Allod a pris les dix premi
 reading-request-full = Une réponse reste seulement dans votre boîte mail, car sa demande en a trop ({ $where }).
 reading-refused = Votre messagerie n’a pas remis ceci : { $where }.
 reading-later = Votre messagerie n’a pas remis tous les mails de { $where }. Allod réessaiera.
-reading-lent = Ce que vos mails disent des entreprises attend, car vous prêtez cette liste et une entreprise le recevrait. Si vous êtes d’accord : allod mail sync --yes
 
 ## Help.
 
 help-mail-sync = Lit vos boîtes mail maintenant, et dit ce qui est arrivé depuis votre dernière demande
 help-mail-sync-address = Une boîte que montre allod mail ; sinon, toutes
-help-mail-sync-yes = Complète votre liste d’entreprises même si vous la prêtez

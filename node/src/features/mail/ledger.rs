@@ -95,8 +95,7 @@ pub struct MailSkippedJson {
 /// Why something was not taken.
 ///
 /// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one reply too many for its
-/// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`. Companies wait
-/// while their list is `lent`.
+/// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = MailWhy)]
@@ -107,7 +106,6 @@ pub enum Why {
     RequestFull,
     Refused,
     Later,
-    Lent,
 }
 
 /// The results of some mails of one folder.

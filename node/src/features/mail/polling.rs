@@ -24,9 +24,7 @@ struct Turn(Mutex<()>);
 pub enum Cause {
     /// The interval is over. A refused password is not sent again, since providers lock an account for that.
     Interval,
-    Person {
-        may_lend: bool,
-    },
+    Person,
 }
 
 /// Runs until the node stops. Without a mailbox, and while the node is locked, it only waits for a change.
@@ -87,7 +85,7 @@ pub async fn read(api: &Api, address: &str, cause: Cause) -> Result<Vec<MailSkip
             Ok::<_, Failure>(())
         };
         tokio::select! {
-            left = Box::pin(reading::read(api, &mailbox, cause == Cause::Person { may_lend: true })) => return left,
+            left = Box::pin(reading::read(api, &mailbox)) => return left,
             replaced = replaced => replaced?,
         }
     }

@@ -15,12 +15,11 @@ use allod_protocol::model::{refusal::Code, time::Timestamp};
 
 use super::ledger::{self, Batch, Cursor, Ledger, MailSkippedJson, Why};
 use crate::{
-    api::{Api, input::read_kind, known_time, rows::fingerprint},
+    api::{Api, known_time, rows::fingerprint},
     features::{
         companies::{self, mail::SendersRequest},
         documents::{self, Attachment, Kept},
         files,
-        imports::routes::would_leave,
         mailboxes::{self, Mailbox, Service, State},
         rights::letters::replies::{self, Filed},
     },
@@ -122,21 +121,19 @@ struct Reading<'r> {
     mailbox: &'r Mailbox,
     line: Line<'r>,
     heads: Heads,
-    may_lend: bool,
     batches: usize,
-    /// What is left for a later reading, or for the person's yes.
+    /// What is left for a later reading.
     left: Vec<MailSkippedJson>,
 }
 
-/// Reads what is new in a mailbox, and notes its state. Returns what is left. With `may_lend`, companies enter the
-/// register although it is lent.
+/// Reads what is new in a mailbox, and notes its state. Returns what is left.
 ///
 /// Only one reading may run at a time, since all mailboxes share the tallies.
-pub async fn read(api: &Api, mailbox: &Mailbox, may_lend: bool) -> Result<Vec<MailSkippedJson>, Failure> {
+pub async fn read(api: &Api, mailbox: &Mailbox) -> Result<Vec<MailSkippedJson>, Failure> {
     let account = &mailbox.account;
     let (line, heads) =
         (Line { account, imap: None, folder: None }, Heads::of(Provider::of(&account.address, &account.imap.host)));
-    let mut reading = Reading { api, mailbox, line, heads, may_lend, batches: 0, left: Vec::new() };
+    let mut reading = Reading { api, mailbox, line, heads, batches: 0, left: Vec::new() };
     let error = match reading.folders().await {
         Ok(()) | Err(Stop::Moved) => None,
         Err(Stop::Server(error) | Stop::Fetch(error)) => Some(error),
@@ -149,9 +146,7 @@ pub async fn read(api: &Api, mailbox: &Mailbox, may_lend: bool) -> Result<Vec<Ma
     if let Some(error) = &error {
         mailboxes::report(api, mailbox, State::after(error), None).await?;
     }
-    if !reading.write_companies().await? {
-        reading.left.push(MailSkippedJson { place: "company".to_owned(), why: Why::Lent });
-    }
+    reading.write_companies().await?;
     if let Some(error) = error {
         return Err(mailboxes::failure(account, Service::Imap, error));
     }
@@ -393,17 +388,11 @@ impl Reading<'_> {
         }
     }
 
-    /// Writes the tallies to the register. Returns `false` if some wait, because a borrower would get them.
-    async fn write_companies(&self) -> Result<bool, Failure> {
+    /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.
+    async fn write_companies(&self) -> Result<(), Failure> {
         let (api, address) = (self.api, &self.mailbox.account.address);
         let Ledger { has_waiting, mut import, .. } = api.row().await?;
-        if !has_waiting {
-            return Ok(true);
-        }
-        if !self.may_lend && would_leave(api, &BTreeSet::from([read_kind("company")?])).await? {
-            return Ok(false);
-        }
-        let (mut next, mut are_written) = (Some(0), true);
+        let mut next = has_waiting.then_some(0);
         while let Some(first) = next {
             let (waiting, last) = ledger::waiting(api, first).await?;
             next = last.checked_add(1);
@@ -418,21 +407,17 @@ impl Reading<'_> {
                 import: import.clone(),
                 dry_run: false,
             };
-            let imported = companies::mail::keep(api, request, self.may_lend).await?;
-            if imported.held_back.is_empty() || self.may_lend {
-                ledger::written(api, first, last).await?;
-            } else {
-                are_written = false;
-            }
+            let imported = companies::mail::keep(api, request).await?;
+            ledger::written(api, first, last).await?;
             import = imported.import.or(import);
-            let (address, import, has_waiting) = (address.clone(), import.clone(), next.is_some() || !are_written);
+            let (address, import, has_waiting) = (address.clone(), import.clone(), next.is_some());
             api.change_row(move |ledger: &mut Ledger| {
                 ledger.of(&address).new.companies += imported.new;
                 (ledger.import, ledger.has_waiting) = (import, has_waiting);
             })
             .await?;
         }
-        Ok(are_written)
+        Ok(())
     }
 }
 

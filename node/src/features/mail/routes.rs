@@ -23,9 +23,6 @@ pub fn routes() -> Routes {
 pub struct MailSyncRequest {
     /// An address; without it, all mailboxes.
     mailbox: Option<String>,
-    /// Whether companies may enter the register although a peer would get them.
-    #[serde(default)]
-    yes: bool,
 }
 
 /// What came from a mailbox since this route last answered about it, whether by this reading or by itself.
@@ -47,7 +44,7 @@ async fn mail_sync(api: Api, Body(request): Body<MailSyncRequest>) -> Reply<Item
     let addresses: Vec<String> = asked.into_iter().map(|mailbox| mailbox.account.address.clone()).collect();
     let mut outcomes = Vec::new();
     for address in &addresses {
-        outcomes.push(polling::read(&api, address, Cause::Person { may_lend: request.yes }).await);
+        outcomes.push(polling::read(&api, address, Cause::Person).await);
     }
     let left = outcomes.into_iter().collect::<Result<Vec<_>, _>>()?;
     let told = addresses.clone();

@@ -17,12 +17,10 @@ use crate::{
 #[derive(Args, Debug)]
 pub struct SyncArgs {
     address: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
 }
 
 pub async fn sync(session: &Session, args: SyncArgs) -> Done {
-    let (screen, body) = (&session.screen, Body::Json(json!({ "mailbox": args.address, "yes": args.yes })));
+    let (screen, body) = (&session.screen, Body::Json(json!({ "mailbox": args.address })));
     let answer = session.call(Method::POST, &Url::new("/v1/mail/sync"), body, IMPORT_DEADLINE).await?;
     if screen.is_json() {
         return screen.json(&answer);
@@ -54,7 +52,6 @@ pub async fn sync(session: &Session, args: SyncArgs) -> Done {
                 Why::RequestFull => "reading-request-full",
                 Why::Refused => "reading-refused",
                 Why::Later => "reading-later",
-                Why::Lent => "reading-lent",
             };
             screen.say(id, &Facts::none().text("where", one.place))?;
         }
