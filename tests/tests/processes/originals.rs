@@ -80,7 +80,7 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     again.start();
     assert!(page(&again).get(&link).body == bill);
 
-    ana.does(&format!("rm {document} --yes"));
+    ana.does(&format!("remove {document} --yes"));
     assert!(!has(&ana, bill.as_bytes()));
     ana.does(&import);
     assert_eq!(rows_of_files(&mut ana), [1, 1], "a removed document stays removed, and the picture stays");
@@ -125,6 +125,6 @@ fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
     shop.does(&format!("set document/copy/original={} --about ana", fingerprint(&bill)));
     shop.does("grant ana document/copy/original --purpose care --mode give --yes");
     until("the gift has come", 60, || ana.items("list document").len() == 2);
-    ana.does(&format!("rm {document} --yes"));
+    ana.does(&format!("remove {document} --yes"));
     assert!(!has(&ana, &bill));
 }
