@@ -81,6 +81,7 @@ fn write(
 ) -> Result<Counts, ClientError> {
     // A stream can be read back only if it is compressed. The lowest level is enough, since most originals are already.
     let options = SimpleFileOptions::default().compression_level(Some(1)).unix_permissions(0o600);
+    let options = options.last_modified_time(local_time(&page.exported).unwrap_or_default());
     let (mut zip, mut fingerprints) = (ZipWriter::new_stream(out), BTreeSet::new());
     zip.start_file(RECORDS, options.large_file(true)).map_err(broken)?;
     let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
@@ -111,6 +112,13 @@ fn write(
     }
     zip.finish().map_err(broken)?.flush().map_err(broken)?;
     Ok(counts)
+}
+
+/// A time in RFC 3339 as a ZIP file has it, which is without a zone.
+fn local_time(text: &str) -> Option<zip::DateTime> {
+    let at = text.parse::<jiff::Timestamp>().ok()?.to_zoned(jiff::tz::TimeZone::system());
+    let [month, day, hour, minute] = [at.month(), at.day(), at.hour(), at.minute()].map(i8::cast_unsigned);
+    zip::DateTime::from_date_and_time(at.year().cast_unsigned(), month, day, hour, minute, 0).ok()
 }
 
 /// Numbers a name that is taken. Some disks do not tell capitals from small letters.

@@ -8,12 +8,12 @@ node-file-unnamed = This file of an export belongs to nothing that you keep here
     .try = allod import --me with the whole export
 
 files-exported = { $count ->
-    [one] The original of { $count } document or answer is in it too, in the folder { $folder }.
-   *[other] The originals of { $count } documents and answers are in it too, in the folder { $folder }.
+    [one] { $count } original file is in it too, in the folder { $folder }.
+   *[other] { $count } original files are in it too, in the folder { $folder }.
 }
 files-returned = { $count ->
-    [one] { $count } original file is back with its document or answer.
-   *[other] { $count } original files are back with their documents and answers.
+    [one] { $count } original file is back in its place.
+   *[other] { $count } original files are back in their places.
 }
 files-not-exported = The original files of your documents are not in it. To get them too: allod export --to all.zip
 files-zip-needs-file = A ZIP file is not written to the screen.

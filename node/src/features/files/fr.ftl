@@ -8,12 +8,12 @@ node-file-unnamed = Ce fichier d’un export ne correspond à rien de ce que vou
     .try = allod import --me avec l’export entier
 
 files-exported = { $count ->
-    [one] L’original de { $count } document ou réponse s’y trouve aussi, dans le dossier { $folder }.
-   *[other] Les originaux de { $count } documents et réponses s’y trouvent aussi, dans le dossier { $folder }.
+    [one] { $count } original s’y trouve aussi, dans le dossier { $folder }.
+   *[other] { $count } originaux s’y trouvent aussi, dans le dossier { $folder }.
 }
 files-returned = { $count ->
-    [one] { $count } original a retrouvé son document ou sa réponse.
-   *[other] { $count } originaux ont retrouvé leurs documents et leurs réponses.
+    [one] { $count } original a retrouvé sa place.
+   *[other] { $count } originaux ont retrouvé leur place.
 }
 files-not-exported = Les originaux de vos documents n’y sont pas. Pour les avoir aussi : allod export --to tout.zip
 files-zip-needs-file = Un fichier ZIP ne s’affiche pas à l’écran.
