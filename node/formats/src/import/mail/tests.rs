@@ -139,7 +139,7 @@ fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sende
         ("localhost", format!("{spf}{OWN}"), false),
         ("localhost", google.clone(), false),
         ("localhost", OWN.replace("mx.post.example", "post.example.evil.example"), false),
-        ("localhost", format!("{OWN}From: a@shop.example\n"), false),
+        ("localhost", format!("{OWN}From: help@shop.example\n"), false),
         ("imap.gmail.com", format!("{ENTRY}Authentication-Results: mx.google.com; spf=pass\n{google}"), false),
     ] {
         let head = head_at(host, &format!("{top}From: info@shop.example\n"));
