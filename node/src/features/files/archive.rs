@@ -81,7 +81,7 @@ fn write(
 ) -> Result<Counts, ClientError> {
     // A stream can be read back only if it is compressed. The lowest level is enough, since most originals are already.
     let options = SimpleFileOptions::default().compression_level(Some(1)).unix_permissions(0o600);
-    let options = options.last_modified_time(local_time(&page.exported).unwrap_or_default());
+    let options = options.last_modified_time(zip_time(&page.exported).unwrap_or_default());
     let (mut zip, mut fingerprints) = (ZipWriter::new_stream(out), BTreeSet::new());
     zip.start_file(RECORDS, options.large_file(true)).map_err(broken)?;
     let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
@@ -115,10 +115,9 @@ fn write(
 }
 
 /// A time in RFC 3339 as a ZIP file has it, which is without a zone.
-fn local_time(text: &str) -> Option<zip::DateTime> {
-    let at = text.parse::<jiff::Timestamp>().ok()?.to_zoned(jiff::tz::TimeZone::system());
-    let [month, day, hour, minute] = [at.month(), at.day(), at.hour(), at.minute()].map(i8::cast_unsigned);
-    zip::DateTime::from_date_and_time(at.year().cast_unsigned(), month, day, hour, minute, 0).ok()
+fn zip_time(text: &str) -> Option<zip::DateTime> {
+    let two = |at: usize| text.get(at..at + 2)?.parse::<u8>().ok();
+    zip::DateTime::from_date_and_time(text.get(..4)?.parse().ok()?, two(5)?, two(8)?, two(11)?, two(14)?, 0).ok()
 }
 
 /// Numbers a name that is taken. Some disks do not tell capitals from small letters.
