@@ -541,7 +541,8 @@ mod tests {
         {
             for line in source(lang).lines().filter(|line| !line.starts_with('#')) {
                 // Skip commands, which follow `allod`. Options and facts begin with a sign, so they never match.
-                let words: Vec<String> = line.split(' ').map(str::to_lowercase).collect();
+                let words: Vec<String> =
+                    line.replace("allod mail ", "allod ").split(' ').map(str::to_lowercase).collect();
                 for pair in words.windows(2).filter(|pair| !pair[0].ends_with("allod")) {
                     assert!(!jargon.contains(&pair[1].trim_end_matches(['s', '.', ',', ':', ';', '?'])), "{line}");
                 }
