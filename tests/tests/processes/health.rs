@@ -97,8 +97,8 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     until("it is collected", 60, || figures(&ana, "steps --by day") == "2 steps 4050");
 
     let names = pair(&ana, &shop);
-    let watch = ana.items("query \"SELECT id FROM health WHERE measure = 'steps' AND device = 'watch'\"");
-    let samples = format!("health/{}/samples", watch[0]["id"].as_str().unwrap());
+    let walks = ana.items("query 'SELECT id FROM health WHERE unit = measure'");
+    let samples = format!("health/{}/samples", walks[0]["id"].as_str().unwrap());
     let night = "sleep/2026-03-02/hours_asleep";
     shop.does(&format!("ask {} 'steps/*/count' {night} {samples} --purpose care", names.inviter));
     until("the ask is there", 20, || !ana.items("asks --in").is_empty());
@@ -106,8 +106,9 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     assert!(ana.tries(&format!("answer {ask} --yes")).is_err() && ana.items("grants").is_empty(), "all is delicate");
     ana.does(&format!("answer {ask} --only 'steps/*/count' --only {night} --yes"));
     shop.awaits(night, &names.inviter, "1.25");
-    let counts = || shop.items(&format!("get 'steps/*/count' --from {}", names.inviter));
-    until("the steps are there", 20, || counts().first().is_some_and(|count| count["value"] == 4050));
+    let days = || shop.items(&format!("list steps --from {}", names.inviter));
+    until("the steps are there", 20, || !days().is_empty());
+    assert_eq!(shop.reads(&format!("{}/count", days()[0]["id"].as_str().unwrap()), &names.inviter).unwrap(), 4050);
     for path in [&samples, "sleep/2026-03-02/hours_in_bed"] {
         assert!(ana.tries(&format!("get {path}")).is_ok() && shop.reads(path, &names.inviter).is_err(), "{path}");
     }
@@ -115,5 +116,5 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     // The file holds no record of the lent kind, which only the merge makes.
     fs::write(folder.join("next.xml"), export(&[(STEPS, "Watch", 5, "10:00", "10:10", "70")])).unwrap();
     until("it waits", 60, || ana.items("collect list")[0]["waiting"][0]["why"] == "lent");
-    assert_eq!((figures(&ana, "steps --by day"), counts().len()), ("2 steps 4050".into(), 1));
+    assert_eq!((figures(&ana, "steps --by day"), days().len()), ("2 steps 4050".into(), 1));
 }
