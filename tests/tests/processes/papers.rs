@@ -136,7 +136,7 @@ fn hostile_pdfs_are_kept_and_stop_no_other_file() {
         fs::write(folder.join(name), bytes).unwrap();
     }
     assert_eq!(ana.does(&format!("import {}", folder.display()))["new"], 8);
-    let bills = ana.items("query \"SELECT file_name FROM document WHERE category <> 'other' ORDER BY file_name\"");
+    let bills = ana.items("query 'SELECT file_name FROM document WHERE amount IS NOT NULL ORDER BY file_name'");
     assert_eq!(bills, [json!({"file_name": "exact-bomb.pdf"}), json!({"file_name": "z.pdf"})]);
     assert_eq!(ana.does(&format!("import {}/z.pdf", folder.display()))["new"], 0);
 
