@@ -112,14 +112,14 @@ fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("a.pdf"), &manual).unwrap();
     fs::write(folder.join("b.pdf"), &bill).unwrap();
-    let swollen = [bill.clone(), vec![b' '; 3 << 19]].concat();
-    fs::write(world.place().join("swollen.pdf"), &swollen).unwrap();
-    python(&world, "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.pdf'); z.comment = b'-' * 20000");
+    let swollen = [self::bill().into_bytes(), vec![b' '; 3 << 19]].concat();
+    fs::write(world.place().join("swollen.xml"), &swollen).unwrap();
+    python(&world, "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.xml'); z.comment = b'-' * 9999");
     ana.does(&format!("collect add {}", folder.display()));
     let document = record_of(&fingerprint(&bill));
     until("the bill has come", 60, || ana.tries(&format!("get {document}")).is_ok());
     assert!(has(&ana, &bill) && !has(&ana, &manual) && !has(&ana, &swollen));
-    super::letters::has(&ana.does("collect list").to_string(), &["swollen.pdf"]);
+    super::letters::has(&ana.does("collect list").to_string(), &["swollen.xml"]);
 
     pair(&shop, &ana);
     shop.does(&format!("set document/copy/original={} --about ana", fingerprint(&bill)));
