@@ -92,7 +92,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
 
     let thread = format!("In-Reply-To: {message_id}\n");
     let data = format!(
-        "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nAbout {id}: we keep it 5 years. <script>\u{1b}[2J\n--b\n\
+        "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nAbout {id}: we keep it 5 years. <script>\u{1b}[2J\nJo\n--b\n\
          Content-Type: text/csv; name=rent.csv\n\n{RENT}--b--"
     );
     let mut mails = vec![
@@ -120,7 +120,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert!(ana.items("list transaction").is_empty() && ana.items("list document").is_empty());
     has(&page.get("/").body, &["Perrin replied to your letter"]);
     let (screen, terminal) = (page.get(&home).body, ana.types(&format!("rights show {id}")).good().said());
-    has(&screen, &["5 years. &lt;script&gt;[2J", "nothing confirms that Perrin wrote it", "rent.csv"]);
+    has(&screen, &["5 years. &lt;script&gt;[2J\nJo", "nothing confirms that Perrin wrote it", "rent.csv"]);
     has(&terminal, &["5 years. <script>[2J", "keeps only a few replies"]);
 
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();

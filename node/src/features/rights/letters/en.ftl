@@ -508,6 +508,7 @@ letter-reply-cut = Allod could not keep all of it. The whole mail is in your mai
 letter-reply-filed = You noted it as an answer.
 letter-reply-aside = You said that it is no answer.
 letter-reply-files = Its files: { $files }
+letter-reply-today = Today: mail has come, and you have not noted it as the answer
 letter-reply-read = What it says
 letter-reply-ask = Note this mail as the answer, and bring in its files?
 letter-reply-what = Is this the answer? Nothing changes until you say so.

@@ -508,6 +508,7 @@ letter-reply-cut = Allod n’a pas pu tout garder. Le message entier est dans vo
 letter-reply-filed = Vous l’avez notée comme réponse.
 letter-reply-aside = Vous avez dit que ce n’est pas la réponse.
 letter-reply-files = Ses fichiers : { $files }
+letter-reply-today = Aujourd’hui : du courrier est arrivé, que vous n’avez pas noté comme réponse
 letter-reply-read = Ce que dit le message
 letter-reply-ask = Noter ce message comme la réponse, et ajouter ses fichiers ?
 letter-reply-what = Est-ce la réponse ? Rien ne change tant que vous ne le dites pas.

@@ -128,6 +128,8 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let (asked, say) = (proceeding.asked(), |id| view.say(lang, id, standing.due));
     let is_compared = ["answered", "partly"].contains(&state) && !asked.is_empty();
     let is_running = ["waiting", "extended"].contains(&state);
+    let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
+    let today = if has_reply { "letter-reply-today" } else { "page-request-today" };
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
         let parts = [("peer", (&proceeding.who).into()), ("found", found.into()), ("count", asked.len().into())];
@@ -150,12 +152,12 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
                 }
             }
             @if is_running {
-                li.now { b { (say("page-request-today")) } span.soft { (say("letter-days-left")) } }
+                li.now { b { (say(today)) } span.soft { (say("letter-days-left")) } }
                 li.ahead { b { (say("page-request-last-day")) } span.soft { (view.clock_notes(lang).join(" ")) } }
             } @else if state == "paused" {
                 li.now { b { (say("page-request-today")) } span.soft { (view.clock_notes(lang).join(" ")) } }
             } @else if state == "overdue" {
-                li.now { b { (say("page-request-today")) } span.late { (say("letter-days-late")) } }
+                li.now { b { (say(today)) } span.late { (say("letter-days-late")) } }
             }
             @if let Some(advice) = view.advice(lang) { li.ahead { b { (advice) } } }
         }

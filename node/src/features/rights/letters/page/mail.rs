@@ -1,5 +1,6 @@
 //! The parts of a request's screens that send its letter and show its replies.
 
+use allod_formats::text::plain_lines;
 use axum::Router;
 use hyper::Method;
 use maud::{Markup, Render, html};
@@ -11,7 +12,7 @@ use crate::{
     features::rights::{
         letters::{
             answer,
-            mail::Reply,
+            mail::{Kind, Reply},
             proceeding::{LetterJson, LetterStepRequest, Outgoing},
             sending::{MailedRequestJson, SEND_DEADLINE, SendLetterRequest},
         },
@@ -125,7 +126,7 @@ pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
                             h3 { (bdi(&view.reply_title(lang, reply))) }
                             p.soft { (reply.day().long(lang)) }
                             @for note in view.reply_notes(lang, reply) { p { (note) } }
-                            details open[proceeding.is_open(reply)] {
+                            details open[proceeding.is_open(reply) && reply.kind == Kind::Reply] {
                                 summary { (locale.word("letter-reply-read")) }
                                 div.opened { (words(context, reply)) (filing(context, view, reply)) }
                             }
@@ -140,7 +141,7 @@ pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
 
 fn words(context: &PageContext, reply: &Reply) -> Markup {
     html! {
-        blockquote.mail { b { (bdi(&reply.subject)) } "\n\n" (bdi(&reply.text)) }
+        blockquote.mail { b { (bdi(&reply.subject)) } "\n\n" bdi { (plain_lines(&reply.text)) } }
         @for (name, record) in reply.files.iter().zip(&reply.kept) {
             p {
                 (bdi(name)) " "
