@@ -7,7 +7,7 @@ use std::{
 
 use allod_tests::{
     papers::{self, Invoice},
-    process::{Engine, Node, World, eventually, has_tool, mail::MailServer, pair},
+    process::{Engine, Node, World, eventually, has_tool, mail::MailServer, pair, until},
 };
 use data_encoding::BASE64_MIME;
 use jiff::{
@@ -123,11 +123,12 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     server.put_many(ANA, "INBOX", &again);
     ana.does("mail sync");
     assert_eq!((ana.items("documents").len(), &find(&ana, "B-77")["amount"]), (7, &json!("46.20")));
-    let waiting = id(&ana, "A-6");
-    let amount = format!("{}/amount", waiting.trim_start_matches("waiting_"));
-    assert!(ana.tries(&format!("get {amount}")).is_err() && today(&ana).concat().contains("waits for your yes"));
+    assert!(today(&ana).concat().contains("One document waits for your yes"));
+    let lent = |count| until("the amounts arrive", 30, || shop.items("list --from ana").len() == count);
+    assert_eq!(ana.items("list document").len(), 6);
+    lent(5);
     assert_eq!(ana.does("documents accept --yes")["accepted"], 1);
-    shop.awaits(&amount, "ana", "35.25");
+    lent(6);
     ana.does(&format!("documents save {} --to {}", id(&ana, "A-6"), saved.display()));
     assert_eq!(fs::read(saved).unwrap(), late);
 }

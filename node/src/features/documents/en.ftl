@@ -50,6 +50,7 @@ documents-label-payment = Payment
 documents-category-bill = Bill
 documents-category-credit_note = Credit note
 documents-category-other = Other paper
+documents-no-seller = an unknown seller
 documents-guessed = { $value } (guessed)
 documents-from = { $category ->
         [credit_note] Credit note from { $name }

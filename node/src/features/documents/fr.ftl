@@ -50,6 +50,7 @@ documents-label-payment = Paiement
 documents-category-bill = Facture
 documents-category-credit_note = Avoir
 documents-category-other = Autre papier
+documents-no-seller = ce vendeur inconnu
 documents-guessed = { $value } (deviné)
 documents-from = { $category ->
         [credit_note] Avoir de { $name }

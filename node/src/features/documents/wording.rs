@@ -119,9 +119,13 @@ impl DocumentJson {
         let shown = |name| Part::Text(self.shown(locale, name).unwrap_or_default());
         let paid_on = self.payment.as_ref().and_then(|payment| payment.date.parse().ok());
         let payee = self.payment.as_ref().map_or("", |payment| &payment.payee);
+        let name = || match self.company.as_ref().or(self.author.as_ref()) {
+            Some(name) => Part::from(name),
+            None => locale.text("documents-no-seller", []).into(),
+        };
         [
-            ("name", self.name().into()),
-            ("sender", self.sender.as_deref().unwrap_or(self.name()).into()),
+            ("name", name()),
+            ("sender", self.sender.as_ref().map_or_else(name, Part::from)),
             ("category", self.category.clone().into()),
             ("due", shown("due")),
             ("payable", shown("payable")),
