@@ -42,6 +42,8 @@ pub(crate) const ID_VERSION: u64 = 1;
 
 /// The source of values that a person typed.
 pub const SOURCE_TYPED: &str = "typed";
+/// The prefix of a given value's source. The giver's petname follows.
+pub const SOURCE_GIVEN: &str = "given:";
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct RecordRow {

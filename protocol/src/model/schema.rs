@@ -182,7 +182,7 @@ impl Kind {
     pub fn is_reserved(&self) -> bool {
         matches!(
             self.as_str(),
-            "company" | "request" | "terms" | "rule" | "intent" | "renewal" | "answer_file" | "file_part"
+            "company" | "request" | "terms" | "rule" | "intent" | "renewal" | "answer_file" | "waiting_document"
         )
     }
 }

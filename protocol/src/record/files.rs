@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, path::Kind},
-    sharing::gift::SOURCE_PREFIX,
     step::{
         command::{Listing, Page},
         job::Job,
@@ -106,7 +105,7 @@ pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> Result<Vec<Stri
 pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> Result<Listing<String>, StepError> {
     let (rows, mut items) = (super::rows(tx, Some(kind), page)?, Vec::new());
     for row in &rows {
-        let own = row.fields.iter().filter(|field| !field.source.starts_with(SOURCE_PREFIX));
+        let own = row.fields.iter().filter(|field| !field.source.starts_with(super::SOURCE_GIVEN));
         for field in own.filter(|field| field.name.as_str() == ORIGINAL) {
             items.push(super::load(tx, &row.path().field(field.name.clone()), field)?.to_string());
         }

@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+pub use crate::record::SOURCE_GIVEN as SOURCE_PREFIX;
 use crate::{
     model::{
         codec::Coded,
@@ -35,8 +36,6 @@ use crate::{
 pub const ID_PREFIX: &str = "given-";
 /// How many letters of the pseudonym that id has. They make 60 bits, which the giver cannot compute.
 const ID_LETTERS: usize = 12;
-/// The prefix of a given value's source. The giver's petname follows.
-pub const SOURCE_PREFIX: &str = "given:";
 const RECORDS_PER_STEP: usize = 100;
 /// The kinds of records that are summed. [`LABELS`] lists the fields by which sums group them.
 const SUMMED: [&str; 3] = ["transaction", "consumption", "steps"];
