@@ -160,7 +160,7 @@ fn after_a_no_the_gift_stays_apart_and_a_new_one_is_refused() {
     let again = world.grant_on(shop, alice, ["invoice/7/total"], GIFT);
     assert_eq!(waiting(&mut world, alice), ["12"]);
     assert!(world.grant_of(shop, &again).given_back);
-    for kind in ["renewal", "answer_file", "rule"] {
+    for kind in ["renewal", "answer_file", "waiting_document", "rule"] {
         let refusal = world.outcome(alice, decide("shop", kind, true)).unwrap_err();
         assert_eq!(refusal, Refusal::ReservedKind { kind: kind.into() });
     }
