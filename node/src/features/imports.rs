@@ -18,6 +18,9 @@ super::commands! {
     Imports(commands::ImportsArgs) => commands::imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
         Notes::keys(
-            r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; --to: {"records","file","originals"?}"#
+            concat!(
+                r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; "#,
+                r#"--to: {"records","file","originals"?}"#
+            )
         );
 }

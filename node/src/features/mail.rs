@@ -11,5 +11,7 @@ use crate::cli::notes::Notes;
 
 super::commands! {
     Mail(commands::MailArgs) => commands::mail,
-        Notes::items::<super::mailboxes::routes::MailboxJson>().or::<crate::api::Items<routes::MailSyncedJson>>("sync").example("allod mail add ana@post.example");
+        Notes::items::<super::mailboxes::routes::MailboxJson>()
+            .or::<crate::api::Items<routes::MailSyncedJson>>("sync")
+            .example("allod mail add ana@post.example");
 }

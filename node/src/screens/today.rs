@@ -3,6 +3,7 @@
 use axum::{Router, response::Response, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
+use serde::de::IgnoredAny;
 
 use super::{companies::things_until, news::sources};
 use crate::{
@@ -13,7 +14,7 @@ use crate::{
         node::routes::StatusJson,
     },
     page::{
-        Field, Item, Lent, Locale, Page, PageContext, Reader, Shown, Tab, bdi, company, frame, get, happened,
+        Field, Item, Lent, Locale, Page, PageContext, Reader, Shown, Tab, Trouble, bdi, company, frame, get, happened,
         own_details, things::ME,
     },
 };
@@ -53,8 +54,10 @@ async fn today(context: PageContext) -> Shown {
     news.extend(ask_items(&context.locale, &asks));
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();
+    let ways = if is_alone { ways(&context).await? } else { Markup::default() };
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
-        return Ok(if has_address { what_now(&context, &first_name) } else { begin(&context, &first_name) });
+        let screen = if has_address { what_now } else { begin };
+        return Ok(screen(&context, &first_name, &ways));
     }
     let locale = &context.locale;
     let greeting = [
@@ -84,7 +87,7 @@ async fn today(context: PageContext) -> Shown {
         @if is_alone {
             (first)
             @if is_complete { p.soft { (locale.word("page-today-nothing-else")) } }
-            (ways(locale))
+            (ways)
         } @else {
             div.sides {
                 div.stack {
@@ -146,7 +149,7 @@ async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
 }
 
 /// Renders Today for a new user. It asks for an address, which companies want most often.
-fn begin(context: &PageContext, name: &str) -> Response {
+fn begin(context: &PageContext, name: &str, ways: &Markup) -> Response {
     let locale = &context.locale;
     let content = html! {
         div.top {
@@ -160,7 +163,7 @@ fn begin(context: &PageContext, name: &str) -> Response {
             (address_fields(locale, ["", "", ""]))
             div.actions { button { (locale.word("page-begin-keep")) } }
         }
-        section.part { h2 { (locale.word("page-begin-other")) } (ways(locale)) }
+        section.part { h2 { (locale.word("page-begin-other")) } (ways) }
     };
     context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
 }
@@ -182,7 +185,7 @@ pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> M
     }
 }
 
-fn what_now(context: &PageContext, name: &str) -> Response {
+fn what_now(context: &PageContext, name: &str, ways: &Markup) -> Response {
     let locale = &context.locale;
     let content = html! {
         div.top {
@@ -190,27 +193,30 @@ fn what_now(context: &PageContext, name: &str) -> Response {
                 (locale.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())]))
             }
         }
-        (ways(locale))
+        (ways)
         p.soft { (locale.word("page-now-no-hurry")) }
     };
     context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
 }
 
-fn ways(locale: &Locale) -> Markup {
-    html! {
+async fn ways(context: &PageContext) -> Result<Markup, Trouble> {
+    let (locale, mailboxes) = (&context.locale, context.items::<IgnoredAny>(&Url::new("/v1/mail")).await?);
+    Ok(html! {
         ul.ledger {
             li {
                 h2.name { a href="/import" { (locale.word("page-now-import")) } }
                 p { (locale.word("page-now-import-how")) }
             }
-            li {
-                h2.name { a href="/mail" { (locale.word("page-mailbox-title")) } }
-                p { (locale.word("page-mailbox-lead")) }
+            @if mailboxes.is_empty() {
+                li {
+                    h2.name { a href="/mail" { (locale.word("page-mailbox-title")) } }
+                    p { (locale.word("page-mailbox-lead")) }
+                }
             }
             li {
                 h2.name { a href="/connect" { (locale.word("page-now-connect")) } }
                 p { (locale.word("page-now-connect-how")) }
             }
         }
-    }
+    })
 }

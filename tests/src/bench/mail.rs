@@ -75,8 +75,10 @@ fn mail(number: usize) -> Vec<u8> {
     format!(
         "Authentication-Results: mx.post.example; dkim=pass header.d={shop}\n\
          Received: from out.{shop} ([203.0.113.5]) by mx.post.example; 2 Mar 2024 10:00:00 +0000\n{signature}\
-         From: {from}\nTo: {ANA}\nSubject: {} {number}\nDate: {} Mar 2024 10:00:00 +0000\nMessage-ID: <{number}@{shop}>\n\
-         MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=b\n\n--b\nContent-Type: text/html\n\n{page}{}--b--\n",
+         From: {from}\nTo: {ANA}\nSubject: {} {number}\nDate: {} Mar 2024 10:00:00 +0000\n\
+         Message-ID: <{number}@{shop}>\n\
+         MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=b\n\n\
+         --b\nContent-Type: text/html\n\n{page}{}--b--\n",
         if has_bill { "Invoice" } else { "News" },
         number % 28 + 1,
         if has_bill { &bill } else { "" },
