@@ -23,7 +23,7 @@ use utoipa::ToSchema;
 use self::headers::Author;
 pub use self::{
     head::{HEADS, Head, Heads},
-    headers::{is_filler, is_provider, key, label, short_key},
+    headers::{is_filler, is_mailer, is_provider, key, label, short_key},
     results::Provider,
 };
 use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};

@@ -375,13 +375,13 @@ help-companies-unsubscribe = Leaves a company's newsletters, if its mail offers 
 help-companies-unsubscribe-who = The company's name or its domain
 help-companies-unsubscribe-yes = Unsubscribes without asking
 unsubscribe-title = Newsletters
-unsubscribe-list = To stop the newsletters from { $sender }, Allod calls { $host }.
+unsubscribe-list = To stop the newsletters from { $sender }, Allod sends a request to the site { $host }.
 unsubscribe-learns = The site learns which subscription ends, and sees this computer’s internet address.
 unsubscribe-ask = Unsubscribe from { $name }?
 unsubscribe-do = Unsubscribe
 unsubscribe-done = { $name } took your request to unsubscribe. It may need two days. If Allod finds more advertising in your mail after that, Today tells you.
 unsubscribe-changed = Nothing was sent: a newer mail from { $name } names another site. Please look again.
-unsubscribe-not-offered = Allod found no signed way to unsubscribe in the mail from { $name }. You can object to its advertising by letter.
+unsubscribe-not-offered = The mail from { $name } has no unsubscribe button that Allod can trust. You can object to its advertising by letter.
 unsubscribe-next-object = To write that letter: allod rights request "{ $who }" object
 unsubscribe-since = You unsubscribed from { $sender } on { $day }.
 unsubscribe-goes-on = { $name } still writes to you
@@ -391,7 +391,7 @@ unsubscribe-notice = A company still writes to you after you unsubscribed.
 node-not-unsubscribed = { $host } did not confirm that you are unsubscribed: { $fault ->
     [status] it refused the request.
     [redirected] it points to another page, which Allod does not follow.
-    [not-allowed] it is not a public site, so Allod did not call it.
+    [not-allowed] it is not a public site, so Allod sent nothing.
    *[other] it can't be reached.
  }
     .try = again later, or object by letter: allod rights request "{ $name }" object

@@ -134,7 +134,7 @@ impl Document {
 
 /// Whether a sender writes through a mailing service, at which anybody can choose the same name.
 pub fn is_shared(sender: &str) -> bool {
-    sender.contains(" via @")
+    sender.contains(" via @") || allod_formats::import::mail::is_mailer(sender)
 }
 
 /// An account number or a reference in capitals, without blanks and signs.

@@ -102,7 +102,8 @@ impl<'h> History<'h> {
                 Origin::File => self.paid.companies.contains_key(&bill.company_id) || is_answered(None),
                 Origin::Unconfirmed => false,
                 Origin::Mail(sender) => {
-                    self.paid.brands.contains(sender) || is_answered(None) || is_answered(Some(&bill.account))
+                    let is_brand = self.paid.brands.contains(sender) && !super::document::is_shared(sender);
+                    is_brand || is_answered(None) || is_answered(Some(&bill.account))
                 }
             }
     }

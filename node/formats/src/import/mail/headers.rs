@@ -23,17 +23,18 @@ static PROVIDERS: Words = LazyLock::new(|| {
          tuta tutanota gmx web mail email mailbox posteo fastmail hey zoho zohomail yandex orange wanadoo free sfr \
          neuf bbox numericable club-internet aliceadsl mailo laposte.net t-online freenet bluewin ik skynet telenet \
          ziggo libero virgilio tiscali seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq \
-         163 naver riseup disroot",
+         163 naver riseup disroot mailfence runbox startmail",
     )
 });
-/// Services from whose domains many shops send their mail.
+/// Services from whose domains many shops send their mail or their bills.
 static MAILERS: Words = LazyLock::new(|| {
     words(
         "brevosend brevo sendinblue mailin sender-sib mailchimp mailchimpapp mcsv mcdlv rsgsv mandrillapp shopify \
          shopifyemail myshopify sendgrid mailgun mailjet amazonses sparkpostmail postmarkapp klaviyo klaviyomail \
          ccsend constantcontact createsend mailerlite mlsend hubspotemail hs-send wixemails wixshoutout \
          squarespace squarespace-mail substack beehiiv omnisend soundest getresponse aweber acemsend sarbacane \
-         zendesk freshdesk",
+         zendesk freshdesk intuit xero stripe paypal squareup sumup pennylane qonto freshbooks waveapps sevdesk \
+         lexoffice zohoinvoice zohobooks",
     )
 });
 /// Role mailboxes that somebody reads.
@@ -64,6 +65,10 @@ static PURCHASES: Words = LazyLock::new(|| {
          expédié expédiée réservation billet contrat échéance rechnung bestellung paket buchung",
     )
 });
+
+/// The words among those that a friend hardly writes, unlike "ticket", "contract" or "Bill".
+const INVOICES: [&str; 3] = ["invoice", "facture", "rechnung"];
+const NO_REPLY: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
 
 /// The most characters in a company's name.
 pub(super) const NAME_MAX: usize = 60;
@@ -100,6 +105,12 @@ pub fn is_provider(domain: &str) -> bool {
     PROVIDERS.contains(label(domain)) || PROVIDERS.contains(domain)
 }
 
+/// Whether this registered domain is a service's, through which anybody can send mail.
+#[must_use]
+pub fn is_mailer(domain: &str) -> bool {
+    MAILERS.contains(label(domain))
+}
+
 /// Whether a word like "SAS" or "Newsletter" can be left out of a company's name.
 #[must_use]
 pub fn is_filler(word: &str) -> bool {
@@ -129,6 +140,9 @@ pub(super) fn author(mail: &[u8]) -> Option<Author> {
 pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Provider>) -> Option<Author> {
     let SingleInfo { addr: from, display_name } = head.mailbox("from")?;
     let (local, host) = from.rsplit_once('@')?;
+    // A provider keeps `no-reply` for itself, but gives `noreply.kevin` or `in.fo` to anybody.
+    let is_reserved =
+        DESKS.contains(local) || ROBOTS.contains(local) || NO_REPLY.contains(&local.replace(['-', '_'], "").as_str());
     let (local, domain) = (key(local), crate::text::registered_domain(host)?);
     let is_aside = |label: &str| matches!(label.trim(), "spam" | "sent" | "drafts" | "envoyé" | "messages envoyés");
     if matches!(local.as_str(), "mailerdaemon" | "postmaster")
@@ -145,15 +159,16 @@ pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Prov
     let is_bulk = ["list-unsubscribe", "list-id"].iter().any(|name| head.get(name).is_some())
         || head.text("precedence") == "bulk" && head.text("auto-submitted") != "auto-replied";
     let is_desk = DESKS.contains(local.as_str());
-    let is_robot = ROBOTS.contains(local.as_str())
-        || ["noreply", "donotreply", "nepasrepondre"].iter().any(|word| local.contains(word));
+    let is_robot = ROBOTS.contains(local.as_str()) || NO_REPLY.iter().any(|word| local.contains(word));
     let is_personal = !is_desk && !is_robot && (!is_bulk || is_discussion);
-    let at_provider = host == domain && is_provider(domain);
+    let is_neighbour = provider.is_some_and(|provider| provider.gives_addresses_at(domain));
+    let at_provider = host == domain && (is_provider(domain) || is_neighbour);
     let own_name = name_within(&shown, domain).filter(|name| !is_personal || key(name) == key(label(domain)));
-    let is_the_provider = (is_desk || is_robot) && (own_name.is_some() || shown.is_empty());
+    let is_the_provider = is_reserved && (own_name.is_some() || shown.is_empty());
     let shown = if key(&shown).is_empty() { from.clone() } else { shown };
     let subject = head.text("subject");
-    let is_purchase = subject.split(|letter: char| !letter.is_alphabetic()).any(|word| PURCHASES.contains(word));
+    let words = || subject.split(|letter: char| !letter.is_alphabetic());
+    let is_purchase = words().any(|word| PURCHASES.contains(word));
     // A relative writes from work under their own name. So does a firm's clerk, but then about a bill or a contract.
     let is_passed_on =
         ["re:", "re :", "aw:", "fw:", "fwd:", "tr:", "tr :", "wg:"].iter().any(|it| subject.starts_with(it));
@@ -162,13 +177,14 @@ pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Prov
         return Some(Author::Person(shown));
     }
     // Nobody looks through what a mailbox brings before it is kept, so there a doubt counts for the private person.
-    let is_neighbour = provider.is_some_and(|provider| provider.gives_addresses_at(domain));
+    let is_business =
+        if is_own_mailbox(&shown, &local) { words().any(|word| INVOICES.contains(&word)) } else { is_purchase };
     let has_no_sign =
-        own_name.is_none() && (!is_purchase || is_passed_on) && head.text("auto-submitted") != "auto-generated";
+        own_name.is_none() && (!is_business || is_passed_on) && head.text("auto-submitted") != "auto-generated";
     if is_personal && provider.is_some() && (is_neighbour || has_no_sign) {
         return Some(Author::Person(shown));
     }
-    let at_mailer = MAILERS.contains(label(domain)) && own_name.is_none() && shown != from;
+    let at_mailer = is_mailer(domain) && own_name.is_none() && shown != from;
     let (sender, name) = match () {
         // Shops may even share the mailbox, so that only their names tell them apart.
         () if at_mailer => (format!("{} via @{domain}", key(&shown)), shown),

@@ -107,13 +107,16 @@ impl Results {
         let (top, topmost) = all.peek().cloned().unwrap_or_default();
         let own = match provider {
             // With two authors, the provider may have checked the other one.
-            _ if fields.only("from").is_none() => String::new(),
+            _ if fields.only("from").is_none() || provider.is_some() && !fields.is_complete => String::new(),
             None => topmost.clone(),
             Some(provider) => {
                 let entry = fields.raw("received").find(|(_, hop)| provider.is_entry(&hop.to_ascii_lowercase()));
+                // The next hop may be the one from outside, even if it shows an inner address.
+                let next_hop = fields.raw("received").map(|(place, _)| place).find(|place| *place > top);
                 let is_own = |(place, results): &(usize, String)| {
                     let name = results.split([';', ' ']).find(|word| !word.is_empty()).unwrap_or_default();
                     provider.place(name).is_some_and(|usual| match entry {
+                        Some(_) if next_hop.is_some_and(|hop| hop < *place) => false,
                         Some((entry, _)) => *place < entry || *place == top && usual == Place::Topmost,
                         None => *place == top,
                     })

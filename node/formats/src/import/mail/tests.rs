@@ -137,6 +137,7 @@ fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sende
         ("localhost", format!("Received: from evil.example by mx.post.example\n{OWN}"), false),
         ("localhost", format!("{spf}{ENTRY}{OWN}"), false),
         ("localhost", format!("{spf}{OWN}"), false),
+        ("localhost", format!("{spf}{INNER}{OWN}{ENTRY}"), false),
         ("localhost", google.clone(), false),
         ("localhost", OWN.replace("mx.post.example", "post.example.evil.example"), false),
         ("localhost", format!("{OWN}From: help@shop.example\n"), false),
@@ -149,6 +150,7 @@ fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sende
             "{top}"
         );
     }
+    assert_eq!(head(&format!("{OWN}From: info@shop.example\nbroken\nFrom: a@evil.example\n")).confirmed, "");
     let failed = head("Authentication-Results: unknown.example; dmarc=fail\nFrom: info@shop.example\n");
     assert_eq!((failed.has_failed, failed.company), (true, None));
 }
@@ -159,10 +161,26 @@ fn in_a_mailbox_a_doubtful_sender_is_a_private_person() {
         ("Papa <jm42@famille.example>", "Photos", false),
         ("Papa <jm42@famille.example>", "Tr: facture", false),
         ("Nour <nour@post.example>", "La facture", false),
+        ("Claire Roussel <claire.roussel@univ.example>", "Mon contrat de mariage", false),
+        ("Bill Jones <bill.jones@acme.example>", "Photos from Bill", false),
+        ("Claire Roussel <claire.roussel@morel.example>", "Facture 12", true),
         ("Comptabilité <cpt@morel.example>", "Votre facture", true),
         ("Morel <atelier@morel.example>", "Devis", true),
     ] {
         assert_eq!(head(&format!("From: {from}\nSubject: {subject}\n")).company.is_some(), is_company, "{from}");
+    }
+}
+
+#[test]
+fn a_customer_of_a_provider_or_a_service_does_not_pass_for_it() {
+    for (from, sender) in [
+        ("Orange <no-reply@orange.fr>", "orange.fr"),
+        ("Orange <noreply.kevin@orange.fr>", "noreply.kevin@orange.fr"),
+        ("Orange <fac.ture@orange.fr>", "fac.ture@orange.fr"),
+        ("Post <noreply.kevin@post.example>", "noreply.kevin@post.example"),
+        ("Morel <quickbooks@notification.intuit.com>", "morel via @intuit.com"),
+    ] {
+        assert_eq!(head(&format!("From: {from}\nSubject: Facture\n")).company.unwrap().sender, sender);
     }
 }
 

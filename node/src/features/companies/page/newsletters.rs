@@ -57,7 +57,10 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
                     }
                     @let hosts: Vec<_> = lists.iter().map(|list| list.host.as_str()).collect();
                     input type="hidden" name="hosts" value=(hosts.join(" "));
-                    div.actions { button.second { (locale.word("unsubscribe-do")) } }
+                    div.actions {
+                        button.second { (locale.word("unsubscribe-do")) }
+                        @if !is_ignored { (objection(locale, &one.who.id)) }
+                    }
                 }
             }
         }
